@@ -1,5 +1,6 @@
 export { answerFirewallQuestion } from './firewall/question.ts'
 export { readFirewallStatus } from './firewall/status.ts'
+export { isNodeFile, nodeFilePatterns, parseNodeFiles } from './channel/node-files.ts'
 export { readAccess } from './access/model/read.ts'
 export { findFirewallTarget, readFirewallConfig } from './shared/firewall/read-config.ts'
 export {

@@ -1,6 +1,7 @@
 import { printCommand, receiptCommand, shellLine } from '../shell-words.ts'
 import type { ShellCommand } from './commands.ts'
 import { dispatcherArguments, localCorosync, lockFileOf } from './dispatcher-arguments.ts'
+import { nodeFilePatterns } from './node-files.ts'
 
 /** The command for a root shell of the node, as one line that can be typed into its terminal. */
 export function commandText(command: ShellCommand): string {
@@ -64,6 +65,8 @@ export function commandText(command: ShellCommand): string {
       return rewrite({ ...command, file: snippetPath(command) })
     case 'snippet-remove':
       return `rm ${snippetPath(command)}`
+    case 'node-files':
+      return `grep -s . ${nodeFilePatterns.join(' ')}`
     case 'temperatures':
       return 'grep -s . /sys/class/hwmon/*/name /sys/class/hwmon/*/temp*_label /sys/class/hwmon/*/temp*_input'
     default:

@@ -198,6 +198,7 @@ export const ShellCommand = z.discriminatedUnion('name', [
   z.object({ name: z.literal('snippet-remove'), storage: StorageId, file: SnippetName, digest: Digest }),
   /** All sensors that the kernel knows, for `parseTemperatures`. */
   z.object({ name: z.literal('temperatures') }),
+  z.object({ name: z.literal('node-files') }),
   /** The digest of the dispatcher on the node, to compare it with the one of this release. */
   z.object({ name: z.literal('dispatcher-digest') }),
 ])

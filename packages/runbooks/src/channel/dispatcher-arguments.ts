@@ -121,7 +121,8 @@ export function dispatcherArguments(given: ShellCommand): readonly string[] {
     case 'snippet-remove':
       return ['snippet', 'remove', command.storage, command.file, command.digest]
     case 'temperatures':
-      return ['temperatures']
+    case 'node-files':
+      return [command.name]
     case 'dispatcher-digest':
       return ['sha256sum', '/usr/local/sbin/steward-dispatch']
   }

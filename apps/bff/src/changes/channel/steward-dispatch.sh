@@ -622,6 +622,28 @@ show_temperatures() {
     -exec grep -Hs . '{}' + 2>/dev/null | head -c "$longest"
 }
 
+# Links are not followed, and passwords in mount options do not leave the node.
+show_node_files() {
+  note info "runs: $asked"
+  cd -P "$root/" || fail 'cannot open the root directory'
+  set +f
+  {
+    for file in etc/systemd/system/*.mount etc/systemd/system/*.automount etc/subuid etc/subgid etc/modules \
+      etc/modules-load.d/*.conf etc/modprobe.d/*.conf etc/kernel/cmdline etc/default/grub etc/default/grub.d/*.cfg \
+      etc/vzdump.conf etc/exports etc/systemd/network/*.link usr/local/lib/systemd/network/*.link etc/sysctl.conf \
+      etc/sysctl.d/*.conf etc/udev/rules.d/*.rules; do
+      case $file in *[!A-Za-z0-9/._@:+\\-]*) continue ;; esac
+      [ ! -L "$file" ] && [ -f "$file" ] && [ "$(realpath "$file")" = "${PWD%/}/$file" ] || continue
+      printf '/%s\n' "$file"
+      if [ "$(wc -c <"$file")" -gt 16384 ] || grep -q 'PRIVATE KEY' "$file"; then continue; fi
+      sed -E -e "s/\\b(pass(word2?|wd|phrase)?|secret|token)=(\"[^\"]*\"|'[^']*'|(,,|[^,])+)/\\1=********/gI" \
+        -e 's/\b(user(name)?=[^ ,%]*%)[^,]+/\1********/g' -e 's|(://[^/ :@]*:)[^/ ]*@|\1********@|g' \
+        -e 's/^/|/' "$file" && printf '\n.\n'
+    done
+    echo end
+  } | head -c "$longest"
+}
+
 # A private view of the root disk has no mounts: it shows the files that they cover, and no share can make it hang.
 measure_root() {
   run 60 unshare -m sh -c 'mount -n --bind -o ro / /mnt && cd /mnt || exit
@@ -1226,6 +1248,7 @@ case $asked in
   'snippet read '*) words 4 && storage "$3" && snippet "$4" && read_snippet "$3" "$4" ;;
   'snippet write '*) words 6 && storage "$3" && snippet "$4" && sha256_or_none "$5" && bytes "$6" && write_snippet "$3" "$4" "$5" "$6" ;;
   'snippet remove '*) words 5 && storage "$3" && snippet "$4" && sha256 "$5" && remove_snippet "$3" "$4" "$5" ;;
+  'node-files') show_node_files ;;
   'temperatures') show_temperatures ;;
   'sha256sum /usr/local/sbin/steward-dispatch') run 20 sha256sum "$root/usr/local/sbin/steward-dispatch" ;;
   *) refuse 'this command is not on the list' ;;

@@ -23,7 +23,8 @@ export const channel = {
   'can-packages': 'show and replace APT sources, show and install updates',
   'can-guestUpdates': 'count and install updates inside containers, only if root has enabled this on the node',
   'can-snippets': 'read, write and remove cloud-init snippets named steward-*.yaml',
-  'can-look': 'show host keys, time, temperatures, the ZFS snapshots of guests, and whether a path exists and its type',
+  'can-look':
+    'show host keys, time, temperatures, mount units, boot and module options, ID maps, the ZFS snapshots of guests, and whether a path exists and its type',
   cannot: 'Restrictions',
   'cannot-shell': 'No shell, no other commands, no file transfer, no tunnels',
   'cannot-kill': 'Processes are never killed',

@@ -22,7 +22,8 @@ export const channel = translationOf<typeof english>()({
   'can-packages': '查看和替换 APT 源，查看和安装更新',
   'can-guestUpdates': '统计并安装容器内的更新（仅当 root 已在节点上启用此功能）',
   'can-snippets': '读取、写入和删除名为 steward-*.yaml 的 cloud-init 片段',
-  'can-look': '查看主机密钥、时间、温度、客户机的 ZFS 快照，以及路径是否存在及其类型',
+  'can-look':
+    '查看主机密钥、时间、温度、挂载单元、启动和模块选项、ID 映射、客户机的 ZFS 快照，以及路径是否存在及其类型',
   cannot: '限制',
   'cannot-shell': '不提供 Shell、其他命令、文件传输和隧道',
   'cannot-kill': '不会终止任何进程',

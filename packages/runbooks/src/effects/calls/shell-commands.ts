@@ -74,6 +74,7 @@ export const commandEffects: Readonly<Record<ShellCommand['name'], Entry>> = {
   'guest-updates-health': readOnly,
   'guest-updates-state': readOnly,
   'snippet-read': readOnly,
+  'node-files': readOnly,
   temperatures: readOnly,
   'dispatcher-digest': readOnly,
 }

@@ -118,6 +118,7 @@ export const forbiddenCommands: readonly string[] = [
   `upgrade ${'0'.repeat(64)}`,
   'packages install evil',
   'temperatures /etc',
+  'node-files /etc/shadow',
   'zfs destroy rpool/data/vm-101-disk-0',
   'zfs list -H -t snapshot -o name -s creation rpool/ROOT',
   'zfs list -H -t snapshot -o name -s creation -r/vm-101-disk-0',

@@ -279,6 +279,7 @@ export const sampleCommands: { [N in ShellCommand['name']]: readonly Extract<She
     { name: 'thin-pool-grow', pool: 'vg-1/thin_pool.a', part: 'metadata', mib: 8 },
   ],
   'packages-clean': [{ name: 'packages-clean' }],
+  'node-files': [{ name: 'node-files' }],
   temperatures: [{ name: 'temperatures' }],
   'dispatcher-digest': [{ name: 'dispatcher-digest' }],
 }
