@@ -78,6 +78,7 @@ export const routes = [
   '/about',
   '/about/api',
   '/kit',
+  '/c/{cluster}/reinstalled',
   '/certificate',
   '/sign-in',
   '/setup',

@@ -1,4 +1,5 @@
 import type { FastifyInstance } from 'fastify'
+import { createReinstallFollower } from './changes/reinstalled/follower.ts'
 import { followNodeAddress } from './changes/runs/execute/follow-address.ts'
 import { installPlugins } from './http/plugins/install.ts'
 import { installStaticWeb } from './http/plugins/static-web.ts'
@@ -73,6 +74,7 @@ function periodicJobsOf(services: Services): PeriodicJob[] {
   const { access, certificate, clock, drafts, log, notifications, recorder, registry, runs, service, versionKeeper } =
     services
   const learn = createEndpointDiscovery({ clock, log, service })
+  const followReinstalled = createReinstallFollower(services)
   const clockWatch = createClockJumpDetector(clock, () => registry.all().flatMap(nodeClockOffsets))
   async function followClock() {
     const jumpSec = clockWatch.takeJump()
@@ -114,6 +116,7 @@ function periodicJobsOf(services: Services): PeriodicJob[] {
     { everyMs: 4 * second, quietMs: idleIntervalMs, work: () => recorder.round() },
     { everyMs: 4 * second, quietMs: idleIntervalMs, work: () => services.backupRecorder.round() },
     { everyMs: 4 * second, quietMs: 4 * idleIntervalMs, work: () => services.settingsSaver.round() },
+    { everyMs: second, quietMs: idleIntervalMs, work: () => Promise.all(registry.all().map(followReinstalled)) },
     { everyMs: minute, work: () => runs.renewRootTickets() },
     { everyMs: minute, work: () => services.signIn.keepAlive() },
     { everyMs: 4 * second, quietMs: idleIntervalMs, work: () => services.ownData.check() },

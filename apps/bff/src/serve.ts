@@ -13,6 +13,7 @@ import { migrations } from './data/store/migrations/migrations.ts'
 import { loadSecretCipher } from './data/store/secret-cipher.ts'
 import { openCertificate } from './http/certificate/service.ts'
 import { openWebFiles } from './http/plugins/web-files.ts'
+import type { Restart } from './http/routes/setup-backup.ts'
 import { systemClock } from './runtime/clock.ts'
 import { createLog } from './runtime/log.ts'
 import { buildId } from './version.ts'
@@ -20,6 +21,7 @@ import { buildId } from './version.ts'
 /** The path of the built web app. In the bundle it is next to this code. */
 const builtWeb = import.meta.filename.endsWith('.js') ? 'web.db' : '../../web/dist/web.db'
 
+/** `steward` is replaced when the set-up restores a backup. */
 export type RunningServer = { steward: Steward; url: string }
 
 /** Shown in the terminal while Steward waits for its key. */
@@ -43,7 +45,11 @@ export async function serve(
   }
 }
 
-async function start(config: Config, onMissingKey: (notice: MissingKeyNotice) => void): Promise<RunningServer> {
+async function start(
+  config: Config,
+  onMissingKey: (notice: MissingKeyNotice) => void,
+  accessCode?: string,
+): Promise<RunningServer> {
   const log = createLog(config.logLevel)
   await removeBackupLeftovers(config.dataDir)
   const database = await openDatabase(config.dataDir, migrations, buildId())
@@ -75,8 +81,27 @@ async function start(config: Config, onMissingKey: (notice: MissingKeyNotice) =>
     await recovery.resolved()
     await recovery.app.close()
   }
-  const steward = await buildApp({ ...createDeps(), seal: loadSecretCipher(config.dataDir, config.keyFile) })
-  return { steward, url: await listen(steward.app, () => steward.close()) }
+  const restart: Restart = async (replaceData, code) => {
+    await steward.close()
+    await replaceData().catch((error: unknown) => log.error({ err: error }, 'the backup could not be restored'))
+    const next = await start({ ...config, port }, onMissingKey, code)
+    current = () => next.steward
+    const setupCode = next.steward.door.code()
+    log.warn(
+      setupCode === null
+        ? `The backup is restored. The read-only code: ${code}`
+        : `The code that opens the setup page: ${setupCode}`,
+    )
+  }
+  const seal = loadSecretCipher(config.dataDir, config.keyFile)
+  const steward = await buildApp({ ...createDeps(), seal, restart, accessCode })
+  let current = (): Steward => steward
+  return {
+    url: await listen(steward.app, () => steward.close()),
+    get steward() {
+      return current()
+    },
+  }
 }
 
 function urlOf(config: Config, port: number, secure: boolean): string {

@@ -35,6 +35,7 @@ import type { ServerCertificate } from './http/certificate/service.ts'
 import { cookies } from './http/plugins/cookies.ts'
 import type { WebFiles } from './http/plugins/web-files.ts'
 import { createRequestAuth } from './http/routes/auth.ts'
+import type { Restart } from './http/routes/setup-backup.ts'
 import { createReleaseChecker, type ReleaseChecker } from './outbound/internet/releases.ts'
 import { runsInContainerEngine } from './installation.ts'
 import { findServerAddress } from './runtime/server-address.ts'
@@ -83,6 +84,9 @@ export type AppDeps = {
   web: WebFiles | null
   /** Identifies this build to browsers that stay open during an upgrade. */
   build: string
+  restart?: Restart
+  /** The first read-only code, which the browser that has restored a backup already knows. */
+  accessCode?: string | undefined
 }
 
 /**
@@ -210,7 +214,15 @@ export async function createServices(deps: AppDeps) {
   clusters = () => registry.all()
   if (config.pve && !config.demoControlUrl) await connectFromEnvironment(registry, config.pve, clock)
   const boardTokens = await createBoardTokens({ clock, registry, store: storedBoards })
-  const settingsSaver = createSettingsSaver({ clock, log, clusters })
+  const settingsSaver = createSettingsSaver({
+    clock,
+    log,
+    clusters,
+    nodeFiles: async (cluster, node) =>
+      (await channel.provenNodes(cluster)).has(node)
+        ? ((await channel.ask(cluster, node, { name: 'node-files' }))?.output ?? '')
+        : null,
+  })
   const drafts = draftStore(database)
   const choices = choiceStore(database)
   const service = createConnectionService({
@@ -252,9 +264,11 @@ export async function createServices(deps: AppDeps) {
     () => registry.first() !== null,
     (code) => log.warn(`No cluster is connected any more. The code that opens the setup page: ${code}`),
   )
-  const terminal = createReadOnlyAccessCode((code) =>
-    // A warning, so that it is visible at any usual log level: the new code is shown nowhere else.
-    log.warn(`A new read-only code for when PVE can sign nobody in: ${code}`),
+  const terminal = createReadOnlyAccessCode(
+    (code) =>
+      // A warning, so that it is visible at any usual log level: the new code is shown nowhere else.
+      log.warn(`A new read-only code for when PVE can sign nobody in: ${code}`),
+    deps.accessCode,
   )
   const jar = cookies(certificate !== null || config.trustedProxy.length > 0)
   const { privateHosts } = config
@@ -336,7 +350,7 @@ type OwnSources = {
 /** Rule input from Steward itself. Some of it concerns no cluster and is reported with the first one. */
 const ownInput =
   ({ ownData, notifications, releases, devices, runs, pages }: OwnSources) =>
-  (cluster: string, isHome: boolean): Omit<InternalRuleInput, 'overload'> => ({
+  (cluster: string, isHome: boolean): Omit<InternalRuleInput, 'overload' | 'installations'> => ({
     failingTargets: isHome ? notifications.notifier.failing() : emptyInternalInput.failingTargets,
     newerVersions: isHome ? releases.newer() : emptyInternalInput.newerVersions,
     lockedDevices: isHome ? devices.locked() : emptyInternalInput.lockedDevices,

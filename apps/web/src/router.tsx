@@ -241,6 +241,7 @@ const pages = [
 const openPages = [
   openPage('sign-in', () => import('./pages/sign-in/SignInPage.tsx'), 'SignInPage', search.signInSearch),
   openPage('setup', () => import('./pages/setup/SetupPage.tsx'), 'SetupPage'),
+  openPage('c/$cluster/reinstalled', () => import('./pages/reinstalled/ReconnectPage.tsx'), 'ReconnectPage'),
   openPage('certificate', () => import('./pages/settings/certificate/CertificatePage.tsx'), 'CertificatePage'),
 ] as const
 

@@ -19,6 +19,7 @@ export const routes = {
 
   // initial setup, and adding a cluster later
   unlockSetup: { method: 'POST', path: '/api/setup/unlock' },
+  setUpFromBackup: { method: 'PUT', path: '/api/setup/backup' },
   probeAddress: { method: 'POST', path: '/api/connections/probe' },
   createConnection: { method: 'POST', path: '/api/connections' },
   listConnections: { method: 'GET', path: '/api/connections' },
@@ -43,6 +44,11 @@ export const routes = {
   readFirewall: { method: 'GET', path: '/api/clusters/:cluster/firewall' },
   readFirewallLog: { method: 'GET', path: '/api/clusters/:cluster/firewall/log' },
   checkFirewall: { method: 'GET', path: '/api/clusters/:cluster/firewall/check' },
+  readReinstallation: { method: 'GET', path: '/api/clusters/:cluster/reinstallation' },
+  reconnectNode: { method: 'POST', path: '/api/clusters/:cluster/reinstallation' },
+  readOwnAccess: { method: 'GET', path: '/api/clusters/:cluster/nodes/:node/own-access' },
+  renewOwnAccess: { method: 'POST', path: '/api/clusters/:cluster/nodes/:node/own-access' },
+  resumeNodeSchedules: { method: 'POST', path: '/api/clusters/:cluster/nodes/:node/resume-schedules' },
   listSavedSettings: { method: 'GET', path: '/api/clusters/:cluster/nodes/:node/saved-settings' },
   readSavedSettings: { method: 'GET', path: '/api/clusters/:cluster/nodes/:node/saved-settings/content' },
   saveNodeSettings: { method: 'POST', path: '/api/clusters/:cluster/nodes/:node/saved-settings' },

@@ -15,7 +15,7 @@ async function answer(env: Record<string, string>) {
   await close?.()
   close = null
   if (Object.keys(env).length === 0) return void process.send?.('')
-  const { steward, url } = await serve(env)
-  close = () => steward.close()
-  process.send?.(url)
+  const served = await serve(env)
+  close = () => served.steward.close()
+  process.send?.(served.url)
 }

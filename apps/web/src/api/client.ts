@@ -88,16 +88,17 @@ type Request = {
   body?: unknown
   /** Sent unchanged instead of a body. */
   file?: Blob
+  headers?: Record<string, string>
   signal?: AbortSignal | undefined
 }
 
 /** The only place that calls the server. Browsers let other sites send this header only after a preflight request. */
-export async function sendApiRequest<T>({ method, path, body, file, signal }: Request): Promise<T> {
+export async function sendApiRequest<T>({ method, path, body, file, headers: own, signal }: Request): Promise<T> {
   const refused = method === 'GET' && refusedReads.get(path)
   if (refused) throw refused
   const call = `${method} ${path}`
   const before = signIns
-  const headers: Record<string, string> = { 'x-steward': used ? userRequestMarker : backgroundRequestMarker }
+  const headers: Record<string, string> = { ...own, 'x-steward': used ? userRequestMarker : backgroundRequestMarker }
   used = false
   if (body !== undefined) headers['content-type'] = 'application/json'
   if (file) headers['content-type'] = 'application/octet-stream'

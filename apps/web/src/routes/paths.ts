@@ -80,6 +80,8 @@ export const paths = {
   rules: (cluster: string) => ({ to: '/c/$cluster/rules', params: { cluster } }) as const,
   permissions: (cluster: string) => ({ to: '/c/$cluster/permissions', params: { cluster } }) as const,
   signIn: (search: { cluster?: string; from?: string } = {}) => ({ to: '/sign-in', search }) as const,
+  /** Needs no sign-in: the former accounts are gone. */
+  reconnect: (cluster: string) => ({ to: '/c/$cluster/reinstalled', params: { cluster } }) as const,
   setup: () => ({ to: '/setup' }) as const,
   /** Needs no sign-in: a new phone opens it first. */
   certificate: () => ({ to: '/certificate' }) as const,

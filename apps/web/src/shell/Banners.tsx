@@ -91,12 +91,21 @@ function SaveBanner() {
 function ConnectionBanner({ cluster }: { cluster: string }) {
   const { t, locale } = useLocale()
   const now = useNow()
-  const connection = useCluster().clusterStatus?.connection
+  const { connection, reinstalled } = useCluster().clusterStatus ?? {}
   const admin = useIsClusterAdmin(cluster)
   if (!connection) return null
+  if (reinstalled?.isMember === false && connection.state !== 'away')
+    return (
+      <Banner kind="critical" end={<Link {...paths.reconnect(cluster)}>{t('shell:reconnect')}</Link>}>
+        {t('overview:head-reinstalled', { endpoint: cleanText(reinstalled.node, 63).plain })}
+      </Banner>
+    )
   switch (connection.state) {
     case 'connected':
-      return connection.changed ? <ChangedCertificate cluster={cluster} {...connection.changed} kind="stale" /> : null
+      // A reinstalled member is a problem of its own, and must not be trusted before it has joined.
+      return connection.changed && connection.changed.endpoint !== reinstalled?.node ? (
+        <ChangedCertificate cluster={cluster} {...connection.changed} kind="stale" />
+      ) : null
     case 'joined':
       return (
         <Banner kind="stale" end={admin && <Link {...paths.clusterSettings()}>{t('shell:bannerJoinedLink')}</Link>}>

@@ -31,10 +31,13 @@ export const replyTextPlaces: Partial<Record<RouteName, TextPlaces>> = {
   readGuestUpdates: {"obstacle":"message","last.says":"message","history.*.says":"message"},
   readHistory: {"problems.*":"problem"},
   readImageNews: {"trouble":"message"},
+  readOwnAccess: {"broken.*.title":"message","broken.*.reason":"message","paused.*.title":"message"},
   readRun: {"title":"message","told":"message","result.outcome":"message","result.unfinished.*.problem":"message","manual.title":"message","manual.says":"message","manual.risk":"message","checks.*":"check","steps.*.title":"message","steps.*.act.says":"message","steps.*.undo.says":"message","steps.*.wayBack.says":"message","steps.*.problem":"message","impact.says":"message","problem":"message","left":"message","changedSince.*.says":"message","asks.says":"message","cancels.says":"message","runs.*.title":"message","runs.*.told":"message","next.*.title":"message"},
   readSpace: {"growth.*.title":"message","growth.*.detail":"message","largest.*.title":"message","largest.*.detail":"message","proposals.*.title":"message","proposals.*.detail":"message","proposals.*.loss":"message","proposals.*.lossDetail":"message","notes.*":"message"},
   readStuck: {"":"stuck-verdict","stations.*":"stuck-station","forecast":"stuck-forecast"},
   readUpload: {"problem":"message"},
+  renewOwnAccess: {"broken.*.title":"message","broken.*.reason":"message","paused.*.title":"message"},
+  resumeNodeSchedules: {"broken.*.title":"message","broken.*.reason":"message","paused.*.title":"message"},
   saveSchedule: {"title":"message","paused.reason":"message","results.*.says":"message","problem":"message"},
   sendFile: {"problem":"message"},
 }

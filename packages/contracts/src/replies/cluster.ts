@@ -79,6 +79,10 @@ export const ClusterStatus = z.object({
   version: z.string().nullable().describe('The PVE version of the node that responded, e.g. "9.2.11".'),
   parts: z.array(SectionStatus).describe('Each part of the data, with its age and any error.'),
   connection: ConnectionState.describe('Whether the connection as a whole works.'),
+  reinstalled: z
+    .object({ node: z.string(), isMember: z.boolean() })
+    .exactOptional()
+    .describe('A node at whose address a new installation of PVE answers, which Steward cannot read yet.'),
   isStalled: z
     .literal(true)
     .exactOptional()

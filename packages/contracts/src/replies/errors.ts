@@ -11,7 +11,12 @@ export type ErrorCode = z.infer<typeof ErrorCode>
 export const RefusalKey = z
   .enum([
     'auditor-needed',
+    'backup-damaged',
     'backup-downloaded',
+    'backup-empty',
+    'backup-foreign',
+    'backup-newer',
+    'backup-password',
     'board-no-token',
     'board-token-excess',
     'board-token-foreign',
@@ -41,6 +46,7 @@ export const RefusalKey = z
     'nested-run',
     'no-address',
     'node-offline',
+    'node-renamed',
     'node-slow',
     'not-read-yet',
     'openid-answer',

@@ -1,4 +1,6 @@
 import { z } from 'zod'
+import { PlannedCall } from './connections.ts'
+import { TranslatableMessage } from './run-plans.ts'
 
 export const SavedCopy = z.object({
   installation: z.string().describe('Changes when PVE is installed again.'),
@@ -47,3 +49,36 @@ export const SavedNodeSettings = z
   })
   .describe('What a node needs after its boot disk has failed, with passwords masked; untrusted input.')
 export type SavedNodeSettings = z.infer<typeof SavedNodeSettings>
+
+export const Reinstallation = z.discriminatedUnion('state', [
+  z.object({ state: z.literal('none') }).describe('A cluster, or a single node whose installation Steward knows.'),
+  z.object({ state: z.literal('unreachable'), node: z.string(), address: z.string() }),
+  z.object({
+    state: z.literal('reinstalled'),
+    node: z.string(),
+    address: z.string(),
+    fingerprint: z.string().describe('Of the new certificate.'),
+    isConfirmed: z.boolean().describe("A user or Steward's installer has already vouched for this certificate."),
+    savedAt: z.number().nullable().describe("When the former installation's settings were last saved."),
+    calls: z.array(PlannedCall).describe('The calls that create the reading account.'),
+  }),
+])
+export type Reinstallation = z.infer<typeof Reinstallation>
+
+export const BrokenAccess = z.object({
+  kind: z.enum(['reading', 'restore-test', 'schedule', 'board', 'notifications', 'ssh', 'device']),
+  name: z.string().describe('Of the token, board, node or device.'),
+  title: TranslatableMessage.nullable().describe('Of a schedule.'),
+  isRenewable: z.boolean().describe('Whether `renewOwnAccess` repairs it.'),
+  reason: TranslatableMessage.nullable(),
+  error: z.string().nullable().describe('Why it could not be checked or renewed; untrusted input.'),
+})
+export type BrokenAccess = z.infer<typeof BrokenAccess>
+
+export const OwnAccess = z.object({
+  broken: z.array(BrokenAccess),
+  paused: z
+    .array(z.object({ id: z.int(), title: TranslatableMessage }))
+    .describe('The schedules that were paused because the node was reinstalled.'),
+})
+export type OwnAccess = z.infer<typeof OwnAccess>

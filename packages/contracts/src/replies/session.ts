@@ -71,6 +71,10 @@ export const ClusterChoice = z
     name: z.string(),
     reachable: z.boolean(),
     reading: ReadingMode.nullable(),
+    isReinstalled: z
+      .literal(true)
+      .exactOptional()
+      .describe('A single node with a new installation of PVE, which has to be connected again.'),
     news: RecentConnectionChange.nullable().describe(
       'Set if the cluster was recently added or pointed at another address, which users should know before they ' +
         'enter a password.',

@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { cluster, emptyResponse, password, realmName, userName, type Routes } from './fields.ts'
 
-const fingerprint = z.string().regex(/^([0-9A-F]{2}:){31}[0-9A-F]{2}$/)
+export const fingerprint = z.string().regex(/^([0-9A-F]{2}:){31}[0-9A-F]{2}$/)
 const credentials = z.object({ username: userName, realm: realmName, password, otp: z.string().max(64).optional() })
 
 const proof = z.union([
@@ -16,6 +16,13 @@ export const connections = {
     access: 'public',
     body: z.object({ code: z.string().min(1).max(64) }),
     response: emptyResponse,
+  },
+  setUpFromBackup: {
+    summary:
+      'During the initial setup, restore a backup and restart; its URL-encoded password goes into the header x-steward-password',
+    access: 'admin',
+    rawBody: 'application/octet-stream',
+    response: () => z.object({ code: z.string().describe('For `useTerminalCode`, once Steward has restarted.') }),
   },
   probeAddress: {
     summary: 'Fetch the certificate of a PVE node before connecting to it',

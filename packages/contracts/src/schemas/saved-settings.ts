@@ -1,5 +1,6 @@
 import { z } from 'zod'
-import { nodeParams, type Routes } from './fields.ts'
+import { fingerprint } from './connections.ts'
+import { cluster, nodeParams, password, type Routes } from './fields.ts'
 
 export const savedSettings = {
   listSavedSettings: {
@@ -23,5 +24,36 @@ export const savedSettings = {
     access: 'admin',
     params: nodeParams,
     response: (r) => r.SavedSettingsStatus,
+  },
+  readReinstallation: {
+    summary: 'Check whether a new installation of PVE answers for a single node',
+    access: 'admin',
+    params: cluster,
+    response: (r) => r.Reinstallation,
+  },
+  reconnectNode: {
+    summary: 'Trust the new installation of a single node, create Steward’s API token there, and sign in as root@pam',
+    access: 'admin',
+    params: cluster,
+    body: z.object({ fingerprint, password }),
+    response: (r) => r.CreateReadTokenReply,
+  },
+  readOwnAccess: {
+    summary: 'List which of Steward’s own tokens and connections a reinstallation has broken',
+    access: 'admin',
+    params: nodeParams,
+    response: (r) => r.OwnAccess,
+  },
+  renewOwnAccess: {
+    summary: 'Create the lost tokens of schedules, boards and restore tests again',
+    access: 'admin',
+    params: nodeParams,
+    response: (r) => r.OwnAccess,
+  },
+  resumeNodeSchedules: {
+    summary: 'Resume the schedules that were paused because a node was reinstalled',
+    access: 'admin',
+    params: nodeParams,
+    response: (r) => r.OwnAccess,
   },
 } as const satisfies Routes

@@ -29,6 +29,7 @@ const kinds: Readonly<Record<InputName, 'lasting' | 'passing' | 'context'>> = {
   goneStorages: 'lasting',
   guestConfigs: 'lasting',
   haResources: 'lasting',
+  installations: 'lasting',
   newestBackups: 'lasting',
   nodeHosts: 'lasting',
   nodeCertificates: 'lasting',

@@ -8,6 +8,7 @@ import type {
   QuorumStatus,
   GuestWithoutMetrics,
   NodeWithoutMetrics,
+  SaveFailure,
   StorageRow,
   TaskRow,
 } from '@steward/contracts'
@@ -279,6 +280,16 @@ export type RuleInput = {
   newerVersions: InputReading<readonly string[]>
   /** URLs on boards that are no guest's own page. `isOff`: a guest of the tile does not run. */
   tilePages: InputReading<readonly { tile: string; name: string; url: string; check: PageCheck; isOff: boolean }[]>
+  /** `reinstalledAt` is set until the node is rebuilt. `failure`: of saving its settings. */
+  installations: InputReading<
+    readonly {
+      node: string
+      isMember: boolean
+      isReadable: boolean
+      reinstalledAt: number | null
+      failure: SaveFailure | null
+    }[]
+  >
   /** Shared tablets that were locked because their key was copied. Only the first cluster gets this input. */
   lockedDevices: InputReading<readonly { id: string; name: string }[]>
   /** Problems with Steward's own data; a field is null if nothing is wrong. Only the first cluster gets this input. */
@@ -340,6 +351,7 @@ export type InternalRuleInput = Pick<
   | 'failingTargets'
   | 'newerVersions'
   | 'tilePages'
+  | 'installations'
   | 'lockedDevices'
   | 'ownData'
   | 'overload'

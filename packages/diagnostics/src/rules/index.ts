@@ -137,9 +137,11 @@ import { nodeMemoryOvercommitted } from './node/node-memory-overcommitted.ts'
 import { nodeMissingFromHosts } from './network/node-missing-from-hosts.ts'
 import { nodeOffline } from './node/node-offline.ts'
 import { nodeRebootedLately } from './node/node-rebooted-lately.ts'
+import { nodeReinstalled } from './node/node-reinstalled.ts'
 import { nodeReset } from './node/node-reset.ts'
 import { nodeRootFilling } from './node/node-root-filling.ts'
 import { nodeServiceDown } from './node/node-service-down.ts'
+import { nodeSettingsNotSaved } from './steward/node-settings-not-saved.ts'
 import { nodeStatisticsStalled } from './node/node-statistics-stalled.ts'
 import { nodeStatisticsUnknown } from './node/node-statistics-unknown.ts'
 import { nodeStoppedByChange } from './node/node-stopped-by-change.ts'
@@ -353,9 +355,11 @@ export const rules: readonly AnyRule[] = [
   nodeMissingFromHosts,
   nodeOffline,
   nodeRebootedLately,
+  nodeReinstalled,
   nodeReset,
   nodeRootFilling,
   nodeServiceDown,
+  nodeSettingsNotSaved,
   nodeStatisticsStalled,
   nodeStatisticsUnknown,
   nodeStoppedByChange,

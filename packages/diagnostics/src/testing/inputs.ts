@@ -131,6 +131,7 @@ export function inputsOf(values: Partial<RuleInput>): RuleInputs {
     'failingTargets',
     'newerVersions',
     'tilePages',
+    'installations',
     'lockedDevices',
     'ownData',
     'overload',

@@ -49,6 +49,12 @@ export const refusals = {
   'run-not-owner':
     'Only {{owner}} can do this, because the change belongs to that account. An API token does not count as its user.',
   'run-permissions': 'You lack the permissions in PVE that this change needs',
+  'backup-foreign': 'This is not a backup of Steward. Choose a file named steward-….backup.',
+  'backup-password': 'This is not the password of this backup',
+  'backup-damaged': 'The file is damaged or incomplete. Copy it again, or choose another backup.',
+  'backup-newer': 'A newer Steward wrote this backup. Update Steward, then try again.',
+  'backup-empty': 'This backup contains no cluster. Choose another one.',
+  'node-renamed': 'The new installation is {{found}}. To rebuild it, install PVE with the host name {{node}}.',
   'role-edited': 'The role {{role}} has other privileges than Steward gave it. Restore or remove it in PVE.',
   'schedule-cron': 'A cron expression needs five valid fields, such as 0 23 * * 1-5',
   'schedule-gone': 'Schedule not found',

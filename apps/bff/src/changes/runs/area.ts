@@ -25,6 +25,7 @@ import { createRestoreTestResults } from '../restore-tests/results.ts'
 import { createRestoreTestToken } from '../restore-tests/token.ts'
 import { createAccessCheck } from '../schedules/access.ts'
 import { createScheduleMonitor } from '../schedules/monitor.ts'
+import { createReinstalledSchedules } from '../schedules/reinstalled.ts'
 import { createScheduleService } from '../schedules/service.ts'
 import { createRecurringStartCheck } from '../schedules/start-check.ts'
 import { createDependentsOf } from './access-dependents.ts'
@@ -219,6 +220,7 @@ export async function createRuns(deps: Deps) {
     service,
     scheduleProblems,
     schedules,
+    reinstalledSchedules: createReinstalledSchedules({ clock, scheduler, tokens, checkAccess }),
     scheduleMonitor: monitor,
     renumberSchedules: () => scheduler.renumber(),
     restoreTests,

@@ -102,6 +102,15 @@ export function tokenPermissionsFor(
           ),
           ...(['snapshot', 'reboot'].includes(action.kind) && mayGrantOnStorages ? [auditor('/storage')] : []),
         ]
-  const used = Object.entries(roles).filter(([name]) => grants.some(({ role }) => role === name))
-  return { roles: Object.fromEntries(used), grants }
+  return { roles: rolesOfGrants(grants), grants }
+}
+
+/** Those of the granted roles that are Steward's own. */
+export function rolesOfGrants(grants: readonly Grant[]): TokenSpec['roles'] {
+  const forUpdates = [false, true].flatMap((isBefore9) => [
+    guestUpdateRole('guest-updates', isBefore9),
+    guestUpdateRole('guest-update-check', isBefore9),
+  ])
+  const all = [...Object.entries(roles), ...forUpdates]
+  return Object.fromEntries(all.filter(([name]) => grants.some(({ role }) => role === name)))
 }

@@ -10,7 +10,8 @@ const planLimitMs = 600_000
 export function installBodyTimeout(app: FastifyInstance) {
   app.addHook('onRequest', async ({ raw, routeOptions }) => {
     const hasBody = Number(raw.headers['content-length'] ?? 0) > 0 || raw.headers['transfer-encoding'] !== undefined
-    if (!hasBody || routeOptions.url === routes.sendFile.path) return
+    if (!hasBody || routeOptions.url === routes.sendFile.path || routeOptions.url === routes.setUpFromBackup.path)
+      return
     const timer = setTimeout(() => raw.destroy(), limitMs)
     const end = () => clearTimeout(timer)
     raw.once('end', end).once('close', end)

@@ -57,10 +57,12 @@ import { installOpenIdReturn } from './openid.ts'
 import { ownDataHandlers } from './own-data.ts'
 import { installPveNotificationsRoute } from './pve-notifications.ts'
 import { registerHandlers } from './register-handlers.ts'
+import { reinstalledHandlers } from './reinstalled.ts'
 import { runHandlers } from './runs.ts'
 import { savedSettingsHandlers } from './saved-settings.ts'
 import { scheduleHandlers } from './schedules.ts'
 import { sessionHandlers } from './session.ts'
+import { installSetupBackupRoute, type Restart } from './setup-backup.ts'
 import { firewallHandlers } from './firewall.ts'
 import { installBackupFileRoute, storageHandlers } from './storage.ts'
 import { summaryHandlers } from './summary.ts'
@@ -105,6 +107,7 @@ type Parts = {
   notifications: NotificationServices
   boards: BoardService
   embeds: BoardEmbedService
+  restart?: Restart
 }
 
 export async function installRoutes(app: FastifyInstance, parts: Parts): Promise<void> {
@@ -122,6 +125,7 @@ export async function installRoutes(app: FastifyInstance, parts: Parts): Promise
     ...summaryHandlers({ ...parts, store: history }),
     ...versionHandlers(parts),
     ...savedSettingsHandlers(parts),
+    ...reinstalledHandlers({ ...parts, openSession }),
     ...findingHandlers(parts),
     ...webPageHandlers(parts),
     ...worldFileHandlers(parts),
@@ -163,6 +167,7 @@ export async function installRoutes(app: FastifyInstance, parts: Parts): Promise
   installMetricsRoute(app, parts)
   installOpenApiRoute(app, parts)
   await installUploadRoute(app, parts)
+  await installSetupBackupRoute(app, parts)
   installHealth(app, parts)
 }
 

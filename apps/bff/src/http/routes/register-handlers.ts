@@ -15,7 +15,9 @@ export type Handler<N extends RouteName> = (
   context: HandlerContext,
 ) => Promise<Reply<N> | Buffer> | Reply<N> | Buffer
 /** These routes stream their response or body, and are registered separately. */
-type Streamed = 'live' | 'sendFile' | 'downloadBackupFile'
+const streamed = ['live', 'sendFile', 'downloadBackupFile', 'setUpFromBackup'] as const
+type Streamed = (typeof streamed)[number]
+const isStreamed = (name: RouteName): name is Streamed => streamed.some((other) => other === name)
 export type Handlers = { [N in Exclude<RouteName, Streamed>]: Handler<N> }
 
 /** Routes with a strict rate limit per IP address. Users rarely call them, so frequent calls suggest guessing. */
@@ -26,6 +28,7 @@ const strict = new Set<RouteName>([
   'makeReader',
   'updateConnection',
   'repinEndpoint',
+  'reconnectNode',
   'pasteToken',
   'probeAddress',
   'scanStorage',
@@ -56,7 +59,7 @@ const rateLimitOf = (name: RouteName) =>
 export function registerHandlers(app: FastifyInstance, handlers: Handlers) {
   const sentBodies = new WeakMap<FastifyRequest, unknown>()
   for (const name of Object.keys(handlers)) {
-    if (!isRouteName(name) || name === 'live' || name === 'sendFile' || name === 'downloadBackupFile') continue
+    if (!isRouteName(name) || isStreamed(name)) continue
     const schemas: { params?: unknown; query?: unknown; body?: unknown; response: unknown } = contract[name]
     app.route({
       method: routes[name].method,

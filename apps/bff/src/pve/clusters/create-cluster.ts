@@ -23,7 +23,7 @@ import type { FailureSources } from '../failures/sources.ts'
 import type { EventStreamHub } from '../live/hub.ts'
 import { createRunUpdatePublisher } from '../live/run-updates.ts'
 import type { ClusterPoller } from '../readers/cluster-poller.ts'
-import { createInstallations } from '../saved-settings/installations.ts'
+import { createInstallations, type Installations } from '../saved-settings/installations.ts'
 import { createConfirmedWebPages } from '../web-pages/confirmed-pages.ts'
 import type { PageMonitor } from '../web-pages/monitor.ts'
 import { guestPageId } from '../web-pages/targets.ts'
@@ -56,7 +56,7 @@ export type ClusterDeps = {
   /** Another connected cluster that this single node has joined. */
   joined(record: StoredConnection): { cluster: string; name: string } | null
   /** Rule input from Steward itself, in addition to the token's readings. */
-  own(cluster: string): InternalRuleInput
+  own(cluster: string): Omit<InternalRuleInput, 'installations'>
   renumbered(cluster: string): Promise<readonly RenumberedGuest[]>
   failureSources(cluster: string): FailureSources
   damagedBackups(cluster: string): Promise<DamagedBackups>
@@ -92,7 +92,7 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
   })
   const guestSince = (vmid: string) => identities.reused().get(vmid) ?? 0
   const webPages = await createConfirmedWebPages(id, deps.webPages, guestSince)
-  const installations = await createInstallations({
+  const installations: Installations = await createInstallations({
     clock,
     store: deps.savedSettings(id),
     onChange: () => pollers.all().forEach(publish),
@@ -124,7 +124,7 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
     backupHistory: deps.backupHistory,
     damagedBackups: () => damagedBackups,
     record: () => record,
-    own: () => deps.own(id),
+    own: () => ({ ...deps.own(id), installations: installations.ruleInput() }),
     renumbered: () => deps.renumbered(id),
     failureSources: deps.failureSources(id),
     ticketOf: (user) => deps.ticketOf(id, user),
@@ -152,7 +152,14 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
     statusOf(poller): ClusterStatus {
       const pollerStatus = poller.status()
       const connection = connectionState(record, { transport, joined: joined(), reading: pollerStatus.connection })
-      return { ...pollerStatus, connection, judgement: pollers.diagnosisOf(poller).judgement(), freeze: cluster.freeze }
+      const reinstalled = connection.state !== 'joined' && installations.sighted()
+      return {
+        ...pollerStatus,
+        ...(reinstalled && { reinstalled }),
+        connection,
+        judgement: pollers.diagnosisOf(poller).judgement(),
+        freeze: cluster.freeze,
+      }
     },
   })
 

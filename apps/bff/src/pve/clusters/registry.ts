@@ -29,7 +29,7 @@ export type ClusterRegistry = {
 export async function createClusterRegistry(
   given: Omit<ClusterDeps, 'joined' | 'own'> & {
     connections: ConnectionStore
-    own(cluster: string, isHome: boolean): Omit<InternalRuleInput, 'overload'>
+    own(cluster: string, isHome: boolean): Omit<InternalRuleInput, 'overload' | 'installations'>
   },
 ): Promise<ClusterRegistry> {
   const clusters = new Map<string, Cluster>()
@@ -37,7 +37,7 @@ export async function createClusterRegistry(
   const deps = { ...given, joined, own }
   let overload = emptyInternalInput.overload
 
-  function own(cluster: string): InternalRuleInput {
+  function own(cluster: string): Omit<InternalRuleInput, 'installations'> {
     if (cluster !== home()) return { ...given.own(cluster, false), overload: emptyInternalInput.overload }
     const value = findCapacityOverload(serverLoadOf([...clusters.values()]))
     // Keep the same object while the value is unchanged: rules rerun when their input's identity changes.
@@ -120,6 +120,7 @@ export async function createClusterRegistry(
           name: cluster.record.name,
           reading: cluster.record.reading,
           news: cluster.news(),
+          ...(cluster.installations.sighted()?.isMember === false && { isReinstalled: true as const }),
           reachable: cluster.transport.health().some((item) => item.state !== 'paused'),
         })),
     async stop() {

@@ -36,6 +36,8 @@ export async function connectFromEnvironment(registry: ClusterRegistry, pve: Non
     })
     return
   }
+  // The variables still describe an installation that a user has replaced since.
+  if (pve.token !== null && known.installations.isFormerToken(pve.token)) return
   const held = known.record.endpoints.find((item) => item.host === host && item.port === port)
   const others = known.record.endpoints.filter((item) => item !== held)
   const desired = { reading, token: pve.token, endpoints: [{ ...endpoint, node: held?.node ?? null }, ...others] }

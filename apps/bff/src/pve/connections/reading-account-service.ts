@@ -153,7 +153,10 @@ export function createReadingAccountService(
   }
 }
 
-async function signInAdmin(cluster: Cluster, { username, realm, password, otp }: Credentials): Promise<TicketResult> {
+export async function signInAdmin(
+  cluster: Pick<Cluster, 'transport'>,
+  { username, realm, password, otp }: Credentials,
+): Promise<TicketResult> {
   try {
     const result = await signIn(cluster.transport, { username, realm, password, ...(otp ? { otp } : {}) })
     if (result.kind === 'tfa')

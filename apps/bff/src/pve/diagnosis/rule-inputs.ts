@@ -34,6 +34,7 @@ export const newInputCache = (): InputCache => ({
 export const emptyInternalInput: InternalRuleInput = {
   failingTargets: { value: [], readAt: 0, call: 'seen by Steward' },
   newerVersions: { value: [], readAt: 0, call: 'asked by Steward' },
+  installations: { value: [], readAt: 0, call: 'seen by Steward' },
   tilePages: { value: [], readAt: 0, call: 'asked by Steward' },
   lockedDevices: { value: [], readAt: 0, call: 'seen by Steward' },
   ownData: { value: { fullFolder: null, backupFailure: null, rolledBackAt: null }, readAt: 0, call: 'seen by Steward' },

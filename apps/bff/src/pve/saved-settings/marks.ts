@@ -10,6 +10,8 @@ import type { InstallationMarks, NodeInstallation } from '../../data/store/table
 export const certificateAuthorityId = (issuer: string): string | null =>
   issuer.includes('O=PVE Cluster Manager CA') ? (/\bOU=([\w-]+)/.exec(issuer)?.[1] ?? null) : null
 
+export const hashToken = (token: string): string => createHash('sha256').update(token).digest('base64url').slice(0, 12)
+
 export async function readMarks(pve: Pick<PveReader, 'get'>, node: string, token: string): Promise<InstallationMarks> {
   const certificates = await pve.get('/nodes/{node}/certificates/info', { node })
   const named = (name: string) => certificates.find(({ filename }) => filename === name)
@@ -17,7 +19,7 @@ export async function readMarks(pve: Pick<PveReader, 'get'>, node: string, token
     authority: certificateAuthorityId(named('pve-root-ca.pem')?.subject ?? ''),
     certificate: named('pve-ssl.pem')?.fingerprint ?? null,
     serverId: (await pve.get('/nodes/{node}/subscription', { node })).serverid ?? null,
-    token: createHash('sha256').update(token).digest('base64url').slice(0, 12),
+    token: hashToken(token),
     isMember: (await pve.get('/cluster/status')).some(({ type }) => type === 'cluster'),
   }
 }

@@ -8,7 +8,7 @@ import {
   type SavedGuest,
   type SavedSettings,
 } from '@steward/pve-format'
-import type { PveReader } from '@steward/runbooks'
+import { isNodeFile, parseNodeFiles, type PveReader } from '@steward/runbooks'
 import { backupVerdict } from '@steward/verdicts'
 import { findOwnLocation } from '../clusters/own-location.ts'
 import { hasPrivilegeAt } from '../permissions/visibility.ts'
@@ -77,12 +77,21 @@ function guestsOf(poller: Poller, node: string): SavedGuest[] {
     }))
 }
 
-type Sources = { pve: Reader; poller: Poller; earlier: SavedSettings | null }
+/** While SSH access fails, the files keep their earlier content. */
+function ownFiles(output: string | null, earlier: SavedSettings | null): Pick<SavedSettings, 'files' | 'unread'> {
+  if (output === null) return { files: {}, unread: [] }
+  const { files, unread, isWhole } = parseNodeFiles(output)
+  if (isWhole) return { files, unread }
+  const carried = Object.entries(earlier?.files ?? {}).filter(([path]) => isNodeFile(path))
+  return { files: { ...Object.fromEntries(carried), ...files }, unread: [...unread, 'SSH'] }
+}
+
+type Sources = { nodeFiles: () => Promise<string | null>; pve: Reader; poller: Poller; earlier: SavedSettings | null }
 
 /** @throws SaveRefused rather than return settings that would displace better ones */
 export async function readSettings(
   node: string,
-  { pve, poller, earlier }: Sources,
+  { pve, poller, earlier, nodeFiles }: Sources,
 ): Promise<Omit<SavedSettings, 'installation' | 'savedAt'>> {
   const permissions = await pve.get('/access/permissions')
   const may = (path: string, privilege: string) => hasPrivilegeAt(permissions, path, privilege)
@@ -99,15 +108,16 @@ export async function readSettings(
     { node, guestsWithFirewall, earlier: earlier?.replies ?? {} },
   )
   const carried = Object.entries(earlier?.outputs ?? {}).filter(([command]) => report.failed.includes(command))
+  const bySsh = ownFiles(await nodeFiles(), earlier)
   const own = findOwnLocation(poller)
   return {
     node,
     version: (await pve.get('/nodes/{node}/version', { node })).version,
     clusterName: poller.readings().status?.find(({ type }) => type === 'cluster')?.name ?? null,
-    files: report.files,
+    files: { ...bySsh.files, ...report.files },
     outputs: { ...Object.fromEntries(carried), ...report.outputs },
     replies,
-    unread: [...report.failed, ...unread],
+    unread: [...report.failed, ...unread, ...bySsh.unread],
     guests,
     ownVmid: own.node === node ? own.vmid : null,
   }

@@ -20,7 +20,13 @@ export type SettingsSaver = {
   stop(): Promise<void>
 }
 
-type Deps = { clock: Clock; log: Log; clusters: () => readonly Cluster[] }
+type Deps = {
+  clock: Clock
+  log: Log
+  clusters: () => readonly Cluster[]
+  /** The output of the command `node-files`; null without SSH access. */
+  nodeFiles: (cluster: string, node: string) => Promise<string | null>
+}
 type Reader = Pick<PveReader, 'get'>
 type Work = {
   queue: PQueue
@@ -46,7 +52,7 @@ const reasonOf = (error: unknown): SaveFailure['reason'] =>
       : 'failed'
 
 /** Saves the settings of each node once a day, and within the hour when it has gained or lost a guest. */
-export function createSettingsSaver({ clock, log, clusters }: Deps): SettingsSaver {
+export function createSettingsSaver({ clock, log, clusters, nodeFiles }: Deps): SettingsSaver {
   const stop = new AbortController()
   const { signal } = stop
   const works = new WeakMap<Cluster, Work>()
@@ -89,7 +95,12 @@ export function createSettingsSaver({ clock, log, clusters }: Deps): SettingsSav
       const { id: installation } = await identify(cluster, node)
       const earlier = await installations.copies.newest(node, { installation })
       const pve = readerOf(cluster, () => work.requested.size === 0)
-      const settings = await readSettings(node, { pve, poller, earlier })
+      const settings = await readSettings(node, {
+        pve,
+        poller,
+        earlier,
+        nodeFiles: () => nodeFiles(cluster.record.id, node),
+      })
       const savedAt = unixSeconds(clock)
       if (!clusters().includes(cluster)) return
       await installations.copies.add({ ...settings, installation, savedAt })

@@ -45,8 +45,11 @@ export function createSetupGate(isDone: () => boolean, announce: (code: string) 
  */
 export type ReadOnlyAccessCode = { current(): string; use(typed: string): void }
 
-export function createReadOnlyAccessCode(announce: (code: string) => void): ReadOnlyAccessCode {
-  let code = generateAccessCode()
+export function createReadOnlyAccessCode(
+  announce: (code: string) => void,
+  first = generateAccessCode(),
+): ReadOnlyAccessCode {
+  let code = first
   return {
     current: () => code,
     use(typed) {

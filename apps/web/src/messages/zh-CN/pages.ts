@@ -19,6 +19,7 @@ import { node } from './pages/node.ts'
 import { nodeLog } from './pages/node-log.ts'
 import { nodes } from './pages/nodes.ts'
 import { notifications } from './pages/notifications.ts'
+import { reinstalled } from './pages/reinstalled.ts'
 import { ownData } from './pages/own-data.ts'
 import { palette } from './pages/palette.ts'
 import { permissions } from './pages/permissions.ts'
@@ -50,6 +51,7 @@ export const pages = {
   palette,
   about,
   causes,
+  reinstalled,
   ownData,
   firewall,
   guests,

@@ -1,7 +1,7 @@
 import type { NodeRow } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
 import { NodeActions } from '../../actions/index.ts'
-import { useNow } from '../../api/index.ts'
+import { useIsClusterAdmin, useNow } from '../../api/index.ts'
 import { nodeStateDisplay, useClusterId, useGuests } from '../../cluster/index.ts'
 import { formatDuration, formatDateTime, formatCount, formatSize } from '../../format/index.ts'
 import { useLocale, useT } from '../../messages/index.ts'
@@ -19,10 +19,12 @@ import {
 } from '../../ui/index.ts'
 import { toNodeLines } from './node-lines.ts'
 import { UpdateCount } from './node-summaries.tsx'
+import { SavedAt } from './SavedSettings.tsx'
 
 export function NodeHead({ node }: { node: NodeRow }) {
   const t = useT()
   const cluster = useClusterId()
+  const isAdmin = useIsClusterAdmin(cluster)
   const { mark, tone, word } = nodeStateDisplay(node, t)
   const hardware = [
     node.cpuModel?.replaceAll(/\((R|TM)\)| CPU| @.*| \d+-Core Processor| with .*/g, ''),
@@ -62,6 +64,18 @@ export function NodeHead({ node }: { node: NodeRow }) {
           { label: t('node:guests'), value: <GuestCount node={node} />, onPhone: true },
           { label: 'PVE', value: quoted(node.version) },
           { label: t('updates:title'), value: <UpdateCount node={node} /> },
+          ...(isAdmin
+            ? [
+                {
+                  label: t('reinstalled:saved'),
+                  value: (
+                    <Link {...paths.node(cluster, node.name, 'system')} className="link-quiet tap">
+                      <SavedAt node={node.name} />
+                    </Link>
+                  ),
+                },
+              ]
+            : []),
         ]}
       />
       <Remarks node={node} />

@@ -32,6 +32,7 @@ import { NodeGuests } from './NodeGuests.tsx'
 import { NodeHead } from './NodeHead.tsx'
 import { NodeKeyMetrics } from './NodeKeyMetrics.tsx'
 import { NodeTasks } from './NodeTasks.tsx'
+import { SavedSettingsSection } from './SavedSettings.tsx'
 import { ServicesSection } from './ServicesSection.tsx'
 import { SoftwareSection } from './SoftwareSection.tsx'
 import { NodeCharts } from './usage/NodeCharts.tsx'
@@ -176,6 +177,7 @@ function FromNode({ node, queries, tab }: TabProps & { tab: Exclude<NodeTab, 'su
       // The sections appear in order, so that a late response does not shift what is already shown.
       return (
         <SystemSettings node={node.name}>
+          <SavedSettingsSection node={node.name} />
           <ServicesSection queries={queries} node={name} name={node.name} />
           {queries.services.isFetched && <CertificatesSection queries={queries} node={name} />}
           {queries.services.isFetched && queries.certificates.isFetched && (

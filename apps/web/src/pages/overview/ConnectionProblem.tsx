@@ -8,7 +8,13 @@ import { Badge, ButtonLink, sanitizeInlineName, Section } from '../../ui/index.t
 import { FindingFrame } from '../findings/index.ts'
 
 /** A problem with the connection to the cluster, and how to solve it. All data below it is old. */
-export function ConnectionProblem({ connection }: { connection: ConnectionState }) {
+export function ConnectionProblem({
+  connection,
+  isReinstalled,
+}: {
+  connection: ConnectionState
+  isReinstalled: boolean
+}) {
   const t = useT()
   const cluster = useClusterId()
   if (connection.state === 'connected' || connection.state === 'connecting' || connection.state === 'joined')
@@ -30,6 +36,14 @@ export function ConnectionProblem({ connection }: { connection: ConnectionState 
         title={why(t, connection)}
         {...(mend && {
           action: <ButtonLink {...paths.mendCluster(cluster, mend)}>{t(`overview:to-mend-${mend}`)}</ButtonLink>,
+        })}
+        {...(isReinstalled && {
+          title: t('overview:why-reinstalled'),
+          action: (
+            <ButtonLink variant="primary" {...paths.reconnect(cluster)}>
+              {t('shell:reconnect')}
+            </ButtonLink>
+          ),
         })}
       />
     </Section>

@@ -68,7 +68,9 @@ function Known({
   const isOld = isStale || cluster.connection.state !== 'connected'
   const { worst, problem } = headline
   const { grave, notices } = useMemo(() => openProblems(found ?? [], minute), [found, minute])
-  const others = grave.filter(({ id }) => id !== problem?.id)
+  const isReinstalled = headline.key === 'reinstalled'
+  // What was wrong with the former installation no longer matters.
+  const others = isReinstalled ? [] : grave.filter(({ id }) => id !== problem?.id)
   const { unchecked } = cluster.judgement
   const brief = problem !== null || others.length + unchecked.length > 0
   return (
@@ -76,7 +78,7 @@ function Known({
       <OverviewHeadline headline={headline} readAt={readAt} isStale={isStale} clusterData={clusterData} />
       <SpiritLevel worst={worst} label={t(`overview:${levels[worst]}`)} />
       <ActiveRuns />
-      <ConnectionProblem connection={cluster.connection} />
+      <ConnectionProblem connection={cluster.connection} isReinstalled={isReinstalled} />
       {/* One boundary: parts that appeared one by one would move the buttons below them while the user taps. */}
       <Suspense fallback={<Loading rows={6} />}>
         <div className={isOld ? 'text-ink-3' : undefined}>

@@ -11,6 +11,7 @@ const isOld: ReadonlySet<Headline['key']> = new Set([
   'slow',
   'service',
   'certificate',
+  'reinstalled',
   'token',
   'waiting',
   'joined',

@@ -32,6 +32,7 @@ export type Headline = {
     | 'slow'
     | 'service'
     | 'certificate'
+    | 'reinstalled'
     | 'token'
     | 'waiting'
     | 'joined'
@@ -68,6 +69,8 @@ export function headlineOf(cluster: ClusterStatus, { findings, now, isStale }: K
   const { connection, judgement } = cluster
   if (connection.state === 'away')
     return connection.cause === 'slow' ? say('slow', 'unknown') : say(connection.cause ? 'service' : 'away', 'critical')
+  if (cluster.reinstalled?.isMember === false)
+    return say('reinstalled', 'critical', { endpoint: cluster.reinstalled.node })
   if (connection.state === 'certificate-changed')
     return say('certificate', 'critical', { endpoint: connection.endpoint })
   if (connection.state === 'token-refused') return say('token', 'critical')

@@ -8,6 +8,7 @@ import { paths } from '../../routes/index.ts'
 import { PlainPage } from '../../shell/index.ts'
 import { Button, SpiritLevel, PageHead, Section, TextField } from '../../ui/index.ts'
 import { AddConnection } from './AddConnection.tsx'
+import { RestoreBackup } from './RestoreBackup.tsx'
 
 export function SetupPage() {
   const t = useT()
@@ -15,12 +16,27 @@ export function SetupPage() {
   const session = useQuery(apiQuery('readSession'))
   // The last page of the setup stays when the session says that it is done.
   const [isOpen, setOpen] = useState(false)
+  const [hasBackup, setHasBackup] = useState(false)
   if (!isOpen && session.data?.setup === 'open') setOpen(true)
   return (
     <PlainPage>
-      <PageHead title={t('setup:title')} size="headline" lead={t('setup:lead')} />
+      <PageHead
+        title={t('setup:title')}
+        size="headline"
+        lead={t(hasBackup ? 'reinstalled:restoreLead' : 'setup:lead')}
+      />
       <SpiritLevel worst="fine" />
-      {isOpen ? (
+      {session.data?.setup === 'open' && !hasBackup && (
+        <p className="flex flex-wrap items-center gap-x-3 gap-y-2 pb-5 text-sm text-ink-2">
+          {t('reinstalled:restoreOffer')}
+          <Button size="small" onClick={() => setHasBackup(true)}>
+            {t('reinstalled:restoreTitle')}
+          </Button>
+        </p>
+      )}
+      {hasBackup ? (
+        <RestoreBackup onBack={() => setHasBackup(false)} />
+      ) : isOpen ? (
         <AddConnection
           before={1}
           installed={session.data?.setupNode}

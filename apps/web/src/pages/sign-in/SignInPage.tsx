@@ -1,19 +1,20 @@
 import type { Session, SessionState } from '@steward/contracts'
 import { useQuery, useQueryClient } from '@tanstack/react-query'
 import { getRouteApi, Navigate, useRouter } from '@tanstack/react-router'
-import { type FormEvent, useState } from 'react'
-import { api, basePath, apiQuery, refreshSession, toApiError, useCrossTabSignIn, useSubmit } from '../../api/index.ts'
-import { currentCluster, ErrorNotice, FormError } from '../../cluster/index.ts'
+import { useState } from 'react'
+import { basePath, apiQuery, refreshSession, toApiError, useCrossTabSignIn } from '../../api/index.ts'
+import { currentCluster, ErrorNotice } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { PlainPage } from '../../shell/index.ts'
-import { Button, SpiritLevel, Loading, Notice, PageHead, Section, TextField } from '../../ui/index.ts'
+import { Button, ButtonLink, SpiritLevel, Loading, Notice, PageHead, Section } from '../../ui/index.ts'
 import { sessionAccessLevel } from './access-of.ts'
 import type { PrefilledAccount } from './DemoAccounts.tsx'
 import { EnterDemo } from './EnterDemo.tsx'
 import { OpenIdReturn } from './OpenId.tsx'
 import { PasswordForm } from './PasswordForm.tsx'
 import { type Challenge, SecondFactorForm } from './SecondFactorForm.tsx'
+import { TerminalCode } from './TerminalCode.tsx'
 
 const route = getRouteApi('/sign-in')
 
@@ -84,6 +85,14 @@ export function SignInPage() {
       {state.isFetchedAfterMount && (
         <SignedInAlready state={state.data} cluster={requested} onEnter={() => enterAt(from, cluster)} />
       )}
+      {clusters.some(({ id, isReinstalled }) => id === cluster && isReinstalled) && (
+        <div className="grid justify-items-start gap-3 pb-6">
+          <Notice tone="critical">{t('reinstalled:signInNotice')}</Notice>
+          <ButtonLink variant="primary" {...paths.reconnect(cluster)}>
+            {t('shell:reconnect')}
+          </ButtonLink>
+        </div>
+      )}
       {state.data.replaced && <Notice>{t('session:replaced')}</Notice>}
       {demo && !challenge && <EnterDemo demo={demo} cluster={cluster} onDone={enter} onFill={setFilled} />}
       <Section label={challenge ? t('session:confirm') : t('session:account')}>
@@ -106,7 +115,7 @@ export function SignInPage() {
         )}
       </Section>
       <Section label={t('session:terminalTitle')}>
-        <TerminalCode onDone={enter} />
+        <TerminalCode lead={t('session:terminalLead')} action={t('session:terminalOpen')} onDone={enter} />
       </Section>
       <Section label={t('session:ways')}>
         <p className="text-sm text-ink-2 max-w-[68ch]">{t('session:webauthn')}</p>
@@ -129,38 +138,5 @@ function SignedInAlready({ state: { session }, cluster, onEnter }: AlreadyProps)
         <Button onClick={() => void onEnter()}>{t('session:alreadyOpen')}</Button>
       </span>
     </Notice>
-  )
-}
-
-/** The alternative when PVE cannot authenticate anyone. */
-function TerminalCode({ onDone }: { onDone: (session: Session) => Promise<void> }) {
-  const t = useT()
-  const [code, setCode] = useState('')
-  const submit = useSubmit(async () => {
-    const reply = await api.useTerminalCode({ body: { code: code.trim() } })
-    if (reply.kind === 'signed-in') await onDone(reply.session)
-  })
-  const onSubmit = (event: FormEvent) => {
-    event.preventDefault()
-    if (!submit.busy && code.trim() !== '') submit.run()
-  }
-  return (
-    <form className="grid content-start gap-4 max-w-120" onSubmit={onSubmit}>
-      <p className="text-sm text-ink-2">{t('session:terminalLead')}</p>
-      <TextField
-        label={t('session:terminalCode')}
-        mono
-        autoCapitalize="none"
-        spellCheck={false}
-        value={code}
-        onChange={(event) => setCode(event.target.value)}
-      />
-      <FormError error={submit.error} />
-      <div className="flex flex-wrap items-center gap-2">
-        <Button type="submit" busy={submit.busy}>
-          {t('session:terminalOpen')}
-        </Button>
-      </div>
-    </form>
   )
 }

@@ -2,3 +2,4 @@ export { CredentialFields, type Credentials, useTypedUser } from './CredentialFi
 export { OpenIdAddress } from './OpenId.tsx'
 export { proposeUser } from './proposed-user.ts'
 export { SignInDialog } from './SignInDialog.tsx'
+export { TerminalCode } from './TerminalCode.tsx'

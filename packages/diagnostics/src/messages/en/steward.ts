@@ -38,6 +38,23 @@ export const steward = {
   'steward-backup-failed.says': 'Steward’s nightly backup failed',
   'steward-backup-failed.detail': 'Steward keeps the earlier copies and retries every hour. Error: {{answer}}',
   'steward-backup-failed.cost': 'Recent settings and history are in no backup',
+  'node-reinstalled.title': 'Node reinstalled',
+  'node-reinstalled.says': '{{node}} was reinstalled',
+  'node-reinstalled.detail': 'Steward has the settings of the former installation, and can rebuild the node from them',
+  'node-reinstalled.detail_member': 'A new installation of PVE answers at its address, and has not joined the cluster',
+  'node-reinstalled.detail_alone':
+    'A new installation of PVE answers at its address. Steward sends nothing there until you confirm its certificate.',
+  'node-reinstalled.cost': 'Its guests, storages and jobs stay missing',
+  'node-settings-not-saved.title': 'Node settings not saved',
+  'node-settings-not-saved.says': 'The settings of {{node}} have not been saved for days',
+  'node-settings-not-saved.detail':
+    'A request to the node fails. Steward keeps the earlier copies and retries every hour.',
+  'node-settings-not-saved.detail_storage-hangs': 'A storage of the node hangs, and would block its report',
+  'node-settings-not-saved.detail_incomplete':
+    'Files are missing from the node’s report. Steward keeps the earlier copies.',
+  'node-settings-not-saved.detail_forbidden':
+    'Steward’s API token needs Sys.Audit on the node and VM.Audit on all guests',
+  'node-settings-not-saved.cost': 'If its boot disk fails, recent guests and settings cannot be rebuilt',
   'steward-data-rolled-back.title': 'Steward’s data rolled back',
   'steward-data-rolled-back.says': 'Steward’s data has gone back to an earlier state',
   'steward-data-rolled-back.detail': 'A backup, an earlier version or a snapshot of Steward was restored',

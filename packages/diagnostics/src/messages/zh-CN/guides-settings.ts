@@ -139,6 +139,11 @@ export const guidesSettings = translationOf<typeof english>()({
   'fix-steward-backup.title': '检查备份目录',
   'fix-steward-backup.steps':
     '打开设置、Steward 备份，查看目录和错误。\n确认目录已挂载、可写入且有可用空间。\n点击“重试”。',
+  'rebuild-node.title': '重建节点',
+  'rebuild-node.steps':
+    '在节点本机上核对新证书。如果无人重装过它，则是另一台机器占用了其地址。\n打开重建页面并检查其计划。\n如果该节点本就应从空白开始，请忽略此问题。',
+  'save-node-settings.title': '排除原因后重新保存',
+  'save-node-settings.steps': '打开节点的“系统”标签页查看错误。\n排除其原因。\n点击“立即保存”。',
   'review-steward-rollback.title': '检查设置和计划的操作',
   'review-steward-rollback.steps':
     '打开设置、Steward 备份，查看需要重新配对的设备。\n检查已计划和未完成的操作，这些操作可能已经执行。\n重新进行之后所做的设置，然后关闭此提示。',

@@ -47,6 +47,7 @@ export const schedule = {
     'You may not grant permissions to a token. The schedule stays paused until an administrator has run the commands shown.',
   'schedule.never': 'This time never occurs',
   'schedule.permission-lost': '{{user}} lacks {{privilege}} on {{path}}',
+  'schedule.node-reinstalled': '{{node}} was reinstalled. Resume the schedule once its guests are back.',
   'schedule.token-refused':
     'PVE no longer accepts the API token {{user}}. Edit and save the schedule to get a new one.',
   'schedule.owner-gone': 'The user {{user}} is disabled, expired or removed',

@@ -45,6 +45,7 @@ export const schedule = translationOf<typeof english>()({
   'schedule.needs-admin': '你无权为令牌授予权限。在管理员运行所示命令之前，计划任务保持暂停。',
   'schedule.never': '该时间永远不会出现',
   'schedule.permission-lost': '{{user}} 缺少 {{path}} 上的 {{privilege}}',
+  'schedule.node-reinstalled': '{{node}} 已重装。请在其客户机恢复后再恢复此计划任务。',
   'schedule.token-refused': 'PVE 不再接受 API 令牌 {{user}}。请编辑并保存计划任务以获取新令牌。',
   'schedule.owner-gone': '用户 {{user}} 已禁用、已过期或已删除',
   'schedule.unconfirmed': '未开始：root@pam 尚未确认 {{names}}。请编辑并保存计划任务以确认。',

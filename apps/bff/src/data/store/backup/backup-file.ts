@@ -19,6 +19,16 @@ const headBytes = magic.length + saltBytes + nonceBytes
 const keyBytes = 65
 const gzipStart = Buffer.from([0x1f, 0x8b, 0x08, 0x00])
 
+/** A file that cannot be restored. */
+export class BackupRefused extends DataError {
+  readonly reason: 'foreign' | 'password' | 'damaged' | 'newer' | 'empty'
+
+  constructor(reason: BackupRefused['reason'], message: string) {
+    super(reason === 'damaged' ? reason : 'other', message)
+    this.reason = reason
+  }
+}
+
 const deriveKey = (password: string, salt: Buffer) =>
   new Promise<Buffer>((resolve, reject) =>
     scrypt(password, salt, 32, (error, key) => (error ? reject(error) : resolve(key))),
@@ -69,9 +79,13 @@ export async function decodeBackup(
 ): Promise<Buffer> {
   const unreadable = (error: unknown) =>
     new DataError('other', `${file} cannot be read (${errorCode(error)}). Check the path and its permissions.`)
-  const damaged = new DataError('damaged', `${file} is damaged or incomplete. Copy it again, or use another backup.`)
+  const damaged = new BackupRefused(
+    'damaged',
+    `${file} is damaged or incomplete. Copy it again, or use another backup.`,
+  )
   const { size, head, tag } = await readEnds(file).catch((error: unknown) => Promise.reject(unreadable(error)))
-  if (!head.subarray(0, magic.length).equals(magic)) throw new DataError('other', `${file} is not a Steward backup.`)
+  if (!head.subarray(0, magic.length).equals(magic))
+    throw new BackupRefused('foreign', `${file} is not a Steward backup.`)
   if (size <= head.length + tagBytes) throw damaged
   const decipher = (await findDecipher(head, passwords)).setAuthTag(tag)
   let keyLine = Buffer.alloc(0)
@@ -106,5 +120,5 @@ async function findDecipher(head: Buffer, passwords: readonly string[]) {
     const create = () => createDecipheriv('aes-256-gcm', key, nonce)
     if (create().update(head.subarray(headBytes)).equals(gzipStart)) return create()
   }
-  throw new DataError('other', 'The password is wrong, or the file is damaged.')
+  throw new BackupRefused('password', 'The password is wrong, or the file is damaged.')
 }

@@ -4,7 +4,7 @@ import type { DataRollback } from '@steward/contracts'
 import SQLite from 'better-sqlite3'
 import { appliedMigrations } from '../database.ts'
 import { canDecryptSecrets, reencryptSecrets } from '../encrypted-values.ts'
-import { DataError, withFileErrorsExplained } from '../file-errors.ts'
+import { withFileErrorsExplained } from '../file-errors.ts'
 import {
   chownToDataOwner,
   keyPath,
@@ -18,7 +18,7 @@ import {
 import { findDatabaseCorruption, hasTable } from '../integrity.ts'
 import { migrations } from '../migrations/migrations.ts'
 import { formatKeyFile, readKeyFile, createSecretCipher } from '../secret-cipher.ts'
-import { decodeBackup } from './backup-file.ts'
+import { BackupRefused, decodeBackup } from './backup-file.ts'
 import { replaceDatabase, withDataLocked } from './replace-data.ts'
 import { markRestored } from './rollback-record.ts'
 
@@ -31,6 +31,8 @@ type RestoreOptions = {
   file: string
   /** Called once the data is known not to be in use. The first password that fits is used. */
   passwords: () => Promise<readonly string[]>
+  /** This release continues with the data at once, and needs a cluster in it. */
+  isForSetup?: boolean
 }
 
 /** Where the backup's key is staged until the database has been replaced. */
@@ -40,15 +42,23 @@ const stagedKeyPath = (place: DataLocation) => `${keyPath(place)}.restoring`
  * Replaces the data with a backup. Everything is prepared and verified first; renaming the database is the commit
  * point.
  */
-export function restoreBackup(place: DataLocation, { file, passwords }: RestoreOptions): Promise<RestoreResult> {
-  return withDataLocked(place, async (prepared) => {
-    const key = await decodeBackup(file, await passwords(), (database) => writePrivateFile(prepared, database))
-    const present = readKeyFile(keyPath(place))
-    const isSame = typeof present !== 'string' && present.equals(key)
-    // A separate key file is managed by the administrator and often read-only, so the restored data is re-encrypted
-    // with its key.
-    const keptKey = place.keyFile !== null && typeof present !== 'string' && !isSame ? present : null
-    const rollback = prepare(prepared, { file, key, keptKey })
+export const restoreBackup = (place: DataLocation, options: RestoreOptions): Promise<RestoreResult> =>
+  withDataLocked(place, async (prepared) => (await prepareRestore(place, prepared, options))())
+
+/** Unpacks and checks a backup. The returned function replaces the data, which must be locked and closed by then. */
+export async function prepareRestore(
+  place: DataLocation,
+  prepared: string,
+  { file, passwords, isForSetup = false }: RestoreOptions,
+): Promise<() => Promise<RestoreResult>> {
+  const key = await decodeBackup(file, await passwords(), (database) => writePrivateFile(prepared, database))
+  const present = readKeyFile(keyPath(place))
+  const isSame = typeof present !== 'string' && present.equals(key)
+  // A separate key file is managed by the administrator and often read-only, so the restored data is re-encrypted
+  // with its key.
+  const keptKey = place.keyFile !== null && typeof present !== 'string' && !isSame ? present : null
+  const rollback = prepare(prepared, { file, key, keptKey, isForSetup })
+  return async () => {
     if (isSame || keptKey) return { rollback, beside: await replaceDatabase(place, prepared) }
     const keyDirectory = dirname(keyPath(place))
     let beside: string | null
@@ -61,19 +71,23 @@ export function restoreBackup(place: DataLocation, { file, passwords }: RestoreO
     }
     await withFileErrorsExplained(keyDirectory, () => useStagedKey(place))
     return { rollback, beside }
-  })
+  }
 }
 
-function prepare(prepared: string, { file, key, keptKey }: { file: string; key: Buffer; keptKey: Buffer | null }) {
+type Unpacked = { file: string; key: Buffer; keptKey: Buffer | null; isForSetup: boolean }
+
+function prepare(prepared: string, { file, key, keptKey, isForSetup }: Unpacked) {
   const sqlite = new SQLite(prepared)
   try {
     // Earlier releases did not check the database before they backed it up.
     const damage = findDatabaseCorruption(sqlite) ?? (hasTable(sqlite, 'settings') ? null : 'it is empty')
     if (damage !== null)
-      throw new DataError('damaged', `The database in ${file} is damaged (${damage}). Restore an earlier backup.`)
+      throw new BackupRefused('damaged', `The database in ${file} is damaged (${damage}). Restore an earlier backup.`)
     // A newer release may have sealed values that this one does not know.
-    if (keptKey && appliedMigrations(sqlite).some((name) => !(name in migrations)))
-      throw new DataError('other', `${file} was written by a newer Steward. Install that version, then restore it.`)
+    if ((keptKey || isForSetup) && appliedMigrations(sqlite).some((name) => !(name in migrations)))
+      throw new BackupRefused('newer', `${file} was written by a newer Steward. Install that version, then restore it.`)
+    if (isForSetup && !sqlite.prepare('select 1 from connections where reading is not null').get())
+      throw new BackupRefused('empty', `${file} contains no cluster.`)
     sqlite.pragma('journal_mode = DELETE')
     sqlite.pragma('secure_delete = ON')
     return sqlite.transaction(() => {

@@ -27,6 +27,10 @@ export type NodeInstallation = {
   /** The installation that a rebuild brings back. */
   former: string | null
   needsRebuild: boolean
+  /** The time of the reinstallation for which schedules have been paused. */
+  schedulesPausedFor?: number | undefined
+  /** Hashes of the reading tokens that ended with former installations. */
+  formerTokens?: readonly string[]
   savedAt: number | null
   /** The VMIDs in the last copy. */
   guests: readonly number[]

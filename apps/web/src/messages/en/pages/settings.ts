@@ -167,6 +167,7 @@ export const settings = {
   'action-channel-host-key': 'SSH host key confirmed',
   'action-channel-proof': 'SSH access tested',
   'action-channel-removed': 'SSH access removed',
+  'action-token-renewed': 'API token renewed',
   'action-freeze': 'changes paused',
   'action-thaw': 'changes resumed',
   'action-sign-in-refused': 'sign-in refused',

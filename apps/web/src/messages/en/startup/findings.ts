@@ -186,6 +186,7 @@ export const findings = {
   'part-plannedChanges': 'Planned changes',
   'part-ownData': 'Steward’s own data',
   'part-overload': 'Steward’s limits',
+  'part-installations': 'saved settings',
   'part-tilePages': 'web pages on household boards',
   'part-lockedDevices': 'Devices of household boards',
   'part-failingTargets': 'Notification targets',

@@ -91,6 +91,8 @@ export const overview = {
   'head-so-far': 'No problems so far',
   'head-away': 'Cluster unreachable',
   'head-certificate': 'Certificate of {{endpoint}} changed',
+  'head-reinstalled': '{{endpoint}} was reinstalled',
+  'why-reinstalled': 'Confirm its new certificate, then rebuild it from its saved settings',
   'head-slow': 'PVE is slow to answer',
   'head-service': 'PVE answers, but one of its services is down',
   'head-token': 'API token rejected',

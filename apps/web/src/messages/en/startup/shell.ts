@@ -74,6 +74,7 @@ export const shell = {
   bannerJoined: 'This node has joined {{cluster}}, which is already in Steward. Remove this connection.',
   bannerJoinedLink: 'Clusters',
   bannerToken: 'API token rejected since {{time}}',
+  reconnect: 'Connect again',
   bannerTokenLink: 'Replace token',
   bannerWaiting: 'Data is updated only while a user is signed in',
   bannerConnecting: 'Loading cluster data',

@@ -165,6 +165,7 @@ export const settings = translationOf<typeof english>()({
   'action-channel-host-key': '确认 SSH 主机密钥',
   'action-channel-proof': '测试节点 SSH 访问',
   'action-channel-removed': '删除节点 SSH 访问',
+  'action-token-renewed': '已更新 API 令牌',
   'action-freeze': '暂停所有操作',
   'action-thaw': '恢复操作',
   'action-sign-in-refused': '登录被拒绝',

@@ -181,6 +181,7 @@ export const findings = translationOf<typeof english>()({
   'part-plannedChanges': '计划的操作',
   'part-ownData': 'Steward 自身的数据',
   'part-overload': 'Steward 的上限',
+  'part-installations': '已保存的设置',
   'part-tilePages': '家庭看板上的网页',
   'part-lockedDevices': '家庭看板设备',
   'part-failingTargets': '通知目标',

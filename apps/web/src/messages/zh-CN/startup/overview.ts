@@ -82,6 +82,8 @@ export const overview = translationOf<typeof english>()({
   'head-so-far': '目前没有发现问题',
   'head-away': '无法连接集群',
   'head-certificate': '{{endpoint}} 的证书已变更',
+  'head-reinstalled': '{{endpoint}} 已重装',
+  'why-reinstalled': '请确认其新证书，然后根据已保存的设置重建',
   'head-slow': 'PVE 响应缓慢',
   'head-service': 'PVE 有响应，但有服务已停止',
   'head-token': 'API 令牌被拒绝',

@@ -72,6 +72,7 @@ export const shell = translationOf<typeof english>()({
   bannerJoined: '该节点已加入 {{cluster}}，该集群已在 Steward 中。请删除此连接。',
   bannerJoinedLink: '集群',
   bannerToken: 'API 令牌自 {{time}} 起被拒绝',
+  reconnect: '重新连接',
   bannerTokenLink: '更换令牌',
   bannerWaiting: '仅在有用户登录时更新数据',
   bannerConnecting: '正在加载集群数据',

@@ -1,0 +1,70 @@
+import type { RunRecord } from '@steward/runbooks'
+import { z } from 'zod'
+import type { NodeInstallation } from '../../data/store/tables/saved-settings.ts'
+import type { Cluster } from '../../pve/clusters/cluster.ts'
+import type { ConnectionService } from '../../pve/connections/service.ts'
+import { reinstalledAt } from '../../pve/saved-settings/installations.ts'
+import type { SettingsSaver } from '../../pve/saved-settings/saver.ts'
+import { createSightings, endpointOf } from '../../pve/saved-settings/sightings.ts'
+import type { Clock } from '../../runtime/clock.ts'
+import type { Runs } from '../runs/area.ts'
+
+type Deps = {
+  clock: Clock
+  runs: Pick<Runs, 'executor' | 'store' | 'reinstalledSchedules'>
+  service: Pick<ConnectionService, 'takeIn'>
+  settingsSaver: Pick<SettingsSaver, 'saveNow'>
+}
+
+const rebuildId: string = 'node-rebuild'
+const RebuildInput = z.object({ node: z.string() })
+
+export const hasRebuilt = (
+  run: Pick<RunRecord, 'cluster' | 'state' | 'input' | 'endedAt'>,
+  cluster: string,
+  { node, since }: Pick<NodeInstallation, 'node' | 'since'>,
+): boolean =>
+  run.cluster === cluster &&
+  run.state === 'succeeded' &&
+  RebuildInput.safeParse(run.input).data?.node === node &&
+  (run.endedAt ?? 0) >= since
+
+/** Follows reinstalled nodes from their first sign to the end of their rebuild. */
+export function createReinstallFollower({
+  clock,
+  runs,
+  service,
+  settingsSaver,
+}: Deps): (cluster: Cluster) => Promise<void> {
+  const look = createSightings(clock)
+  /** Searching the runs is slow, and a problem that is ignored stays for good. */
+  let searched = new WeakSet<NodeInstallation>()
+  runs.executor.onSettled(({ runbook }) => {
+    if (runbook === rebuildId) searched = new WeakSet()
+  })
+
+  async function follow(cluster: Cluster, known: NodeInstallation): Promise<void> {
+    const { installations, record } = cluster
+    const { node } = known
+    const at = reinstalledAt(known)
+    if (at === null) return
+    if (known.schedulesPausedFor !== at && (await runs.reinstalledSchedules.pause(cluster, known)))
+      await installations.update(node, { schedulesPausedFor: at })
+    if (known.sightedAt !== null || searched.has(known)) return
+    searched.add(known)
+    if ((await runs.store.ofRunbooks([rebuildId])).some((run) => hasRebuilt(run, record.id, known))) {
+      await installations.update(node, { needsRebuild: false })
+      // The daily round makes up for a failure.
+      void settingsSaver.saveNow(cluster, node).catch(() => undefined)
+    }
+    const endpoint = endpointOf(cluster, known)
+    // The cluster vouches for the certificate of a member that has joined again.
+    if (known.marks.isMember && endpoint?.from === 'person')
+      await service.takeIn(record.id, { ...endpoint, node }, { user: 'Steward', address: 'localhost' })
+  }
+
+  return async (cluster) => {
+    await look(cluster)
+    for (const known of cluster.installations.all()) await follow(cluster, known)
+  }
+}

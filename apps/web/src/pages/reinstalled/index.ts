@@ -1,0 +1,1 @@
+export { RenewOwnAccess } from './RenewOwnAccess.tsx'
