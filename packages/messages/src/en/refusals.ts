@@ -52,7 +52,7 @@ export const refusals = {
   'backup-foreign': 'This is not a backup of Steward. Choose a file named steward-….backup.',
   'backup-password': 'This is not the password of this backup',
   'backup-damaged': 'The file is damaged or incomplete. Copy it again, or choose another backup.',
-  'backup-newer': 'A newer Steward wrote this backup. Update Steward, then try again.',
+  'backup-newer': 'A newer Steward wrote this backup. Update Steward first.',
   'backup-empty': 'This backup contains no cluster. Choose another one.',
   'node-renamed': 'The new installation is {{found}}. To rebuild it, install PVE with the host name {{node}}.',
   'role-edited': 'The role {{role}} has other privileges than Steward gave it. Restore or remove it in PVE.',

@@ -7,10 +7,14 @@ import { reinstalledAt } from '../../pve/saved-settings/installations.ts'
 import type { SettingsSaver } from '../../pve/saved-settings/saver.ts'
 import { createSightings, endpointOf } from '../../pve/saved-settings/sightings.ts'
 import type { Clock } from '../../runtime/clock.ts'
+import type { Log } from '../../runtime/log.ts'
+import type { ReadOnlyAccessCode } from '../../users/sessions/setup-gate.ts'
 import type { Runs } from '../runs/area.ts'
 
 type Deps = {
   clock: Clock
+  log: Log
+  terminal: ReadOnlyAccessCode
   runs: Pick<Runs, 'executor' | 'store' | 'reinstalledSchedules'>
   service: Pick<ConnectionService, 'takeIn'>
   settingsSaver: Pick<SettingsSaver, 'saveNow'>
@@ -32,6 +36,8 @@ export const hasRebuilt = (
 /** Follows reinstalled nodes from their first sign to the end of their rebuild. */
 export function createReinstallFollower({
   clock,
+  log,
+  terminal,
   runs,
   service,
   settingsSaver,
@@ -64,7 +70,11 @@ export function createReinstallFollower({
   }
 
   return async (cluster) => {
+    const before = cluster.installations.sighted()
     await look(cluster)
+    // The log may have lost the code from Steward's start, and has none at all after the set-up.
+    if (!before && cluster.installations.sighted()?.isMember === false)
+      log.warn(`${cluster.record.name} was reinstalled. The code that connects it again: ${terminal.current()}`)
     for (const known of cluster.installations.all()) await follow(cluster, known)
   }
 }

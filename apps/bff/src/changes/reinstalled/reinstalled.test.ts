@@ -1,4 +1,6 @@
+import { pveNotificationsPath } from '@steward/contracts'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
+import { tryNewInstallation } from '../../pve/saved-settings/reconnect.ts'
 import { callAsRoot, clusterStatusOf, eventually, passTime } from '../../testing/steward.ts'
 import { testBoardId, testPin, testTile } from '../../users/boards/testing/helpers.ts'
 import { cluster, openWorld, params, type RunWorld } from '../runs/testing/world.ts'
@@ -29,6 +31,8 @@ describe('a single node that was reinstalled', () => {
     const { root } = world
     schedule = (await saveHourly(world, { kind: 'start', guests: { all: true } })).id
     await root.call('createRestoreTestToken', { params })
+    const address = await world.steward.app.listen({ host: '127.0.0.1', port: 0 })
+    await world.run('pve-notifications', { url: `${address}${pveNotificationsPath(cluster)}` })
     const tiles = [testTile('a', 'Home', '100', { actions: ['restart'] })]
     await root.call('saveBoard', {
       params: { board: testBoardId },
@@ -63,10 +67,22 @@ describe('a single node that was reinstalled', () => {
     await expect(stranger.signIn(cluster)).rejects.toThrow(/certificate-changed|pve-away/)
   })
 
+  test('is refused under another name', async () => {
+    const { host = '', port = 0 } = world.simulator.nodes[0] ?? {}
+    const attempt = tryNewInstallation(
+      'cellar',
+      { host, port, fingerprint },
+      { username: 'root', realm: 'pam', password },
+    )
+    await expect(attempt).rejects.toMatchObject({ reason: { key: 'node-renamed' } })
+  })
+
   test('is connected with the code from the log, also after a wrong fingerprint and password', async () => {
     const former = world.root
     const owner = (world.root = world.steward.browser())
-    await owner.call('useTerminalCode', { body: { code: world.steward.terminal.current() } })
+    await owner.call('useTerminalCode', {
+      body: { code: /connects it again: ([\w-]+)/.exec(world.steward.log())?.[1] ?? '' },
+    })
     expect((await owner.refusal('readSavedSettings', { ...atNode, query: {} })).code).toBe('forbidden')
     const refusalOf = async (body: object) =>
       (await owner.refusal('reconnectNode', { params, body: { fingerprint, password, ...body } })).code
@@ -90,8 +106,14 @@ describe('a single node that was reinstalled', () => {
 
   test('gets Steward’s tokens back, while schedules stay paused until they are resumed', async () => {
     const { broken, paused } = await world.root.call('resumeNodeSchedules', atNode)
-    expect([broken.map(({ kind }) => kind), paused.length]).toEqual([['restore-test', 'schedule', 'board'], 1])
-    expect(await world.root.call('renewOwnAccess', atNode)).toEqual({ broken: [], paused })
+    expect([broken.map(({ kind }) => kind), paused.length]).toEqual([
+      ['restore-test', 'schedule', 'board', 'notifications'],
+      1,
+    ])
+    expect(await world.root.call('renewOwnAccess', atNode)).toMatchObject({
+      broken: [{ kind: 'notifications' }],
+      paused,
+    })
     const audit = await world.root.call('listAudit', { query: {} })
     expect(audit.filter(({ action }) => action === 'token-renewed')).toHaveLength(2)
     await world.root.call('resumeNodeSchedules', atNode)

@@ -3,8 +3,9 @@ import { routes } from '@steward/contracts'
 import type { FastifyInstance } from 'fastify'
 
 const limitMs = 60_000
-/** The plan of a large batch reads each of its guests, and the connection is silent meanwhile. */
-const planLimitMs = 600_000
+/** These make many calls to PVE, and the connection is silent meanwhile. */
+const slowRoutes = [routes.planRun, routes.startRun, routes.saveNodeSettings, routes.renewOwnAccess]
+const slowLimitMs = 600_000
 
 /** Closes connections whose request body takes too long to arrive. File uploads have no time limit. */
 export function installBodyTimeout(app: FastifyInstance) {
@@ -17,7 +18,7 @@ export function installBodyTimeout(app: FastifyInstance) {
     raw.once('end', end).once('close', end)
   })
   app.addHook('preHandler', async ({ socket, method, routeOptions: { url } }) => {
-    const isPlanned = method === 'POST' && (url === routes.planRun.path || url === routes.startRun.path)
-    if (isPlanned && socket instanceof Socket) socket.setTimeout(planLimitMs)
+    const isSlow = slowRoutes.some((route) => route.method === method && route.path === url)
+    if (isSlow && socket instanceof Socket) socket.setTimeout(slowLimitMs)
   })
 }

@@ -50,9 +50,9 @@ export async function readReinstallation(
 }
 
 /** Confirming a certificate ends all sessions, so a wrong password or name has to show before that. */
-async function tryNewInstallation(
+export async function tryNewInstallation(
   node: string,
-  { host, port, fingerprint }: StoredEndpoint,
+  { host, port, fingerprint }: Pick<StoredEndpoint, 'host' | 'port' | 'fingerprint'>,
   root: Credentials,
 ): Promise<void> {
   const transport = createTransport({ endpoints: [{ name: node, host, port, fingerprint }], isAllowedAddress })

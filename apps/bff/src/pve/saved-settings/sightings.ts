@@ -53,7 +53,9 @@ export function createSightings(clock: Clock): (cluster: Cluster) => Promise<voi
       )
         continue
       lookedAtMs.set(known, clock.monotonic())
-      if ((await lookAt(endpoint, known))?.isAnother)
+      const seen = await lookAt(endpoint, known)
+      // A user may have connected it meanwhile.
+      if (seen?.isAnother && cluster.installations.of(known.node)?.id === known.id)
         await cluster.installations.update(known.node, { sightedAt: unixSeconds(clock) })
     }
   }

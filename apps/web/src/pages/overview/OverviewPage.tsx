@@ -68,9 +68,9 @@ function Known({
   const isOld = isStale || cluster.connection.state !== 'connected'
   const { worst, problem } = headline
   const { grave, notices } = useMemo(() => openProblems(found ?? [], minute), [found, minute])
+  // The last known guests and problems are those of the former installation.
   const isReinstalled = headline.key === 'reinstalled'
-  // What was wrong with the former installation no longer matters.
-  const others = isReinstalled ? [] : grave.filter(({ id }) => id !== problem?.id)
+  const others = grave.filter(({ id }) => id !== problem?.id)
   const { unchecked } = cluster.judgement
   const brief = problem !== null || others.length + unchecked.length > 0
   return (
@@ -81,7 +81,7 @@ function Known({
       <ConnectionProblem connection={cluster.connection} isReinstalled={isReinstalled} />
       {/* One boundary: parts that appeared one by one would move the buttons below them while the user taps. */}
       <Suspense fallback={<Loading rows={6} />}>
-        <div className={isOld ? 'text-ink-3' : undefined}>
+        <div hidden={isReinstalled} className={isOld ? 'text-ink-3' : undefined}>
           {problem && (
             <div className={cx('min-h-24 pt-2 pb-3', problem.rule in chartMetricByRule && 'md:min-h-44')}>
               <Cause problem={problem} clusterData={clusterData} />

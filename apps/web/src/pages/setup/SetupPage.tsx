@@ -27,7 +27,7 @@ export function SetupPage() {
       />
       <SpiritLevel worst="fine" />
       {session.data?.setup === 'open' && !hasBackup && (
-        <p className="flex flex-wrap items-center gap-x-3 gap-y-2 pb-5 text-sm text-ink-2">
+        <p className="flex flex-wrap items-center gap-x-3 gap-y-2 pt-3 pb-5 text-sm text-ink-2">
           {t('reinstalled:restoreOffer')}
           <Button size="small" onClick={() => setHasBackup(true)}>
             {t('reinstalled:restoreTitle')}

@@ -86,7 +86,7 @@ export function SignInPage() {
         <SignedInAlready state={state.data} cluster={requested} onEnter={() => enterAt(from, cluster)} />
       )}
       {clusters.some(({ id, isReinstalled }) => id === cluster && isReinstalled) && (
-        <div className="grid justify-items-start gap-3 pb-6">
+        <div className="grid justify-items-start gap-3 pt-3 pb-6">
           <Notice tone="critical">{t('reinstalled:signInNotice')}</Notice>
           <ButtonLink variant="primary" {...paths.reconnect(cluster)}>
             {t('shell:reconnect')}

@@ -140,7 +140,7 @@ export const guidesSettings = {
     'Open Settings, Backup of Steward to see the directory and the error.\nMake sure that the directory is mounted, writable and has free space.\nPress Retry.',
   'rebuild-node.title': 'Rebuild the node',
   'rebuild-node.steps':
-    'Compare the new certificate on the node itself. If nobody has reinstalled it, another machine has its address.\nOpen the rebuild and review its plan.\nIf the node is meant to start empty, ignore this problem.',
+    'Compare the new certificate on the node itself. If it was not reinstalled, another host has its address.\nOpen the rebuild and review its plan.\nIf the node is meant to start empty, ignore this problem.',
   'save-node-settings.title': 'Remove the cause, then save again',
   'save-node-settings.steps': 'Open the System tab of the node to see the error.\nRemove its cause.\nPress Save now.',
   'review-steward-rollback.title': 'Review settings and scheduled changes',

@@ -44,7 +44,7 @@ export const steward = {
   'node-reinstalled.detail_member': 'A new installation of PVE answers at its address, and has not joined the cluster',
   'node-reinstalled.detail_alone':
     'A new installation of PVE answers at its address. Steward sends nothing there until you confirm its certificate.',
-  'node-reinstalled.cost': 'Its guests, storages and jobs stay missing',
+  'node-reinstalled.cost': 'Guests and settings stay missing until the node is rebuilt',
   'node-settings-not-saved.title': 'Node settings not saved',
   'node-settings-not-saved.says': 'The settings of {{node}} have not been saved for days',
   'node-settings-not-saved.detail':

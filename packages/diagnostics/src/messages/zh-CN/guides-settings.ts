@@ -141,7 +141,7 @@ export const guidesSettings = translationOf<typeof english>()({
     '打开设置、Steward 备份，查看目录和错误。\n确认目录已挂载、可写入且有可用空间。\n点击“重试”。',
   'rebuild-node.title': '重建节点',
   'rebuild-node.steps':
-    '在节点本机上核对新证书。如果无人重装过它，则是另一台机器占用了其地址。\n打开重建页面并检查其计划。\n如果该节点本就应从空白开始，请忽略此问题。',
+    '在节点本机上核对新证书。如果无人重装过它，则是另一台主机占用了其地址。\n打开重建页面并检查其计划。\n如果该节点本就应从空白开始，请忽略此问题。',
   'save-node-settings.title': '排除原因后重新保存',
   'save-node-settings.steps': '打开节点的“系统”标签页查看错误。\n排除其原因。\n点击“立即保存”。',
   'review-steward-rollback.title': '检查设置和计划的操作',

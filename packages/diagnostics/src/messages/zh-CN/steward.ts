@@ -46,7 +46,7 @@ export const steward = translationOf<typeof english>()({
   'node-reinstalled.detail': 'Steward 保存了重装前的设置，可据此重建节点',
   'node-reinstalled.detail_member': '其地址上响应的是新安装的 PVE，尚未加入集群',
   'node-reinstalled.detail_alone': '其地址上响应的是新安装的 PVE。确认其证书之前，Steward 不会向其发送任何数据。',
-  'node-reinstalled.cost': '其客户机、存储和作业将一直缺失',
+  'node-reinstalled.cost': '重建节点之前，客户机和设置将一直缺失',
   'node-settings-not-saved.title': '节点设置未保存',
   'node-settings-not-saved.says': '{{node}} 的设置已有数天未保存',
   'node-settings-not-saved.detail': '对节点的请求失败。Steward 保留之前的副本，并每小时重试。',

@@ -10,7 +10,7 @@ export const reinstalled = {
   unchanged: 'Nothing has to be connected again',
   lastState: 'Show the last known state',
   stranger:
-    'If nobody has reinstalled {{node}}, stop here: another machine has its address. Its root would become Steward’s administrator.',
+    'If {{node}} was not reinstalled, stop here: another host has its address. Its root would become Steward’s administrator.',
   newInstallation: 'New installation',
   rootPassword: 'New password of root@pam',
   rootPasswordHint: 'Signs you in and creates Steward’s API token. It is not stored.',
