@@ -39,5 +39,5 @@ export const findRunbook = (id: string): Runbook | null => byId.get(id) ?? null
 /** Whether a run changes votes or members. These are rarely polled, so they are read again after such a run. */
 export function changesMembership({ runbook, input }: { runbook: string; input: Json }): boolean {
   const { kind, id } = findRunbook(runbook)?.subject(input) ?? {}
-  return kind === membershipLock.kind && id === membershipLock.id
+  return runbook === 'node-rebuild' || (kind === membershipLock.kind && id === membershipLock.id)
 }

@@ -16,6 +16,7 @@ export const Outputs = z.object({
   digest: Line,
   mark: Line,
   evidence: Line,
+  takenAt: z.number(),
   /** Where the run's guest is now. The later steps are built again with it. */
   node: Line,
 })

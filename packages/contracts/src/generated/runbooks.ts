@@ -125,6 +125,7 @@ export type RunbookInputs = {
   'ha-rule-create': { vmids: ReadonlyArray<number>; keep?: "nodes" | "together" | "apart" | undefined; nodes?: ReadonlyArray<string> | undefined; first?: ReadonlyArray<string> | undefined; strict?: boolean | undefined; rule: string; comment?: string | undefined }
   'ha-rule-edit': { rule: string; vmids?: ReadonlyArray<number> | undefined; keep?: "together" | "apart" | undefined; nodes?: ReadonlyArray<string> | undefined; first?: ReadonlyArray<string> | undefined; strict?: boolean | undefined; comment?: string | null | undefined; enabled?: boolean | undefined }
   'ha-rule-remove': { rule: string }
+  'jobs-resume': { backups?: ReadonlyArray<string> | undefined; replications?: ReadonlyArray<string> | undefined }
   'journal-access': {  }
   'many': { runs: ReadonlyArray<{ runbook: string; input: unknown; stage?: number | undefined }>; perNode?: number | undefined }
   'network-apply': { node: string }
@@ -148,6 +149,7 @@ export type RunbookInputs = {
   'node-maintenance': { node: string; on: boolean }
   'node-notes': { node: string; notes: string; before: string }
   'node-power': { node: string; command: "reboot" | "shutdown"; empty?: true | undefined }
+  'node-rebuild': { node: string; lost?: ReadonlyArray<string> | undefined; skip?: ReadonlyArray<number> | undefined; archives?: ReadonlyArray<string> | undefined; storage?: string | undefined; network?: boolean | undefined; firewall?: boolean | undefined; passwords?: { [key: string]: string | { secret: string; id: string } } | undefined; keys?: { [key: string]: string | { secret: string; id: string } } | undefined; join?: { address: string; port?: number | undefined; fingerprint: string; password: string | { secret: string; id: string }; clusterPassword: string | { secret: string; id: string } } | undefined }
   'node-refill': { node: string; guests: ReadonlyArray<number>; ha: boolean }
   'node-remove': { node: string }
   'node-retire': { node: string; targets?: { [key: string]: string } | undefined }

@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { ConnectionState, SectionStatus } from './cluster.ts'
-import { TranslatableMessage } from './run-plans.ts'
+import { TranslatableMessage } from './message.ts'
 import { ReadingMode, Realm } from './session.ts'
 
 export const CertificateDetails = z

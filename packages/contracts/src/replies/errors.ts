@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { replyText } from '../reply-text.ts'
 import { errorCodes, isErrorCode } from '../errors.ts'
-import { TranslatableMessage } from './run-plans.ts'
+import { TranslatableMessage } from './message.ts'
 
 export const ErrorCode = z
   .enum(Object.keys(errorCodes).filter(isErrorCode))

@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { ResourceAction } from './resource-rows.ts'
-import { TranslatableMessage } from './run-plans.ts'
+import { TranslatableMessage } from './message.ts'
 import { VersionSettings } from './versions.ts'
 
 export const FirewallStatus = z.object({

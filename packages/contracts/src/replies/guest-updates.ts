@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { GuestUpdateSettings } from '../guest-update-settings.ts'
-import { TranslatableMessage } from './run-plans.ts'
+import { TranslatableMessage } from './message.ts'
 
 export { GuestUpdateSettings } from '../guest-update-settings.ts'
 

@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { TranslatableMessage } from './run-plans.ts'
+import { TranslatableMessage } from './message.ts'
 import { VersionSettings } from './versions.ts'
 
 export const ResourceAction = z.object({

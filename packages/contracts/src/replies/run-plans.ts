@@ -2,18 +2,8 @@ import { z } from 'zod'
 import { replyText } from '../reply-text.ts'
 import type { RunbookId } from '../run-request.ts'
 import { EffectKind } from './effects.ts'
-
-export const TranslatableMessage = z
-  .object({
-    key: z.string(),
-    params: z.record(z.string(), z.union([z.string(), z.number()])).exactOptional(),
-    text: replyText('message', 'The message'),
-  })
-  .describe(
-    'A message. Show `text` to people; compare `key` and `params` in programs, because the wording may change. ' +
-      'It may contain untrusted text, such as guest names.',
-  )
-export type TranslatableMessage = z.infer<typeof TranslatableMessage>
+import { TranslatableMessage } from './message.ts'
+import { RebuildSummary } from './rebuild.ts'
 
 /** Any string in the API, because later releases add runbooks. Steward's own code sees the ids that exist now. */
 // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- replies only name runbooks from the registry
@@ -230,6 +220,7 @@ export const RunPlan = z
     checks: z.array(RunCheck),
     steps: z.array(PlannedStep),
     impact: RunImpact,
+    rebuild: RebuildSummary.exactOptional(),
     comparison: z.array(ComparisonRow).exactOptional().describe('What is true before and after the run, in words.'),
     confirm: z
       .string()

@@ -1,14 +1,8 @@
 import { z } from 'zod'
 import { changeTopics } from '../resource-kinds.ts'
-import {
-  PlannedStep,
-  RunCheck,
-  RunImpact,
-  RunSubject,
-  RunbookName,
-  StartWindow,
-  TranslatableMessage,
-} from './run-plans.ts'
+import { PlannedStep, RunCheck, RunImpact, RunSubject, RunbookName, StartWindow } from './run-plans.ts'
+import { TranslatableMessage } from './message.ts'
+import { RebuildSummary } from './rebuild.ts'
 import { CreatedGuest } from './run-results.ts'
 
 export const RunState = z
@@ -202,6 +196,7 @@ export type RunResult = z.infer<typeof RunResult>
 export const RunReply = RunRow.extend({
   result: RunResult,
   manual: ManualStep.exactOptional(),
+  rebuild: RebuildSummary.exactOptional(),
   input: z.unknown().describe('The input as it is stored, which may use deprecated names.'),
   checks: z.array(RunCheck),
   steps: z.array(RunStepView).describe('Empty for a parent run: see `runs`.'),

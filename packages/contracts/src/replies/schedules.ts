@@ -1,7 +1,8 @@
 import { z } from 'zod'
 import { ScheduleDefinition } from '../schedule-definition.ts'
 import { CallResult, PlannedCall } from './connections.ts'
-import { RunCheck, TranslatableMessage } from './run-plans.ts'
+import { TranslatableMessage } from './message.ts'
+import { RunCheck } from './run-plans.ts'
 
 export { GuestSelector, Recurrence, ScheduleAction, ScheduleDefinition } from '../schedule-definition.ts'
 

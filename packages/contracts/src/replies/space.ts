@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { TranslatableMessage } from './run-plans.ts'
+import { TranslatableMessage } from './message.ts'
 
 export const SpaceProposal = z
   .object({

@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { GuestKind } from './resources.ts'
-import { TranslatableMessage } from './run-plans.ts'
+import { TranslatableMessage } from './message.ts'
 
 export const TemplateOrigin = z
   .object({

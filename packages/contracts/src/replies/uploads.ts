@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { TranslatableMessage } from './run-plans.ts'
+import { TranslatableMessage } from './message.ts'
 
 export const UploadState = z
   .enum(['ready', 'sending', 'storing', 'done', 'failed', 'cancelled'])

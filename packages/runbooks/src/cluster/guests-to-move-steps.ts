@@ -7,6 +7,7 @@ import { restoreStep } from '../guest/backup/restore.ts'
 import { destroyStep } from '../guest/delete.ts'
 import { powerStep } from '../guest/power/step.ts'
 import type { GuestNow, PveReader } from '../pve-reader.ts'
+import { redirectAct, redirectStep } from '../shared/redirect-step.ts'
 import { say } from '../say.ts'
 import type { Step, Undo } from '../step.ts'
 import { type OutputLookup, output, text } from '../text.ts'
@@ -57,7 +58,7 @@ const shutdownStep = (guest: GuestNow): Step => ({ ...powerStep('shutdown', gues
  * to do.
  */
 function beforeJoining(step: Step, { node, at }: MoveOut): Step {
-  const there = elsewhere(step, at)
+  const there = redirectStep(step, at)
   const { leavesGuest: leaves } = there
   const isMember = async (pve: PveReader) =>
     (await pve.cluster.membership())?.members.some(({ name }) => name === node) ?? false
@@ -193,7 +194,7 @@ function bringBack(
     : restoreStep({ ...guest, status: 'stopped' }, archiveOf(guest), { contents: contentsOf(moving, true) })
   return {
     says: say('bring.restore', { name }),
-    act: () => (hasJoined ? restore.act : moved(restore.act, at)),
+    act: () => (hasJoined ? restore.act : redirectAct(restore.act, at)),
     async verify(pve) {
       const isThere = hasJoined ? await isBack(pve, moving) : (await (await pve.at(at)).guest.find(vmid))?.lock === null
       return isThere ? null : notBack
@@ -233,33 +234,3 @@ const isBack = async (pve: PveReader, moving: JoiningNodeGuest): Promise<boolean
 
 /** PVE's default name of a guest without one. It contains the VMID, which may have changed. */
 const unnamed = /^(VM |CT)\d+$/
-const moved = (act: Step['act'], at: CallTarget): Step['act'] => (act?.kind === 'pve' ? { ...act, at } : act)
-
-/** Redirects a step to another PVE, with everything that it reads and sends. */
-function elsewhere(step: Step, at: CallTarget): Step {
-  const { outputs, undo, targetState: stake, leavesGuest: leaves } = step
-  return {
-    ...step,
-    act: moved(step.act, at),
-    isAlreadyDone: async (pve) => (await step.isAlreadyDone?.(await pve.at(at))) ?? false,
-    guard: async (pve) => (await step.guard?.(await pve.at(at))) ?? null,
-    capture: async (pve) => (await step.capture?.(await pve.at(at))) ?? null,
-    ...(leaves && { leavesGuest: { ...leaves, is: async (pve) => leaves.is(await pve.at(at)) } }),
-    ...(stake && { targetState: { ...stake, now: async (pve) => stake.now(await pve.at(at)) } }),
-    retry: async (end, pve, before) => (await step.retry?.(end, await pve.at(at), before)) ?? null,
-    // Without `isUnchanged`, the undo's `verify` decides whether anything has changed.
-    ...('isUnchanged' in step && { isUnchanged: async (pve) => (await step.isUnchanged?.(await pve.at(at))) ?? false }),
-    verify: async (pve, before) => step.verify(await pve.at(at), before),
-    ...(outputs?.volume && {
-      outputs: { volume: async (pve, upid) => (await outputs.volume?.(await pve.at(at), upid)) ?? '' },
-    }),
-    ...(typeof undo === 'object' &&
-      'act' in undo && {
-        undo: {
-          ...undo,
-          act: (before) => moved(undo.act(before), at),
-          verify: async (pve, before) => undo.verify(await pve.at(at), before),
-        },
-      }),
-  }
-}

@@ -131,7 +131,7 @@ export function nodesJoinedByRun(run: unknown): JoinedNode[] {
   })
 }
 
-function joinSteps(input: JoinInput, readings: JoinReadings, known: OutputLookup): Step[] {
+export function joinSteps(input: JoinInput, readings: JoinReadings, known: OutputLookup): Step[] {
   const { joining, members, cluster } = readings
   const peer = members.find(({ name }) => name === readings.peer)
   if (!joining || !peer) return []

@@ -19,7 +19,7 @@ import { isValidOption } from './options.ts'
 import { ruleConflicts } from './rule-input.ts'
 
 /** What PVE's API cannot write at each level, although its files may have it. */
-const unwritable = {
+export const unwritableOptions = {
   datacenter: /^(delete|digest)$/,
   node: /^(delete|digest|node|protection_limit)$|\./,
   guest: /^(delete|digest|node|vmid|ips|ips_queues|layer2_protocols)$|^group\./,
@@ -64,7 +64,7 @@ export const firewallRevert = defineFirewallChange({
   title: 'firewall.title-put-back',
   async change(input, before, { pve }) {
     const now = toVersionSettings(before)
-    const key = Object.keys(input.lines).find((name) => unwritable[parseScope(input.scope).level].test(name))
+    const key = Object.keys(input.lines).find((name) => unwritableOptions[parseScope(input.scope).level].test(name))
     if (key !== undefined) return { checks: [block('option', say('firewall.no-such-option', { key }))] }
     const config = fromVersionSettings(withEdits(now, input.lines))
     const isValid = Object.entries(input.lines).every(([name, value]) => value === null || isValidOption(name, value))

@@ -23,6 +23,7 @@ import { node } from './en/node.ts'
 import { notify } from './en/notify.ts'
 import { outcomes } from './en/outcomes.ts'
 import { power } from './en/power.ts'
+import { rebuild } from './en/rebuild.ts'
 import { remedies } from './en/remedies.ts'
 import { removal } from './en/removal.ts'
 import { repair } from './en/repair.ts'
@@ -51,6 +52,7 @@ export const en = {
     ...outcomes,
     ...power,
     ...lock,
+    ...rebuild,
     ...remedies,
     ...removal,
     ...config,

@@ -23,6 +23,7 @@ import { node } from './zh-CN/node.ts'
 import { notify } from './zh-CN/notify.ts'
 import { outcomes } from './zh-CN/outcomes.ts'
 import { power } from './zh-CN/power.ts'
+import { rebuild } from './zh-CN/rebuild.ts'
 import { remedies } from './zh-CN/remedies.ts'
 import { removal } from './zh-CN/removal.ts'
 import { repair } from './zh-CN/repair.ts'
@@ -50,6 +51,7 @@ export const zhCN = {
     ...outcomes,
     ...power,
     ...lock,
+    ...rebuild,
     ...remedies,
     ...removal,
     ...config,

@@ -9,7 +9,7 @@ import { say } from '../say.ts'
 import type { Step } from '../step.ts'
 
 /** An entry of a node's package sources. `index`: its position in its file, from 0. */
-type RepositoryNow = {
+export type RepositoryNow = {
   file: string
   index: number
   enabled: boolean
@@ -28,7 +28,7 @@ type Readings = {
 }
 
 /** Whether a repository requires a subscription. */
-const isPaid = ({ components, uris }: RepositoryNow) =>
+export const isPaid = ({ components, uris }: RepositoryNow) =>
   components.includes('pve-enterprise') ||
   (components.includes('enterprise') && uris.some((uri) => uri.includes('enterprise.proxmox.com')))
 const isCeph = ({ uris }: RepositoryNow) => uris.some((uri) => uri.includes('/ceph-'))
@@ -65,7 +65,7 @@ export const nodeFreeRepositories = defineRunbook<Input, Readings>({
     )
   },
   steps: ({ node }, { paid }) => [
-    ...(paid ?? []).map((entry) => disable(node, entry)),
+    ...(paid ?? []).map((entry) => disableRepositoryStep(node, entry)),
     enableFree(node),
     refreshPackagesStep(node),
   ],
@@ -74,7 +74,7 @@ export const nodeFreeRepositories = defineRunbook<Input, Readings>({
 })
 
 /** null if PVE could not check the repositories, for which it returns empty lists. */
-async function readRepositories(node: string, pve: PveReader): Promise<RepositoryNow[] | null> {
+export async function readRepositories(node: string, pve: Pick<PveReader, 'get'>): Promise<RepositoryNow[] | null> {
   const { files, 'standard-repos': standard } = await pve.get('/nodes/{node}/apt/repositories', { node })
   if (standard.length === 0) return null
   return files.flatMap(({ path: file, repositories }) =>
@@ -88,7 +88,7 @@ async function readRepositories(node: string, pve: PveReader): Promise<Repositor
   )
 }
 
-function disable(node: string, entry: RepositoryNow): Step {
+export function disableRepositoryStep(node: string, entry: RepositoryNow): Step {
   const { file, index, components } = entry
   const isOn = async (pve: PveReader) =>
     (await readRepositories(node, pve))?.some(

@@ -24,7 +24,7 @@ import { changedAgainChecks, revertInputShape, unrevertableChecks, type SettingL
 const Input = z.object({ node: nodeField(), ...revertInputShape(/^\w[\w.:-]{0,30}\.[\w-]{1,40}$/) })
 type Input = z.infer<typeof Input>
 /** null: the interface does not exist. */
-type Change = { name: string; from: NodeInterface | null; to: NodeInterface | null }
+export type InterfaceEdit = { name: string; from: NodeInterface | null; to: NodeInterface | null }
 
 /** Gives a node's interfaces their former settings. Like all network changes, they stay pending until they are applied. */
 export const networkRevert = defineRunbook<Input, NetworkReadings>({
@@ -34,7 +34,8 @@ export const networkRevert = defineRunbook<Input, NetworkReadings>({
   title: ({ node }) => say('put-back.title-network', { node }),
   checks: (input, readings) =>
     listChecks(nodeOnlineCheck(input.node, readings), readings.online && checksOf(input, readings)),
-  steps: (input, readings) => changesOf(input.lines, readings).map((change) => step(input.node, change, readings)),
+  steps: (input, readings) =>
+    interfaceChanges(input.lines, readings).map((change) => interfaceChangeStep(input.node, change, readings)),
   impact: () => ({ ...noImpact, says: say('network.waits') }),
   permissions: [networkPermission],
   next: ({ node }) => suggestNetworkApply(node),
@@ -63,14 +64,14 @@ const isSent = (key: string) => settingIn(key) === 'type' || interfaceSettingKey
 const derived = /^(address6?|netmask6?|bridge_stp|bridge_fd|bond_miimon)$/
 
 /** Whether the interface will get its address in the former way. PVE derives that way from the address. */
-function hasMethod(key: string, line: string | null, change: Change): boolean {
+function hasMethod(key: string, line: string | null, change: InterfaceEdit): boolean {
   const six = key.endsWith('6')
   const staysAutomatic = isSame(change) && change.from?.[six ? 'automatic6' : 'automatic']
   if (staysAutomatic) return line === 'dhcp' || line === 'auto'
   return line === null || line === (change.to?.settings[six ? 'cidr6' : 'cidr'] ? 'static' : 'manual')
 }
 
-function changeOf(name: string, lines: SettingLines, readings: NetworkReadings): Change | null {
+function changeOf(name: string, lines: SettingLines, readings: NetworkReadings): InterfaceEdit | null {
   const from = findInterface(name, readings)
   const own = Object.entries(lines).flatMap(([key, line]) => (nameIn(key) === name ? [[settingIn(key), line]] : []))
   const { type, ...settings } = withEdits(
@@ -85,28 +86,28 @@ function changeOf(name: string, lines: SettingLines, readings: NetworkReadings):
   return isPossible ? { name, from, to } : null
 }
 
-const isSame = ({ from, to }: Change) => JSON.stringify(from?.settings) === JSON.stringify(to?.settings)
+const isSame = ({ from, to }: InterfaceEdit) => JSON.stringify(from?.settings) === JSON.stringify(to?.settings)
 const layers = ['eth', 'bond', 'vlan', 'bridge']
-const losesSomething = ({ from, to }: Change) =>
+const losesSomething = ({ from, to }: InterfaceEdit) =>
   from !== null &&
   (from.ports.some((port) => !to?.ports.includes(port)) ||
     ['cidr', 'gateway', 'cidr6', 'gateway6'].some((key) => key in from.settings && !to?.settings[key]))
 
 /** PVE refuses a port or a gateway that another interface still has, and a port that does not exist yet. */
-function turnOf(change: Change): number {
+function turnOf(change: InterfaceEdit): number {
   const layer = layers.indexOf((change.to ?? change.from)?.type ?? '')
   return change.to === null ? -20 - layer : losesSomething(change) && !gainsNewPort(change) ? -10 - layer : layer
 }
-const gainsNewPort = ({ from, to }: Change) => to?.ports.some((port) => !from?.ports.includes(port)) ?? false
+const gainsNewPort = ({ from, to }: InterfaceEdit) => to?.ports.some((port) => !from?.ports.includes(port)) ?? false
 
-const changesOf = (lines: SettingLines, readings: NetworkReadings): Change[] =>
+export const interfaceChanges = (lines: SettingLines, readings: NetworkReadings): InterfaceEdit[] =>
   interfaceNamesIn(lines)
     .flatMap((name) => changeOf(name, lines, readings) ?? [])
     .filter((change) => !isSame(change))
     .toSorted((a, b) => turnOf(a) - turnOf(b))
 
 function checksOf({ node, lines, replaced }: Input, readings: NetworkReadings): RunCheck[] {
-  const changes = changesOf(lines, readings)
+  const changes = interfaceChanges(lines, readings)
   const now = linesOfNetwork(readings.interfaces)
   const left = Object.entries(lines).flatMap(([key, line]) => {
     const change = changeOf(nameIn(key), lines, readings)
@@ -120,14 +121,14 @@ function checksOf({ node, lines, replaced }: Input, readings: NetworkReadings): 
     changedAgainChecks({ lines, replaced: sent }, now),
     unrevertableChecks(left, changes.length > 0),
     left.some(isAddressMethodKey) && warn('method', say('put-back.method')),
-    inTurn(node, changes, readings),
+    interfaceChangeChecks(node, changes, readings),
     changes.flatMap((change) => automaticChecks(change, lines)),
     connectionCheck(node, names, readings),
   )
 }
 
 /** PVE saves each interface without a fixed address as "manual" (pve-manager: PVE/API2/Network.pm). */
-function automaticChecks({ name, from, to }: Change, lines: SettingLines): RunCheck[] {
+function automaticChecks({ name, from, to }: InterfaceEdit, lines: SettingLines): RunCheck[] {
   if (to === null) return []
   const dhcp = from?.automatic ? 'network.dhcp' : lines[`${name}.method`] === 'dhcp' && 'put-back.had-dhcp'
   return listChecks(
@@ -139,7 +140,11 @@ function automaticChecks({ name, from, to }: Change, lines: SettingLines): RunCh
 }
 
 /** Checks each change against the interfaces that the earlier ones have left, as PVE does. */
-function inTurn(node: string, changes: readonly Change[], readings: NetworkReadings): RunCheck[] {
+export function interfaceChangeChecks(
+  node: string,
+  changes: readonly InterfaceEdit[],
+  readings: NetworkReadings,
+): RunCheck[] {
   let { interfaces } = readings
   const checks = changes.flatMap(({ name, to }) => {
     const then = { ...readings, interfaces }
@@ -159,7 +164,11 @@ function inTurn(node: string, changes: readonly Change[], readings: NetworkReadi
   return [...new Map(checks.map((check) => [check.id, check])).values()]
 }
 
-const step = (node: string, { name, from, to }: Change, readings: NetworkReadings): Step => ({
+export const interfaceChangeStep = (
+  node: string,
+  { name, from, to }: InterfaceEdit,
+  readings: NetworkReadings,
+): Step => ({
   ...(to
     ? saveInterfaceStep({ node, name, type: to.type, from: from?.settings ?? null, to: to.settings })
     : removeInterfaceStep({ node, name }, readings)),

@@ -20,6 +20,7 @@ const allowed: Partial<Record<RunbookId, readonly string[]>> = {
   'guest-rescue': ['overrule-shutdown'],
   'guest-restore': ['force'],
   'guest-snapshot-delete': ['force'],
+  'node-rebuild': ['force'],
   'node-remove': ['force'],
   'replication-remove': ['force'],
   // These delete the volume that the step has created.

@@ -22,6 +22,7 @@ import { assertSchedulable } from './schedule/schedulable.ts'
 import type { ScheduledChanges } from './schedule/scheduled-changes.ts'
 import type { Scheduler } from './schedule/scheduler.ts'
 import { createRunStarter, type StarterDeps } from './starter.ts'
+import { readRebuildDetails } from './rebuild-details.ts'
 import { toRunReply, toRunRow } from './views.ts'
 
 type ClientRequest = PlanRequest & {
@@ -97,7 +98,10 @@ export function createRunService(deps: Deps): RunService {
 
   return {
     find,
-    plan: async (actor, wanted) => (await planNow(actor, wanted)).plan,
+    async plan(actor, wanted) {
+      const { plan, readings: facts } = await planNow(actor, wanted)
+      return { ...plan, ...(await readRebuildDetails(actor.cluster, plan.subject, { ...plan, facts, steps: [] })) }
+    },
     async start(actor, { hash, key, confirm, root, planned, continues, ...wanted }) {
       const known = await scheduler.runByKey(actor.cluster.record.id, actor.user, key)
       if (known !== null) return { id: known }

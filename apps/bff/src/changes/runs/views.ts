@@ -27,6 +27,7 @@ import { cancelledUpdateNotice } from '../guest-updates/cancel-notice.ts'
 import { countBatchStepsDone, isStepDone } from './batch/steps-done.ts'
 import { decisionsFor } from './decisions.ts'
 import { locateInterruptedGuests } from './interrupted-guests.ts'
+import { readRebuildDetails } from './rebuild-details.ts'
 import { waitingManualStep } from './manual-step.ts'
 import { canRepeat, readBatchProgress, type BatchProgress } from './result/batch-items.ts'
 import { remainderOf } from './result/remainder.ts'
@@ -125,6 +126,7 @@ export async function toRunReply(
   const whereabouts = locateInterruptedGuests(record, children, viewer)
   const batch = await readBatchProgress(stored, children, { store, canSee: (run) => canSeeRun(viewer, run) })
   const result = await readRunResult(stored, batch, context)
+  const waiting = waitingManualStep([record, ...children.map((child) => child.record)])
   const offers = [
     ...(whereabouts?.next ?? []),
     ...againOf(record, batch),
@@ -143,7 +145,8 @@ export async function toRunReply(
     changedSince: record.since ?? [],
     cancelling: record.cancelling,
     ...askingOf(record, steps),
-    ...waitingManualStep([record, ...children.map((child) => child.record)]),
+    ...waiting,
+    ...(await readRebuildDetails(viewer.cluster, plan.subject, { ...record, ...waiting })),
     steps: toPlannedSteps(steps, ({ id }) => wayOf(record, heldOf(id))).map((step) => {
       const { startedAt, endedAt, upid, problem, words, unanswered, unneeded, outputs, ...held } = heldOf(step.id)
       // A failed step remains failed, even if it cannot be undone.

@@ -98,6 +98,8 @@ export const canSeeChecks = (viewer: Viewer, record: RunRecord): boolean =>
 /** Runs are visible to the user who started them, to administrators, and to users who may see their subject. */
 export function canSeeRun(viewer: Viewer, { record, plan }: StoredRun): boolean {
   if (isOwnerOrAdmin(viewer, record)) return true
+  // Its steps show the node's saved settings.
+  if (record.runbook === 'node-rebuild') return false
   const { kind, id } = plan.subject
   const guests = locksOf(plan).filter((hold) => hold.kind === 'guest')
   const seesAll = viewer.clusterView.poller === viewer.cluster.sharedPoller() && viewer.clusterView.view.access.seesAll

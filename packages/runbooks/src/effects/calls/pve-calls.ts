@@ -52,6 +52,7 @@ const storageEntry = withoutEffects('the data on the storage stays', changesStor
 const stagedNetwork = withoutEffects('nothing happens until the changes are applied', changesNode)
 const packageSources = withoutEffects('installs nothing', needsNode)
 const haPlacement = withoutEffects('only HA itself moves guests, which the plan forecasts', needsHa)
+const mapping = withoutEffects('nothing happens until a guest starts with it')
 const notifications = withoutEffects('changes only where messages go')
 
 /** The calls that runbooks may send. One without an entry does not compile. */
@@ -136,6 +137,9 @@ export const callEffects = {
   'POST /nodes/{node}/hosts': withoutEffects('services keep their addresses until they restart', changesNode),
   'PUT /nodes/{node}/dns': withoutEffects('open connections stay', needsNode),
   'PUT /nodes/{node}/time': withoutEffects('sets the zone, and not the clock', needsNode),
+  'POST /cluster/mapping/pci': mapping,
+  'POST /cluster/mapping/usb': mapping,
+  'POST /cluster/mapping/dir': mapping,
   'PUT /cluster/options': withoutEffects('applies only to later tasks'),
   'POST /nodes/{node}/wakeonlan': withoutEffects('can only switch a node on', changesNode),
   'PUT /nodes/{node}/config': withoutEffects('sets notes, or a delay for the next boot'),

@@ -193,13 +193,13 @@ export function restoreStorageParameters(
   return Object.fromEntries(
     volumes.map(({ key, volume, storage, size, options }) => {
       const { size: _, ...kept } = options
-      const first = storage === null ? volume : `${storage}:${gib(size ?? 0)}`
+      const first = storage === null ? volume : `${storage}:${exactGib(size ?? 0)}`
       return [key, printProperty({ first, options: kept })]
     }),
   )
 }
 /** PVE rounds down to whole KiB, so all digits are needed. */
-const gib = (bytes: number): string => String(Number((bytes / 1024 ** 3).toFixed(15)))
+export const exactGib = (bytes: number): string => String(Number((bytes / 1024 ** 3).toFixed(15)))
 
 type Shown = { contents: BackupContents | null; kind: GuestKind; node: string }
 export function restoreStorageChecks({ contents, kind, node }: Shown): RunCheck[] {

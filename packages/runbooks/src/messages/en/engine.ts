@@ -73,6 +73,7 @@ export const engine = {
   'output.digest': 'checksum',
   'output.mark': 'mark',
   'output.node': 'node',
+  'output.takenAt': 'time of the backup',
   'output.evidence': 'observation',
   'output.from-step': '‹{{what}} from step {{step}}›',
   'output.secret': '‹{{name}}›',

@@ -66,6 +66,7 @@ export const engine = translationOf<typeof english>()({
   'output.digest': '校验和',
   'output.mark': '标记',
   'output.node': '节点',
+  'output.takenAt': '备份时间',
   'output.evidence': '观察结果',
   'output.from-step': '‹第 {{step}} 步的{{what}}›',
   'output.secret': '‹{{name}}›',

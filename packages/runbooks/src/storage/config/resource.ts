@@ -23,7 +23,7 @@ export const storageResource = defineResource({
 })
 
 /** The storages that the user may see. */
-export const readStorageConfigs = async (pve: PveReader): Promise<StorageConfigNow[]> =>
+export const readStorageConfigs = async (pve: Pick<PveReader, 'get'>): Promise<StorageConfigNow[]> =>
   (await pve.get('/storage')).map((row) => ({
     id: row.storage,
     settings: storableSettingsOf(row, /^(storage|digest)$/),

@@ -1,0 +1,78 @@
+import type { TranslatableMessage } from '@steward/contracts'
+import {
+  isHostPath,
+  notInBackup,
+  parseDisks,
+  parseNetworks,
+  parseProperty,
+  type ConfigValues,
+} from '@steward/pve-format'
+import { say } from '../../say.ts'
+import type { Context } from '../context.ts'
+import type { SurveyedStorage } from '../storages/read.ts'
+import { isBelow, mountsIn, presenceOf, sourceOfPath, type Source } from '../storages/sources.ts'
+
+export type Surroundings = {
+  storages: readonly SurveyedStorage[]
+  missingBridges: readonly string[]
+  /** The `map` of each directory mapping. */
+  directories: readonly { id: string; map?: readonly string[] | undefined }[]
+}
+
+/** What a guest needs on its node besides its volumes. `obstacles` keep it from being started. */
+export type Needs = { sources: Source[]; storages: string[]; obstacles: TranslatableMessage[] }
+
+function hostDirectoriesOf(values: ConfigValues, node: string, { directories }: Surroundings): string[] {
+  const mapped = (id: string) =>
+    (directories.find((mapping) => mapping.id === id)?.map ?? [])
+      .map((line) => parseProperty(line).options)
+      .flatMap((entry) => (entry['node'] === node ? (entry['path'] ?? []) : []))
+  return notInBackup(values)
+    .flatMap(({ source, reason }) =>
+      reason === 'bind-mount' ? (source.startsWith('/') ? source : mapped(source)) : [],
+    )
+    .filter((path) => !/^\/(?:sys|proc|run|lib|usr)(?:\/|$)/.test(path))
+}
+
+/** Whether a file such as an ISO image will be missing. */
+export function isFileGone(volid: string, storages: readonly SurveyedStorage[]): boolean {
+  const storage = storages.find(({ id }) => volid.startsWith(`${id}:`))
+  return !(storage?.volumes?.includes(volid) ?? storage?.state === 'found')
+}
+
+export function needsOf({ node, saved, report, input }: Context, values: ConfigValues, around: Surroundings): Needs {
+  const needs: Needs = { sources: [], storages: [], obstacles: [] }
+  const lostSources = around.storages
+    .filter(({ id }) => input.lost.includes(id))
+    .map(({ source }) => JSON.stringify(source))
+  for (const directory of hostDirectoriesOf(values, node, around))
+    for (const path of new Set([
+      directory,
+      ...mountsIn(saved).flatMap((mount) => (isBelow(mount.path, directory) ? mount.path : [])),
+    ])) {
+      const share = around.storages.find(
+        (storage) => storage.source.kind === 'remote' && storage.path && isBelow(path, storage.path),
+      )
+      const source = sourceOfPath(saved, path)
+      if (share?.isUsable) needs.storages.push(share.id)
+      else if (!share && (source.kind === 'boot' || lostSources.includes(JSON.stringify(source))))
+        needs.obstacles.push(say('rebuild.hold-directory-lost', { path }))
+      else if (share || presenceOf(source, report) === 'missing')
+        needs.obstacles.push(say('rebuild.hold-directory-missing', { path }))
+      else needs.sources.push(source)
+    }
+  const devices = [
+    ...parseDisks(values)
+      .filter(isHostPath)
+      .map(({ volume }) => volume),
+    ...notInBackup(values).map(({ source }) => source),
+  ]
+  // With a new boot disk, the kernel may give that name to it.
+  for (const path of new Set(devices))
+    if (/^\/dev\/(?:[shv]d[a-z]|nvme\d)/.test(path)) needs.obstacles.push(say('rebuild.hold-device', { path }))
+  for (const file of `${values['hookscript']},${values['cicustom']}`.match(/[\w.-]+:snippets\/[^,]+/g) ?? [])
+    if (isFileGone(file, around.storages)) needs.obstacles.push(say('rebuild.hold-snippet', { file }))
+  for (const { bridge } of parseNetworks(values))
+    if (bridge && around.missingBridges.includes(bridge)) needs.obstacles.push(say('rebuild.hold-bridge', { bridge }))
+  return needs
+}

@@ -1,0 +1,144 @@
+import { isCloudInitVolume, ownerOfVolume, parseDisks, parseVolume } from '@steward/pve-format'
+import { restoreStep } from '../../guest/backup/restore.ts'
+import type { PveReader } from '../../pve-reader.ts'
+import { say } from '../../say.ts'
+import { listNames } from '../../shared/list-names.ts'
+import type { Step } from '../../step.ts'
+import { output, text } from '../../text.ts'
+import { nullIfRefused } from '../context.ts'
+import { listVolumes, type StoragePlan } from '../storages/read.ts'
+import { isBackupOf, readBackups, type Backup } from './backups.ts'
+import { editStep, ofGuest, readOwnConfig, stoppedGuest } from './guest-step.ts'
+import { backupStoragesIn, type GuestPlan } from './read.ts'
+import { dataVolumesOf } from './volumes.ts'
+
+type Place = { node: string; storages: readonly StoragePlan[] }
+
+const searchBackups = (pve: PveReader, { node, storages }: Place, guest: GuestPlan) =>
+  readBackups(
+    pve,
+    { ...guest, node, vmid: guest.formerVmid },
+    backupStoragesIn(storages).map(({ id }) => id),
+  )
+
+/** Volumes with the guest's VMID that it does not use: they may have been added or moved after its settings were saved. */
+async function findOtherVolumes(pve: PveReader, { node, storages }: Place, guest: GuestPlan, used: readonly string[]) {
+  const others: string[] = []
+  for (const { id: storage, isUsable, state, content } of storages) {
+    if (!isUsable || state === 'boot' || !content.some((type) => type === 'images' || type === 'rootdir')) continue
+    const rows = await pve
+      .get('/nodes/{node}/storage/{storage}/content', { node, storage, vmid: guest.formerVmid })
+      .catch(nullIfRefused)
+    for (const { volid, content: type } of rows ?? [])
+      if (type !== 'backup' && ownerOfVolume(volid) === guest.formerVmid && !used.includes(volid)) others.push(volid)
+  }
+  const names = listNames(others.filter((volid) => !isCloudInitVolume(volid) && !/-\d+-state-/.test(volid)))
+  return names === '' ? null : say('rebuild.note-volumes', { names })
+}
+
+function checkStep(place: Place, guest: GuestPlan): Step {
+  const { node } = place
+  const { name } = guest
+  return {
+    id: 'check',
+    title: say('rebuild.step-check', { name }),
+    act: null,
+    async verify(pve) {
+      const values = await readOwnConfig(pve, node, guest)
+      if (!values) return say('rebuild.guest-changed', { name })
+      const expected = dataVolumesOf(values).filter(
+        ({ volume }) => guest.restore || !guest.volumes.lost.includes(volume),
+      )
+      for (const { storage, volume } of expected)
+        if (!(await listVolumes(pve, node, storage ?? ''))?.includes(volume))
+          return say('rebuild.no-volume', { name, volume })
+      return null
+    },
+    waitSec: 5,
+    async remark(pve) {
+      // A restored VM lists every such volume as unused.
+      const disks = parseDisks((await readOwnConfig(pve, node, guest)) ?? {}).filter(
+        ({ role }) => !guest.restore || role !== 'unused',
+      )
+      return findOtherVolumes(
+        pve,
+        place,
+        guest,
+        disks.map(({ volume }) => volume),
+      )
+    },
+    undo: 'nothing-to-undo',
+  }
+}
+
+/** A newer backup than the plan's may have been made after the settings were saved. */
+function chooseStep(place: Place, guest: GuestPlan, planned: NonNullable<GuestPlan['restore']>): Step {
+  let chosen: Backup = planned.backup
+  return {
+    id: 'choose',
+    title: say('rebuild.step-choose', { name: guest.name }),
+    act: null,
+    async verify(pve) {
+      const { backups, unlisted } = await searchBackups(pve, place, guest)
+      const { volid, takenAt } = planned.backup
+      const storage = parseVolume(volid)?.storage ?? ''
+      if (unlisted.includes(storage)) return say('rebuild.waits-backup', { storage })
+      const found = planned.isChosen ? backups.find((backup) => backup.volid === volid) : backups[0]
+      // The time in a file's name is local, and the new installation may read it in another zone.
+      const isOlder = found && found.volid !== volid && found.takenAt < takenAt
+      if (!found || isOlder || (planned.isChosen && !(await isBackupOf(pve, { ...guest, ...place }, volid))))
+        return say('rebuild.backup-gone', { name: guest.name, volid })
+      chosen = found
+      return null
+    },
+    waitSec: 0,
+    outputs: { volume: async () => chosen.volid, takenAt: async () => chosen.takenAt },
+    undo: 'nothing-to-undo',
+  }
+}
+
+/** The plan could not look into storages that were not back yet. */
+const searchStep = (place: Place, guest: GuestPlan): Step => ({
+  id: 'search',
+  title: say('rebuild.step-search', { name: guest.name }),
+  act: null,
+  async verify(pve) {
+    const [backup] = (await searchBackups(pve, place, guest)).backups
+    return backup ? say('rebuild.note-backup-found', { volid: backup.volid }) : findOtherVolumes(pve, place, guest, [])
+  },
+  optional: true,
+  waitSec: 0,
+  undo: 'nothing-to-undo',
+})
+
+function finishSteps(place: Place, guest: GuestPlan): (Step | false)[] {
+  const { node } = place
+  const { name, restore, ejects } = guest
+  const attach = restore?.attach ?? {}
+  const empty = Object.fromEntries(ejects.map((key) => [key, 'none,media=cdrom']))
+  return [
+    Object.keys(attach).length > 0 &&
+      editStep(node, guest, { id: 'attach', title: say('rebuild.step-attach', { name }), lines: attach }),
+    ejects.length > 0 &&
+      editStep(node, guest, { id: 'eject', title: say('rebuild.step-eject', { name }), lines: empty }),
+    checkStep(place, guest),
+  ]
+}
+
+export const survivorSteps = (place: Place, guest: GuestPlan): Step[] =>
+  guest.way === 'disks' || guest.way === 'present' ? ofGuest(guest, finishSteps(place, guest)) : []
+
+export function restoreSteps(place: Place, guest: GuestPlan): Step[] {
+  const { restore, vmid, name } = guest
+  if (!restore) return ofGuest(guest, [guest.way === 'lost' && searchStep(place, guest)])
+  const archive = text`${output(`backups-choose-${vmid}`, 'volume', restore.backup.volid)}`
+  const step = restoreStep(stoppedGuest(place.node, guest), archive, {
+    contents: { ...restore, hasFolders: false, isForRoot: true },
+    staysOff: true,
+  })
+  return ofGuest(guest, [
+    chooseStep(place, guest, restore),
+    { ...step, title: say('rebuild.step-restore', { name }) },
+    ...finishSteps(place, guest),
+  ])
+}

@@ -1,0 +1,135 @@
+import { pveshAct, type PveAct, type UnconnectedPve } from '../../acts.ts'
+import { onNodes } from '../../channel/manual-step.ts'
+import { provenByReceipt } from '../../channel/receipt.ts'
+import { rollbackAfterSec, rollbackDoneSec } from '../../network/rollback.ts'
+import type { PveReader } from '../../pve-reader.ts'
+import { interfaceChangeStep } from '../../revert/network.ts'
+import { say } from '../../say.ts'
+import { findInterface, reloadNetwork } from '../../shared/node/network.ts'
+import { redirectStep } from '../../shared/redirect-step.ts'
+import { receiptCommand, shellLine } from '../../shell-words.ts'
+import type { Step } from '../../step.ts'
+import type { NetworkPlan } from './read.ts'
+
+const file = '/etc/network/interfaces'
+const copy = `${file}.before-rebuild`
+const rollBack = [`cp ${copy} ${file}`, 'ifreload -a']
+/** A new installation has no SSH access, so the timer looks for a line in the node's notes, which the API can remove. */
+const marker = 'steward-network-unconfirmed'
+/** Leaves time for a confirmation in the last second to reach the node. */
+const timerSec = rollbackAfterSec + 15
+
+/** The time starts when PVE applies the pending file, however long Steward takes until then. */
+const timerScript = [
+  `while test -e ${file}.new; do sleep 1; done`,
+  `sleep ${timerSec}`,
+  `if grep -q ${marker} /etc/pve/local/config; then ${rollBack.join(' && ')}; fi`,
+].join('; ')
+
+const isMarked = async (node: string, pve: PveReader): Promise<boolean> =>
+  (await pve.get('/nodes/{node}/config', { node })).description?.includes(marker) ?? false
+
+const writeNotes = (node: string, description: string): PveAct =>
+  pveshAct('PUT /nodes/{node}/config', {
+    path: { node },
+    parameters: description === '' ? { delete: 'description' } : { description },
+  })
+
+type Trial = { node: string; notes: string; isApplied: (pve: PveReader) => Promise<boolean> }
+
+function timerSteps({ node, notes, isApplied }: Trial, joining: UnconnectedPve | null): Step[] {
+  const lines = [
+    `cp ${file} ${copy}`,
+    shellLine(['systemd-run', '-p', 'KillMode=process', 'sh', '-c', timerScript]),
+    receiptCommand('rebuild-timer'),
+  ]
+  return [
+    {
+      id: 'mark',
+      title: say('rebuild.step-mark'),
+      act: writeNotes(node, `${notes}\n${marker}`.trim()),
+      isAlreadyDone: isApplied,
+      verify: async (pve) => ((await isMarked(node, pve)) ? null : say('config.not-so', { keys: 'description' })),
+      undo: 'nothing-to-undo',
+    },
+    {
+      id: 'timer',
+      title: say('rebuild.step-timer', { node }),
+      act: {
+        kind: 'person',
+        says: say('rebuild.timer-says', { seconds: rollbackAfterSec }),
+        // Steward's terminal only reaches members of the cluster.
+        commands: [joining ? { on: `root@${joining.address}`, lines: [lines.join(' && ')] } : onNodes([node], lines)],
+      },
+      isAlreadyDone: isApplied,
+      ...provenByReceipt(node, 'rebuild-timer'),
+      undo: 'nothing-to-undo',
+    },
+  ]
+}
+
+function keepStep({ node, notes, isApplied }: Trial): Step {
+  const returned = say('network.returned', { node })
+  const isKept = async (pve: PveReader) => !(await isMarked(node, pve)) && isApplied(pve)
+  return {
+    id: 'keep',
+    title: say('network.keep-step', { node }),
+    act: writeNotes(node, notes),
+    confirmation: {
+      says: say('network.keep-ask', { node }),
+      withinSec: rollbackAfterSec,
+      since: 'network-apply',
+      unreachable: say('network.keep-unreachable', { node }),
+      over: async (pve) => ((await isApplied(pve)) ? null : { says: returned, doubtful: false }),
+    },
+    isAlreadyDone: isKept,
+    verify: async (pve) => ((await isKept(pve)) ? null : say('network.not-kept', { node })),
+    undo: 'nothing-to-undo',
+  }
+}
+
+function applyStep({ node, isApplied }: Trial, { changes, needsTimer }: NetworkPlan): Step {
+  const mayDisconnect = {
+    says: say('network.cut-off', { node }),
+    back: { says: say('network.way-back-held', { node }), commands: rollBack },
+  }
+  return {
+    id: 'apply',
+    title: say('network.apply-step'),
+    act: { ...reloadNetwork(node), ...(needsTimer && { mayDisconnect }) },
+    provenByTask: true,
+    async verify(pve) {
+      if (!(await isApplied(pve))) return say('network.not-applied', { node })
+      const now = await pve.node.network(node)
+      const down = changes.filter(({ name, to }) => to?.settings['autostart'] && !findInterface(name, now)?.active)
+      return down.length === 0
+        ? null
+        : say('network.not-active', { node, names: down.map(({ name }) => name).join(', ') })
+    },
+    abortReason: async (pve) => (needsTimer && !(await isApplied(pve)) ? say('network.returned', { node }) : null),
+    waitSec: needsTimer ? rollbackDoneSec : 60,
+    undo: 'nothing-to-undo',
+  }
+}
+
+export function networkSteps(node: string, plan: NetworkPlan, joining: UnconnectedPve | null): Step[] {
+  if (!plan.applies) return []
+  const saves = plan.changes.map((change) => ({
+    ...interfaceChangeStep(node, change, plan.present),
+    id: `save-${change.name}`,
+  }))
+  async function isApplied(pve: PveReader) {
+    const now = await pve.node.network(node)
+    for (const step of saves) if (await step.verify(pve, null)) return false
+    // Changes that were already pending are among these.
+    const others = plan.present.interfaces.filter(({ name }) => !plan.changes.some((change) => change.name === name))
+    const isSame = others.every(({ name, settings }) =>
+      Object.entries(settings).every(([key, value]) => findInterface(name, now)?.settings[key] === value),
+    )
+    return now.changes === null && (plan.present.changes === null || isSame)
+  }
+  const trial = { node, notes: plan.nodeNotes.replace(marker, '').trim(), isApplied }
+  const apply = applyStep(trial, plan)
+  const steps = [...saves, ...(plan.needsTimer ? [...timerSteps(trial, joining), apply, keepStep(trial)] : [apply])]
+  return joining ? steps.map((step) => redirectStep(step, { stranger: joining })) : steps
+}

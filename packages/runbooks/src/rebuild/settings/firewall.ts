@@ -1,0 +1,144 @@
+import { entriesOf, isSwitchOn, optionsOf, toVersionSettings, type FirewallConfig } from '@steward/verdicts/firewall'
+import { listChecks, warn } from '../../define-runbook.ts'
+import { writesBetween } from '../../firewall/difference.ts'
+import { unwritableOptions } from '../../firewall/revert.ts'
+import { checkWrites } from '../../firewall/steps.ts'
+import { supportsTrial } from '../../firewall/switch-checks.ts'
+import { applyWrite, withoutKeys, type FirewallWrite } from '../../firewall/writes.ts'
+import { say } from '../../say.ts'
+import {
+  datacenterTarget,
+  findFirewallTarget,
+  readFirewallConfig,
+  type FirewallTarget,
+} from '../../shared/firewall/read-config.ts'
+import { listNames } from '../../shared/list-names.ts'
+import { nullIfRefused, type Context, type Part } from '../context.ts'
+import { returns, type GuestPlan } from '../guests/read.ts'
+import { renamed, type CardNames } from '../network/cards.ts'
+
+/** `done`: how many of the configuration's writes PVE already has; null if it has other settings, which then stay. */
+export type ScopePlan = { target: FirewallTarget; config: FirewallConfig; done: number | null }
+export type FirewallPlan = {
+  scopes: ScopePlan[]
+  enables: 'trial' | 'at-once' | null
+  isEnabled: boolean
+  /** Guests that had a firewall, and would run without it. */
+  unprotected: number[]
+}
+
+export const enabling: FirewallWrite = { section: 'options', from: {}, to: { enable: '1' } }
+const isRuleList = (section: string): boolean => section === 'rules' || section.startsWith('groups/')
+
+/** PVE adds each rule at the top, so the last one is sent first. */
+export function writesFromEmpty(config: FirewallConfig): FirewallWrite[] {
+  const lists = Object.keys(config).filter(isRuleList).toSorted()
+  const others = writesBetween({}, withoutKeys(config, lists), true)
+  const rules = lists.flatMap((section) =>
+    entriesOf(config, section)
+      .map((to, index, all) => ({
+        section,
+        from: null,
+        to,
+        rule: { list: all.slice(index + 1), position: 0, newPosition: 0 },
+      }))
+      .toReversed(),
+  )
+  return [
+    ...others.filter(({ section }) => section !== 'options'),
+    ...rules,
+    ...others.filter(({ section }) => section === 'options'),
+  ]
+}
+
+const textOf = (config: FirewallConfig): string =>
+  JSON.stringify(Object.entries(toVersionSettings(config)).toSorted(([a], [b]) => a.localeCompare(b)))
+
+/** Without invalid entries, which PVE skips and refuses, and without the datacenter's switch, which is set last. */
+export function writablePart({ scope }: FirewallTarget, config: FirewallConfig): FirewallConfig {
+  const unwritable =
+    scope === 'datacenter' ? /^enable$/ : unwritableOptions[scope.startsWith('node/') ? 'node' : 'guest']
+  const valid = Object.entries(config).map(([section, entries]) => [section, entries.filter(({ error }) => !error)])
+  const options = Object.entries(optionsOf(config)).filter(([key]) => !unwritable.test(key))
+  return { ...Object.fromEntries(valid), options: [Object.fromEntries(options)] }
+}
+
+export function countDone(target: FirewallTarget, wanted: FirewallConfig, present: FirewallConfig): number | null {
+  const states: FirewallConfig[] = [{}]
+  for (const write of writesFromEmpty(wanted)) states.push(applyWrite(states.at(-1) ?? {}, write))
+  const index = states.map(textOf).lastIndexOf(textOf(writablePart(target, present)))
+  return index < 0 ? null : index
+}
+
+const withCards = (config: FirewallConfig, cards: CardNames): FirewallConfig => ({
+  ...config,
+  rules: entriesOf(config, 'rules').map((rule) =>
+    rule['iface'] ? { ...rule, iface: renamed(rule['iface'], cards) ?? rule['iface'] } : rule,
+  ),
+})
+
+async function readGuestScopes({ node, former, pve, isMember, saved }: Context, guests: readonly GuestPlan[]) {
+  const [scopes, unread]: [ScopePlan[], number[]] = [[], []]
+  for (const guest of guests.filter(returns)) {
+    const targetAt = (vmid: number) =>
+      findFirewallTarget(`guest/${vmid}`, { nodes: [], guests: [{ ...guest, vmid, node }] })
+    const [source, target] = [targetAt(guest.formerVmid), targetAt(guest.vmid)]
+    const hadFile = `/etc/pve/firewall/${guest.formerVmid}.fw` in saved.files
+    if (!source || !target || !hadFile || (isMember && guest.isListed && !guest.restore)) continue
+    const found = await readFirewallConfig(former, source).catch(nullIfRefused)
+    const config = writablePart(target, found ?? {})
+    const present = guest.isListed && !guest.restore ? await readFirewallConfig(pve, target) : {}
+    if (found) scopes.push({ target, config, done: countDone(target, config, present) })
+    else unread.push(guest.vmid)
+  }
+  return { scopes, unread }
+}
+
+export async function readFirewallPlan(
+  context: Context,
+  guests: readonly GuestPlan[],
+  cards: CardNames,
+): Promise<Part<FirewallPlan>> {
+  const { node, former, pve, input, isMember } = context
+  const nodeTarget = findFirewallTarget(`node/${node}`, { nodes: [{ name: node }], guests: [] })
+  const isOn = isSwitchOn('datacenter', await readFirewallConfig(pve, datacenterTarget, ['options']))
+  const options = await readFirewallConfig(former, datacenterTarget, ['options']).catch(nullIfRefused)
+  const wasOn = isMember ? isOn : options === null || isSwitchOn('datacenter', options)
+  const own: ScopePlan[] = []
+  for (const target of isMember || !nodeTarget ? [] : [datacenterTarget, nodeTarget]) {
+    const found = await readFirewallConfig(former, target).catch(nullIfRefused)
+    const config = withCards(writablePart(target, found ?? {}), cards)
+    own.push({ target, config, done: found && countDone(target, config, await readFirewallConfig(pve, target)) })
+  }
+  const isWhole = own.every(({ done }) => done !== null)
+  const enables = wasOn && !isOn && input.firewall && isWhole
+  const model = {
+    ...(await pve.firewall.hosts()),
+    configs: Object.fromEntries(own.map(({ target, config }) => [target.scope, config])),
+  }
+  const safety = enables ? await checkWrites(pve, model, 'datacenter', [enabling]) : []
+  const { scopes, unread } = await readGuestScopes(context, guests)
+  const isEnabled = isOn || enables
+  const lacking = scopes.filter(
+    ({ target, config, done }) => isSwitchOn(target.scope, config) && (!isEnabled || done === null),
+  )
+  const renamedCards = Object.entries(cards).flatMap(([from, to]) => (from === to ? [] : from))
+  const files = ['/etc/pve/firewall/cluster.fw', '/etc/pve/local/host.fw']
+    .map((path) => context.saved.files[path])
+    .join('\n')
+  const stale = isMember ? renamedCards.filter((name) => files.includes(` -i ${name}`)) : []
+  return {
+    plan: {
+      scopes: [...own, ...scopes],
+      enables: enables ? (supportsTrial(model) ? 'trial' : 'at-once') : null,
+      isEnabled,
+      unprotected: wasOn ? [...unread, ...lacking.map(({ target }) => Number(target.values['vmid']))] : [],
+    },
+    checks: listChecks(
+      safety.filter(({ level }) => level !== 'ok'),
+      safety.some(({ level }) => level === 'block') && warn('firewall-hint', say('rebuild.firewall-hint')),
+      stale.length > 0 && warn('firewall-cards', say('rebuild.firewall-cards', { names: listNames(stale) })),
+    ),
+    todo: [!isWhole && say('rebuild.todo-firewall-rules'), wasOn && !isEnabled && say('rebuild.todo-firewall')],
+  }
+}

@@ -1,0 +1,135 @@
+import type { RebuildStorage } from '@steward/contracts'
+import { getOwnProperty, isPveTrue, maskedValue, type StoredSettings } from '@steward/pve-format'
+import { disksOf, savedDiskLayout } from '@steward/verdicts/disks'
+import { splitList } from '../../access/model/config.ts'
+import { block, listChecks, warn } from '../../define-runbook.ts'
+import type { PveReader, StorageConfigNow } from '../../pve-reader.ts'
+import { withEdits, type EntryChange } from '../../resource/entries.ts'
+import { say } from '../../say.ts'
+import { readStorageConfigs } from '../../storage/config/resource.ts'
+import { nullIfRefused, type Context, type Part } from '../context.ts'
+import { findRenamedRoot, nameOfSource, presenceOf, sourceOfStorage, type Source } from './sources.ts'
+
+export type StoragePlan = RebuildStorage & {
+  source: Source
+  path: string | null
+  content: string[]
+  /** Whether the node will have it. One of the boot disk is empty then. */
+  isUsable: boolean
+  write: EntryChange | null
+}
+/** `volumes` is null until the node can open the storage. */
+export type SurveyedStorage = StoragePlan & { volumes: readonly string[] | null }
+
+export const listVolumes = async (pve: PveReader, node: string, storage: string): Promise<string[] | null> =>
+  (await pve.get('/nodes/{node}/storage/{storage}/content', { node, storage }).catch(nullIfRefused))?.map(
+    ({ volid }) => volid,
+  ) ?? null
+
+const locationOf = ({ type, path, pool, vgname, thinpool }: StoredSettings): string =>
+  [type, path, pool, vgname, thinpool].join()
+
+function secretsOf({ settings: { type = '', username }, key }: StorageConfigNow): RebuildStorage['needs'] {
+  const hasPassword = ['pbs', 'esxi'].includes(type) || (type === 'cifs' && username !== undefined)
+  return hasPassword ? (key ? ['password', 'key'] : ['password']) : []
+}
+
+function settingsToAdd(settings: StoredSettings, source: Source): StoredSettings {
+  const isGuarded = isPveTrue(settings['is_mountpoint']) || settings['is_mountpoint']?.startsWith('/')
+  return withEdits(settings, {
+    // PVE lists this for types that are always shared, and refuses it for them.
+    ...(!['dir', 'btrfs', 'lvm'].includes(settings['type'] ?? '') && { shared: null }),
+    // Without its disk, the storage would fill the boot disk.
+    ...(source.kind === 'mount' && !isGuarded && { is_mountpoint: source.path }),
+    ...(settings['options'] === maskedValue && { options: null }),
+    'master-pubkey': null,
+  })
+}
+
+/** The installer's storages get back their content types and retention. */
+function editOf({ id, settings }: StorageConfigNow, from: StoredSettings): EntryChange | null {
+  const content = [...new Set([from, settings].flatMap((side) => splitList(side['content'])))].toSorted().join()
+  const retention = from['prune-backups'] ?? settings['prune-backups']
+  if (content === from['content'] && retention === from['prune-backups']) return null
+  return { id, from, to: withEdits(from, { content, 'prune-backups': retention }) }
+}
+
+/** `defined`: in the list that the node will use. `installed`: in that of the new installation. */
+type Lists = Record<'defined' | 'installed', readonly StorageConfigNow[]>
+
+async function survey(
+  context: Context,
+  former: StorageConfigNow,
+  lists: Lists,
+): Promise<Omit<SurveyedStorage, 'disks'>> {
+  const { node, input, saved, report, pve } = context
+  const { id, settings } = former
+  const [defined, installed] = [lists.defined, lists.installed].map((list) => list.find((other) => other.id === id))
+  const source = sourceOfStorage(saved, settings)
+  const isMoved = defined && locationOf(defined.settings) !== locationOf(settings)
+  const presence = isMoved ? 'ready' : presenceOf(source, report)
+  const isEnabled = !isPveTrue((defined ?? former).settings['disable'])
+  const mayList = defined && isEnabled && presence === 'ready' && !context.isJoining
+  const volumes = mayList ? await listVolumes(pve, node, id) : null
+  const needs = defined ? [] : secretsOf(former)
+  const hasSecrets = needs.every((kind) => getOwnProperty(input[`${kind}s`], id))
+  // Ceph's keyring and the SSH key of ZFS over iSCSI are files on the node.
+  const needsFiles = !defined && ['rbd', 'cephfs', 'zfs'].includes(settings['type'] ?? '')
+  const isBoot = source.kind === 'boot'
+  const isLost = !isBoot && input.lost.includes(id)
+  const returns = isBoot
+    ? settings['type'] === 'dir' || (installed !== undefined && !mayList)
+    : !isLost && presence !== 'missing' && hasSecrets && !needsFiles
+  const isUsable = volumes !== null || (returns && isEnabled)
+  const added = returns ? { id, from: null, to: settingsToAdd(settings, source) } : null
+  const write = defined ? (isBoot && !context.isMember ? editOf(former, defined.settings) : null) : added
+  const found = volumes ? 'ready' : !isEnabled ? 'disabled' : returns ? 'found' : hasSecrets ? 'missing' : 'locked'
+  return {
+    id,
+    type: settings['type'] ?? '',
+    location: nameOfSource(source) || (settings['server'] ?? ''),
+    state: isBoot ? 'boot' : isLost ? 'lost' : found,
+    needs,
+    source: isMoved && !isBoot ? { kind: 'remote' } : source,
+    path: settings['path'] ?? null,
+    content: splitList((write?.to ?? defined?.settings ?? settings)['content']),
+    isUsable,
+    write,
+    volumes,
+  }
+}
+
+export async function readStoragePlans(context: Context): Promise<Part<SurveyedStorage[]>> {
+  const { node, pve, input, saved, isMember } = context
+  const onNode = (list: readonly StorageConfigNow[]) =>
+    list.filter(({ settings: { nodes } }) => !nodes || splitList(nodes).includes(node))
+  const all = await readStorageConfigs(pve)
+  const lists = { defined: onNode(all), installed: await readStorageConfigs(context.installation) }
+  const former = onNode(await readStorageConfigs(context.former))
+  // A storage that the cluster has since restricted to other nodes is left to the user.
+  const excluded = former.filter(({ id }) => all.some((other) => other.id === id && !lists.defined.includes(other)))
+  const own = former.filter(
+    (storage) => !excluded.includes(storage) && (!isMember || storage.settings['nodes'] === node),
+  )
+  const layout = savedDiskLayout(saved)
+  const plan: SurveyedStorage[] = []
+  for (const storage of new Map([...lists.defined, ...own].map((entry) => [entry.id, entry])).values()) {
+    const carrier = layout.storages.find(({ id }) => id === storage.id)?.carrier
+    plan.push({ ...(await survey(context, storage, lists)), disks: carrier ? disksOf(carrier) : [] })
+  }
+  // LVM may lie on an iSCSI storage.
+  plan.sort((a, b) => Number(a.type === 'lvm') - Number(b.type === 'lvm') || a.id.localeCompare(b.id))
+  const renamedRoot = findRenamedRoot(context.report)
+  const absent = plan.flatMap(({ id, state }) => (state === 'missing' || state === 'locked' ? { id, state } : []))
+  return {
+    plan,
+    checks: listChecks(
+      renamedRoot && warn('old-root', say('rebuild.old-root', { name: renamedRoot })),
+      absent.map(({ id, state }) => warn(`storage-${id}`, say(`rebuild.storage-${state}`, { storage: id }))),
+      input.storage &&
+        !plan.some(({ id, isUsable }) => id === input.storage && isUsable) &&
+        block('target', say('rebuild.no-target', { storage: input.storage })),
+    ),
+    todo: [...absent, ...excluded].map(({ id }) => say('rebuild.todo-storage', { storage: id, node })),
+  }
+}

@@ -1,0 +1,98 @@
+import type { TranslatableMessage } from '@steward/contracts'
+import { getOwnProperty } from '@steward/pve-format'
+import { onNodes } from '../../channel/manual-step.ts'
+import { provenByReceipt } from '../../channel/receipt.ts'
+import type { PveReader } from '../../pve-reader.ts'
+import { entryStep } from '../../resource/entry-step.ts'
+import { say } from '../../say.ts'
+import { listNames } from '../../shared/list-names.ts'
+import { printCommand, receiptCommand, shellLine } from '../../shell-words.ts'
+import type { Step } from '../../step.ts'
+import { accessCheckStep } from '../../storage/config/node-checks.ts'
+import { storageResource } from '../../storage/config/resource.ts'
+import { text } from '../../text.ts'
+import type { RebuildInput } from '../input.ts'
+import { unless } from '../shell.ts'
+import type { StoragePlan } from './read.ts'
+import { isShare, nameOfSource, presenceOf, type MountSource, type Source } from './sources.ts'
+
+/** The line is made anew, with `nofail`: the former file names a disk that is gone, and would stop the boot. */
+function mountCommands(source: MountSource): string[] {
+  const { path, device, type } = source
+  const options = [...new Set([...source.options, 'nofail'])].join()
+  const fields = [device ?? '', path, type, options].map((field) => field.replaceAll(' ', String.raw`\040`))
+  const mount = shellLine(['mount', '-t', type, '-o', options, device ?? '', path])
+  return [
+    shellLine(['mkdir', '-p', path]),
+    // The server of a share may be a guest that has yet to come back.
+    unless(['mountpoint', '-q', path], isShare(source) ? `${mount} || true` : mount),
+    unless(['findmnt', '--fstab', path], `${printCommand(`\n${fields.join(' ')} 0 0\n`)} >> /etc/fstab`),
+  ]
+}
+
+/** ZFS refuses a pool that another installation has used last. */
+const importCommand = (name: string): string =>
+  unless(['zpool', 'list', name], shellLine(['zpool', 'import', '-f', name]))
+
+export async function whyNotMounted(
+  pve: PveReader,
+  node: string,
+  sources: readonly Source[],
+): Promise<TranslatableMessage | null> {
+  if (sources.length === 0) return null
+  const report = await pve.node.report(node)
+  const absent = sources.filter((source) => presenceOf(source, report) !== 'ready')
+  return absent.length === 0 ? null : say('rebuild.not-mounted', { names: listNames(absent.map(nameOfSource)) })
+}
+
+function mountSteps(node: string, sources: readonly Source[]): Step[] {
+  if (sources.length === 0) return []
+  const pools = sources.flatMap((source) => (source.kind === 'pool' ? importCommand(source.name) : []))
+  const mounts = sources.flatMap((source) => (source.kind === 'mount' ? mountCommands(source) : []))
+  const receipt = provenByReceipt(node, 'rebuild-mounts')
+  const disks = sources.filter((source) => source.kind !== 'mount' || !isShare(source))
+  return [
+    {
+      id: 'mount',
+      title: say('rebuild.step-mount', { names: listNames(sources.map(nameOfSource)) }),
+      act: {
+        kind: 'person',
+        says: say('rebuild.mount-says'),
+        ...(pools.length > 0 && { risk: say('rebuild.import-risk') }),
+        commands: [onNodes([node], [...pools, ...mounts, receiptCommand('rebuild-mounts')])],
+      },
+      capture: receipt.capture,
+      // The report is too expensive to be polled.
+      verify: async (pve, before) => (await receipt.verify(pve, before)) ?? whyNotMounted(pve, node, disks),
+      undo: 'nothing-to-undo',
+    },
+  ]
+}
+
+function writeSteps({ passwords, keys }: RebuildInput, { id, write, needs }: StoragePlan): Step[] {
+  if (!write) return []
+  if (write.from)
+    return [entryStep(storageResource, write, { title: say('rebuild.step-storage-edit', { storage: id }) })]
+  const [password, key] = [getOwnProperty(passwords, id), getOwnProperty(keys, id)]
+  const parameters = {
+    ...(password && needs.includes('password') && { password: text`${password}` }),
+    ...(key && needs.includes('key') && { 'encryption-key': text`${key}` }),
+  }
+  const compared = ['type', 'server', 'export', 'share', 'datastore', 'pool', 'vgname', 'thinpool']
+  return [entryStep(storageResource, write, { title: say('storage-add.title', { storage: id }), parameters, compared })]
+}
+
+/** A storage that fails holds back only the guests that need it. */
+export const storageSteps = (
+  input: RebuildInput,
+  storages: readonly StoragePlan[],
+  mounts: readonly Source[],
+): Step[] => [
+  ...mountSteps(input.node, mounts),
+  ...storages.flatMap((storage) =>
+    [
+      ...writeSteps(input, storage),
+      ...(storage.isUsable ? [{ ...accessCheckStep(storage.id, input.node), id: 'check' }] : []),
+    ].map((step) => ({ ...step, id: `${step.id}-${storage.id}`, branch: `storage ${storage.id}` })),
+  ),
+]

@@ -1,0 +1,72 @@
+import type { ManualStep, RebuildGuest, RebuildSummary } from '@steward/contracts'
+import type { SavedSettings } from '@steward/pve-format'
+import type { StepRecord } from '../engine/record.ts'
+import type { Json } from '../text.ts'
+import { withSavedConfigs } from './guests/config-file.ts'
+import { isReleased, type GuestPlan } from './guests/read.ts'
+import { linesOfDifference } from './leftovers.ts'
+import type { Readings } from './read.ts'
+
+const maxBackupsOffered = 10
+
+function toGuest(guest: GuestPlan, all: readonly StepRecord[]): RebuildGuest {
+  const { formerVmid, vmid, kind, name, way, restore, obstacles } = guest
+  const own = new RegExp(`^(?:guests|backups|start|firewall|cluster)-(?:[a-z]+|write-\\d+)-${vmid}$`)
+  const steps = all.filter(({ id }) => own.test(id))
+  const { volume, takenAt } = steps.find(({ id }) => id.includes('-choose-'))?.outputs ?? {}
+  return {
+    formerVmid,
+    vmid,
+    kind,
+    name,
+    way,
+    backup: volume && takenAt ? { volid: volume, takenAt } : (restore?.backup ?? null),
+    backups: guest.backups.slice(0, maxBackupsOffered),
+    starts: isReleased(guest) && guest.wasRunning,
+    isBack: steps.some(({ id, proven }) => proven && id.includes('-check-')),
+    obstacles: [...steps.flatMap(({ state, problem }) => (state === 'failed' && problem) || []), ...obstacles],
+    notes: [...guest.notes, ...steps.flatMap(({ state, problem }) => (state === 'done' && problem) || [])],
+  }
+}
+
+type Described = { runbook: string; facts: Json; steps: readonly StepRecord[]; manual?: ManualStep | undefined }
+
+/**
+ * What a plan or a run of a rebuild shows besides its steps; nothing for other runbooks. The saved settings fill in what
+ * the run does not store.
+ */
+export async function describeRebuild(
+  { runbook, facts, steps, manual }: Described,
+  readSaved: (installation: string) => Promise<SavedSettings | null>,
+): Promise<{ rebuild?: RebuildSummary; manual?: ManualStep }> {
+  // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- readings belong to the runbook that has read them
+  const readings = runbook === 'node-rebuild' ? (facts as Readings | null) : null
+  if (!readings?.saved) return {}
+  const { work, joinAt } = readings
+  const saved = await readSaved(readings.saved.installation)
+  const rebuild: RebuildSummary = {
+    ...readings.saved,
+    joinAt,
+    storages: (work?.storages ?? []).map(({ id, type, location, disks, state, needs }) => ({
+      id,
+      type,
+      location,
+      disks,
+      state,
+      needs,
+    })),
+    targets: (work?.storages ?? []).flatMap(({ id, isUsable, content }) =>
+      isUsable && content.some((type) => type === 'images' || type === 'rootdir') ? id : [],
+    ),
+    guests: (work?.guests ?? []).map((guest) => toGuest(guest, steps)),
+    todo: work?.todo ?? [],
+    files: (work?.files ?? []).flatMap((file) =>
+      saved ? { path: file.path, isCompared: file.isCompared, lines: linesOfDifference(file, saved) } : [],
+    ),
+  }
+  if (!manual || !saved) return { rebuild }
+  const commands = manual.commands.map((command) =>
+    command.kind === 'node' ? { ...command, line: withSavedConfigs(command.line, saved) } : command,
+  )
+  return { rebuild, manual: { ...manual, commands } }
+}
