@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { PlannedCall } from './connections.ts'
-import { TranslatableMessage } from './run-plans.ts'
+import { TranslatableMessage } from './message.ts'
 
 export const SavedCopy = z.object({
   installation: z.string().describe('Changes when PVE is installed again.'),

@@ -30,6 +30,7 @@ import { settings } from './pages/settings.ts'
 import { setup } from './pages/setup.ts'
 import { space } from './pages/space.ts'
 import { storage } from './pages/storage.ts'
+import { rebuild } from './pages/rebuild.ts'
 import { firstBackup } from './pages/first-backup.ts'
 import { resources } from './pages/resources.ts'
 import { backupFiles } from './pages/backup-files.ts'
@@ -62,6 +63,7 @@ export const pages = {
   nodeLog,
   space,
   storage,
+  rebuild,
   firstBackup,
   restoreTests,
   guestUpdates,

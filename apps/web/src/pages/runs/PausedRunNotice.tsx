@@ -17,12 +17,13 @@ export function PausedRunNotice({ run }: { run: RunReply }) {
   return (
     <>
       <YourTurn run={run} />
-      <OtherReason run={run} />
+      <PauseReason run={run} />
     </>
   )
 }
 
-function OtherReason({ run }: { run: RunReply }) {
+/** Every reason but a manual step. */
+export function PauseReason({ run }: { run: RunReply }) {
   if (run.state !== 'paused') return null
   switch (run.pausedFor) {
     case 'confirmation':

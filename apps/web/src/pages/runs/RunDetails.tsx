@@ -21,7 +21,7 @@ export function RunDetails({ run }: { run: RunReply }) {
       {run.children ? (
         <ChildRuns run={run} />
       ) : (
-        <StepList small={summarizeSteps(run, t)} open={needsSteps(run)}>
+        <StepList small={summarizeSteps(run, t)} open={!run.rebuild && needsSteps(run)}>
           {(showsCommands) => <RunSteps run={run} showsCommands={showsCommands} />}
         </StepList>
       )}

@@ -16,14 +16,20 @@ import type { ResultGuest } from './result/result-guests.ts'
 import { resultHeadlineOf } from './result/result-headline.ts'
 import { runHeadlineOf, runSubtitlesOf } from './run-headline.ts'
 
-type Props = { run: RunReply; guests: readonly ResultGuest[]; actions: ReactNode }
+type Props = {
+  run: RunReply
+  guests: readonly ResultGuest[]
+  actions: ReactNode
+  headline?: { head: string; leads: string[] } | null
+}
 
-export function RunHead({ run, guests, actions }: Props) {
+export function RunHead({ run, guests, actions, headline }: Props) {
   const { t, locale } = useLocale()
-  const { head, leads } = resultHeadlineOf(run, guests, t) ?? {
-    head: runHeadlineOf(run, t, locale),
-    leads: runSubtitlesOf(run, t, locale),
-  }
+  const { head, leads } = headline ??
+    resultHeadlineOf(run, guests, t) ?? {
+      head: runHeadlineOf(run, t, locale),
+      leads: runSubtitlesOf(run, t, locale),
+    }
   const { kind, text } = badgeOf(run, t)
   return (
     <>

@@ -23,6 +23,7 @@ import { RunGuests } from './RunGuests.tsx'
 import { RunHead } from './RunHead.tsx'
 import { RunProgressLine } from './RunProgressLine.tsx'
 
+const RebuildRun = lazy(async () => ({ default: (await import('./rebuild/RebuildRun.tsx')).RebuildRun }))
 const UpdateOfRun = lazy(() => import('../guest-updates/index.ts').then((module) => ({ default: module.UpdateOfRun })))
 
 /** The polling interval: a fallback in case the live stream is lost. */
@@ -49,7 +50,14 @@ function OneRun({ id }: { id: string }) {
   })
   // Without a sign-in, or after Steward's data was rolled back, the last state would be shown forever.
   const isGone = query.error !== null && toApiError(query.error).code === 'run-unknown'
-  if (query.data && !isSignedOut(query.error) && !isGone) return <Shown run={query.data} />
+  if (query.data && !isSignedOut(query.error) && !isGone)
+    return query.data.rebuild ? (
+      <Suspense fallback={<Loading rows={6} />}>
+        <RebuildRun run={query.data} rebuild={query.data.rebuild} />
+      </Suspense>
+    ) : (
+      <Shown run={query.data} />
+    )
   return (
     <>
       <RunCrumbs />
