@@ -29,7 +29,10 @@ export const RebuildStorage = z.object({
 })
 export type RebuildStorage = z.infer<typeof RebuildStorage>
 
-const Backup = z.object({ volid: z.string(), takenAt: z.number().describe('In Unix seconds.') })
+const Backup = z.object({
+  volid: z.string().describe('Only `STORAGE:` until the storage has been listed.'),
+  takenAt: z.number().describe('In Unix seconds.'),
+})
 
 export const RebuildGuest = z.object({
   formerVmid: z.number().describe('Its VMID on the former installation.'),

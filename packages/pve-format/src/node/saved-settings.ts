@@ -27,7 +27,7 @@ export type SavedGuest = {
   kind: 'qemu' | 'lxc'
   name: string
   wasRunning: boolean
-  /** Newest first, without damaged ones and those of former guests. */
+  /** Newest first, without damaged ones and those of former guests. One that only its task has shown is `STORAGE:`. */
   backups: readonly { volid: string; takenAt: number }[]
 }
 

@@ -35,7 +35,7 @@ function stepsOf(input: RebuildInput, { work, rejoin, saved }: Readings, known: 
     system: systemSteps(node, work.system),
     storages: [...storageSteps(input, storages, work.mounts), ...mappingSteps(work.system)],
     guests: [
-      ...configSteps(node, guests, saved.savedAt),
+      ...configSteps({ node, storages }, guests, saved.savedAt),
       ...guests.flatMap((guest) => survivorSteps({ node, storages }, guest)),
     ],
     backups: guests.flatMap((guest) => restoreSteps({ node, storages }, guest)),

@@ -2,6 +2,7 @@ import type { ManualStep, RebuildGuest, RebuildSummary } from '@steward/contract
 import type { SavedSettings } from '@steward/pve-format'
 import type { StepRecord } from '../engine/record.ts'
 import type { Json } from '../text.ts'
+import { hasName } from './guests/backups.ts'
 import { withSavedConfigs } from './guests/config-file.ts'
 import { isReleased, type GuestPlan } from './guests/read.ts'
 import { linesOfDifference } from './leftovers.ts'
@@ -21,7 +22,7 @@ function toGuest(guest: GuestPlan, all: readonly StepRecord[]): RebuildGuest {
     name,
     way,
     backup: volume && takenAt ? { volid: volume, takenAt } : (restore?.backup ?? null),
-    backups: guest.backups.slice(0, maxBackupsOffered),
+    backups: guest.backups.filter(hasName).slice(0, maxBackupsOffered),
     starts: isReleased(guest) && guest.wasRunning,
     isBack: steps.some(({ id, proven }) => proven && id.includes('-check-')),
     obstacles: [...steps.flatMap(({ state, problem }) => (state === 'failed' && problem) || []), ...obstacles],

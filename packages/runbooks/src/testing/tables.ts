@@ -88,6 +88,10 @@ const onlyKnownLate = {
   'corosync-repair corosync.changed': 'compares the file that the run has written',
   'corosync-edit check.quorum-lost': 'the earlier steps are what brings quorum back',
   'guest-discard delete.changed': 'the guest can only start once the run has moved it',
+  'node-rebuild rebuild.guest-changed': 'the guest can only be read once the run has brought it or its node back',
+  'node-rebuild rebuild.hold-copy': 'a copy that was off at the plan may start during the restores',
+  'node-rebuild rebuild.not-mounted': 'the run itself mounts it',
+  'node-rebuild storage-config.inactive': 'the run itself adds the storage',
   'node-update node-power.came': 'the run itself moves the guests that run at its start',
   'node-update update.task': 'the plan warns, and the task may end during the upgrade',
 }

@@ -60,6 +60,22 @@ export const gapsIn = (
   ...failed.filter((command) => !usefulOutput.test(command)),
 ]
 
+/** PVE hides backups from Steward's token, so a storage's list is as old as the last sign-in of an administrator. */
+export function unlistedBackups(
+  { backupRecords, inputs }: ReturnType<Poller['gathered']>,
+  vmid: number,
+): SavedGuest['backups'] {
+  const newest = new Map<string, number>()
+  for (const { node, storage, results, startedAt } of backupRecords.values()) {
+    if (storage === null) continue
+    const { read } = inputs.newestBackups
+    const known = newest.get(storage) ?? (read.get(storage) ?? read.get(`${node}/${storage}`))?.readAt ?? 0
+    if (startedAt > known && results.some((result) => result.vmid === vmid && result.isOk))
+      newest.set(storage, startedAt)
+  }
+  return [...newest].map(([storage, takenAt]) => ({ volid: `${storage}:`, takenAt }))
+}
+
 function guestsOf(poller: Poller, node: string): SavedGuest[] {
   const { backups } = poller.gathered()
   const listed = Map.groupBy([...backups.listings().values()].flat(), ({ vmid }) => vmid)
@@ -73,6 +89,7 @@ function guestsOf(poller: Poller, node: string): SavedGuest[] {
       backups: (listed.get(vmid) ?? [])
         .filter((backup) => backupVerdict({ verified: backup.verified, ...backups.marksOf(backup) }).isGood)
         .map(({ volid, takenAt }) => ({ volid, takenAt }))
+        .concat(unlistedBackups(poller.gathered(), vmid))
         .toSorted((a, b) => b.takenAt - a.takenAt),
     }))
 }

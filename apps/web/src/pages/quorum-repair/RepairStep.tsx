@@ -22,7 +22,7 @@ export function RepairStep({ number, state, title, note, children }: Props) {
       <span className="absolute start-2.5 top-7 bottom-1 w-px bg-line-2 group-last:hidden max-sm:hidden" />
       <span className={cx('grid size-5.5 place-items-center rounded-md border text-xs', marks[state])}>
         {state === 'done' ? (
-          <span role="img" aria-label={t('quorum:stepDone')}>
+          <span role="img" aria-label={t('run:state-succeeded')}>
             <Icon name="check" size={12} />
           </span>
         ) : (

@@ -28,7 +28,7 @@ export const nodeOffline = defineRule({
   atOnce: true,
   fix: 'bring-node-back',
   repairs: [repairNode],
-  alsoRepairedBy: ['node-wake', 'cluster-wake', 'node-remove'],
+  alsoRepairedBy: ['node-wake', 'cluster-wake', 'node-remove', 'node-rebuild'],
   check: ({ nodes, guests, storages, tasks, quorum, guestConfigs, storedDisks, networkChange }, { passed }) => [
     ...nodes.value
       .filter(

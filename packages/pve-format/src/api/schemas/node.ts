@@ -231,7 +231,7 @@ export const PciDevice = z.object({
 })
 const MappingChecks = optionalKey(z.array(z.object({ severity: text, message: text })))
 /** USB mappings have their checks in `errors`. */
-export const Mapping = z.object({
+export const Mapping = z.looseObject({
   id: text,
   map: optionalKey(z.array(text)),
   checks: MappingChecks,

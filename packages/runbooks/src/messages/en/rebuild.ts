@@ -135,4 +135,5 @@ export const rebuild = {
   'jobs-resume.step': 'Enable the job {{id}}',
   'jobs-resume.none': 'These jobs are enabled already, or have been removed',
   'jobs-resume.impact': 'Check the guests first: new backups prune older ones, and replication overwrites replicas',
+  'rebuild.note-listed': 'PVE still has its configuration. Remove the guest, or give it a new disk.',
 } as const

@@ -120,4 +120,5 @@ export const rebuild = {
   'jobs-resume.step': '启用作业 {{id}}',
   'jobs-resume.none': '这些作业已启用或已被删除',
   'jobs-resume.impact': '请先检查客户机：新备份会清理旧备份，复制会覆盖副本',
+  'rebuild.note-listed': 'PVE 中仍有其配置。请删除此客户机，或为其添加新磁盘。',
 } as const

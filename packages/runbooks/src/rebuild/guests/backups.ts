@@ -5,6 +5,8 @@ import { nullIfRefused } from '../context.ts'
 export type Backup = SavedGuest['backups'][number]
 type Owner = Pick<SavedGuest, 'vmid' | 'kind'> & { node: string; identity: ConfigValues }
 
+export const hasName = ({ volid }: Backup): boolean => !volid.endsWith(':')
+
 export const newestFirst = (backups: readonly Backup[]): Backup[] =>
   backups.toSorted((a, b) => b.takenAt - a.takenAt || a.volid.localeCompare(b.volid))
 

@@ -8,7 +8,7 @@ import { listNames } from '../../shared/list-names.ts'
 import { receiptCommand } from '../../shell-words.ts'
 import type { Step } from '../../step.ts'
 import { unless } from '../shell.ts'
-import { listVolumes } from '../storages/read.ts'
+import { listVolumes, type Place } from '../storages/read.ts'
 import { printSavedConfig } from './config-file.ts'
 import type { GuestPlan } from './read.ts'
 import { dataVolumesOf } from './volumes.ts'
@@ -29,7 +29,11 @@ function commandsOf(node: string, guest: GuestPlan, savedAt: number): string[] {
 }
 
 /** The plan of a joining node is made from its guests' last known configurations. */
-async function whyNotDiskless(pve: PveReader, node: string, guest: GuestPlan): Promise<TranslatableMessage | null> {
+async function whyNotDiskless(
+  pve: PveReader,
+  { node, storages }: Place,
+  guest: GuestPlan,
+): Promise<TranslatableMessage | null> {
   const now = await pve.guest.find(guest.vmid)
   if (!now) return null
   const changed = say('rebuild.guest-changed', { name: guest.name })
@@ -37,8 +41,11 @@ async function whyNotDiskless(pve: PveReader, node: string, guest: GuestPlan): P
   const volumes = dataVolumesOf((await pve.guest.config(now)).values).map(({ volume }) => volume)
   const { kept, lost } = guest.volumes
   if (volumes.toSorted().join() !== [...kept, ...lost].toSorted().join()) return changed
-  for (const volid of lost)
-    if ((await listVolumes(pve, node, parseVolume(volid)?.storage ?? ''))?.includes(volid)) return changed
+  for (const volid of lost) {
+    const storage = storages.find(({ id }) => id === parseVolume(volid)?.storage)
+    const listed = await listVolumes(pve, node, storage?.id ?? '')
+    if (listed ? listed.includes(volid) : storage?.isUsable) return changed
+  }
   return null
 }
 
@@ -50,7 +57,8 @@ function inGroups(guests: readonly GuestPlan[]): GuestPlan[][] {
 }
 
 /** No API call creates a guest with its snapshots and raw lines, or a container on an existing volume. */
-export function configSteps(node: string, all: readonly GuestPlan[], savedAt: number): Step[] {
+export function configSteps(place: Place, all: readonly GuestPlan[], savedAt: number): Step[] {
+  const { node } = place
   const affected = all.filter((guest) => isWritten(guest) || isSetAside(guest) || guest.idRanges.length > 0)
   return inGroups(affected).map((guests, index): Step => {
     const receipt = `rebuild-guests-${index + 1}`
@@ -72,7 +80,7 @@ export function configSteps(node: string, all: readonly GuestPlan[], savedAt: nu
       },
       async guard(pve) {
         for (const guest of guests.filter(isSetAside)) {
-          const reason = await whyNotDiskless(pve, node, guest)
+          const reason = await whyNotDiskless(pve, place, guest)
           if (reason) return reason
         }
         return null

@@ -40,27 +40,33 @@ export function isFileGone(volid: string, storages: readonly SurveyedStorage[]):
   return !(storage?.volumes?.includes(volid) ?? storage?.state === 'found')
 }
 
-export function needsOf({ node, saved, report, input }: Context, values: ConfigValues, around: Surroundings): Needs {
-  const needs: Needs = { sources: [], storages: [], obstacles: [] }
-  const lostSources = around.storages
-    .filter(({ id }) => input.lost.includes(id))
-    .map(({ source }) => JSON.stringify(source))
-  for (const directory of hostDirectoriesOf(values, node, around))
-    for (const path of new Set([
-      directory,
-      ...mountsIn(saved).flatMap((mount) => (isBelow(mount.path, directory) ? mount.path : [])),
-    ])) {
-      const share = around.storages.find(
-        (storage) => storage.source.kind === 'remote' && storage.path && isBelow(path, storage.path),
-      )
-      const source = sourceOfPath(saved, path)
-      if (share?.isUsable) needs.storages.push(share.id)
-      else if (!share && (source.kind === 'boot' || lostSources.includes(JSON.stringify(source))))
-        needs.obstacles.push(say('rebuild.hold-directory-lost', { path }))
-      else if (share || presenceOf(source, report) === 'missing')
-        needs.obstacles.push(say('rebuild.hold-directory-missing', { path }))
-      else needs.sources.push(source)
-    }
+function needsOfDirectory({ saved, report }: Context, path: string, { storages }: Surroundings): Partial<Needs> {
+  const missing = { obstacles: [say('rebuild.hold-directory-missing', { path })] }
+  const share = storages.find(
+    (storage) => storage.source.kind === 'remote' && storage.path && isBelow(path, storage.path),
+  )
+  if (share) return share.isUsable ? { storages: [share.id] } : missing
+  const source = sourceOfPath(saved, path)
+  const beside = storages.filter((storage) => JSON.stringify(storage.source) === JSON.stringify(source))
+  if (source.kind === 'boot' || beside.some(({ state }) => state === 'lost'))
+    return { obstacles: [say('rebuild.hold-directory-lost', { path })] }
+  if (presenceOf(source, report) === 'missing') return missing
+  // Asking a storage is much quicker than reading the node's report.
+  const witness = beside.find(({ isUsable, provesMount }) => isUsable && provesMount)
+  return witness ? { storages: [witness.id] } : { sources: [source] }
+}
+
+export function needsOf(context: Context, values: ConfigValues, around: Surroundings): Needs {
+  const directories = hostDirectoriesOf(values, context.node, around)
+  const nested = mountsIn(context.saved).flatMap(({ path }) =>
+    directories.some((above) => isBelow(path, above)) ? path : [],
+  )
+  const all = [...new Set([...directories, ...nested])].map((path) => needsOfDirectory(context, path, around))
+  const needs: Needs = {
+    sources: all.flatMap(({ sources = [] }) => sources),
+    storages: all.flatMap(({ storages = [] }) => storages),
+    obstacles: all.flatMap(({ obstacles = [] }) => obstacles),
+  }
   const devices = [
     ...parseDisks(values)
       .filter(isHostPath)

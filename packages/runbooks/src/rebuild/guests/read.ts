@@ -91,7 +91,8 @@ async function chooseRestore(
   )
   if (isUseful && withNewer && !chosen)
     return { ...outcome('waiting', say('rebuild.waits-backup', { storage: withNewer.id })), backups }
-  if (!backup) return kept.some(isDataDisk) ? outcome('disks') : outcome('lost')
+  if (!backup && kept.some(isDataDisk)) return outcome('disks')
+  if (!backup) return guest.own ? outcome('lost', say('rebuild.note-listed')) : outcome('lost')
   const placement = placeRestore(guest, storages, context.input.storage)
   if (!placement) return outcome('waiting', say('rebuild.waits-target'))
   const moved = placement.storages.filter((id) => ![...kept, ...lost].some(({ storage }) => storage === id))

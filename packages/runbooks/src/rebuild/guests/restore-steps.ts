@@ -1,4 +1,4 @@
-import { isCloudInitVolume, ownerOfVolume, parseDisks, parseVolume } from '@steward/pve-format'
+import { isCloudInitVolume, ownerOfVolume, parseDisks } from '@steward/pve-format'
 import { restoreStep } from '../../guest/backup/restore.ts'
 import type { PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
@@ -6,13 +6,11 @@ import { listNames } from '../../shared/list-names.ts'
 import type { Step } from '../../step.ts'
 import { output, text } from '../../text.ts'
 import { nullIfRefused } from '../context.ts'
-import { listVolumes, type StoragePlan } from '../storages/read.ts'
-import { isBackupOf, readBackups, type Backup } from './backups.ts'
+import { listVolumes, type Place } from '../storages/read.ts'
+import { hasName, isBackupOf, readBackups, type Backup } from './backups.ts'
 import { editStep, ofGuest, readOwnConfig, stoppedGuest } from './guest-step.ts'
 import { backupStoragesIn, type GuestPlan } from './read.ts'
 import { dataVolumesOf } from './volumes.ts'
-
-type Place = { node: string; storages: readonly StoragePlan[] }
 
 const searchBackups = (pve: PveReader, { node, storages }: Place, guest: GuestPlan) =>
   readBackups(
@@ -81,10 +79,9 @@ function chooseStep(place: Place, guest: GuestPlan, planned: NonNullable<GuestPl
     async verify(pve) {
       const { backups, unlisted } = await searchBackups(pve, place, guest)
       const { volid, takenAt } = planned.backup
-      const storage = parseVolume(volid)?.storage ?? ''
+      const [storage = ''] = volid.split(':')
       if (unlisted.includes(storage)) return say('rebuild.waits-backup', { storage })
       const found = planned.isChosen ? backups.find((backup) => backup.volid === volid) : backups[0]
-      // The time in a file's name is local, and the new installation may read it in another zone.
       const isOlder = found && found.volid !== volid && found.takenAt < takenAt
       if (!found || isOlder || (planned.isChosen && !(await isBackupOf(pve, { ...guest, ...place }, volid))))
         return say('rebuild.backup-gone', { name: guest.name, volid })
@@ -131,7 +128,7 @@ export const survivorSteps = (place: Place, guest: GuestPlan): Step[] =>
 export function restoreSteps(place: Place, guest: GuestPlan): Step[] {
   const { restore, vmid, name } = guest
   if (!restore) return ofGuest(guest, [guest.way === 'lost' && searchStep(place, guest)])
-  const archive = text`${output(`backups-choose-${vmid}`, 'volume', restore.backup.volid)}`
+  const archive = text`${output(`backups-choose-${vmid}`, 'volume', hasName(restore.backup) ? restore.backup.volid : undefined)}`
   const step = restoreStep(stoppedGuest(place.node, guest), archive, {
     contents: { ...restore, hasFolders: false, isForRoot: true },
     staysOff: true,

@@ -28,9 +28,13 @@ export type NetworkPlan = {
   nodeNotes: string
 }
 
+export const lastChanges = (changes: readonly InterfaceEdit[]): InterfaceEdit[] => [
+  ...new Map(changes.map((change) => [change.name, change])).values(),
+]
+
 export const interfacesAfter = ({ present, changes }: Pick<NetworkPlan, 'present' | 'changes'>): NodeInterface[] => [
   ...present.interfaces.filter(({ name }) => !changes.some((change) => change.name === name)),
-  ...changes.flatMap(({ to }) => to ?? []),
+  ...lastChanges(changes).flatMap(({ to }) => to ?? []),
 ]
 
 const keysWithNames = ['bridge_ports', 'slaves', 'bond-primary', 'vlan-raw-device']
@@ -58,6 +62,20 @@ function withAddressOf(uplink: NodeInterface | null, address: string | null, ifa
   const keys = address?.includes(':') ? ['cidr6', 'gateway6'] : ['cidr', 'gateway']
   const edits = Object.fromEntries(keys.map((key) => [key, uplink.settings[key] ?? null]))
   return { ...iface, settings: withEdits(iface.settings, edits) }
+}
+
+/** A bridge cannot get a new bond before that exists, and the bond cannot get a card that the bridge still has. */
+function withPortsReleased(changes: readonly InterfaceEdit[]): InterfaceEdit[] {
+  const releases: InterfaceEdit[] = []
+  const rest = changes.map((change, index) => {
+    const { name, from } = change
+    const isInTheWay = changes.slice(0, index).some(({ to }) => to?.ports.some((port) => from?.ports.includes(port)))
+    if (from?.type !== 'bridge' || !isInTheWay) return change
+    const to = { ...from, ports: [], settings: withEdits(from.settings, { bridge_ports: null }) }
+    releases.push({ name, from, to })
+    return { ...change, from: to }
+  })
+  return [...releases, ...rest]
 }
 
 function changesTo(wanted: readonly NodeInterface[], present: NetworkReadings): InterfaceEdit[] {
@@ -101,7 +119,7 @@ export async function readNetworkPlan(context: Context): Promise<Part<NetworkPla
   const isPossible = holder && formerUplink.length > 0 && !wanted.some(({ type }) => type.startsWith('OVS'))
   // A member that has joined may be reset by HA if its network fails, which only the Network tab guards against.
   const isRestored = Boolean(isPossible) && input.network && context.isMember === context.isJoining
-  const needed = isPossible ? changesTo(wanted, present) : null
+  const needed = isPossible ? withPortsReleased(changesTo(wanted, present)) : null
   const changes = (isRestored && needed) || []
   const hasPending = isRestored && present.changes !== null
   const after = { interfaces: interfacesAfter({ present, changes }) }

@@ -9,7 +9,7 @@ import { findInterface, reloadNetwork } from '../../shared/node/network.ts'
 import { redirectStep } from '../../shared/redirect-step.ts'
 import { receiptCommand, shellLine } from '../../shell-words.ts'
 import type { Step } from '../../step.ts'
-import type { NetworkPlan } from './read.ts'
+import { lastChanges, type NetworkPlan } from './read.ts'
 
 const file = '/etc/network/interfaces'
 const copy = `${file}.before-rebuild`
@@ -114,13 +114,20 @@ function applyStep({ node, isApplied }: Trial, { changes, needsTimer }: NetworkP
 
 export function networkSteps(node: string, plan: NetworkPlan, joining: UnconnectedPve | null): Step[] {
   if (!plan.applies) return []
-  const saves = plan.changes.map((change) => ({
+  const last = lastChanges(plan.changes)
+  async function isSaved(pve: PveReader, changes = last) {
+    for (const change of changes)
+      if (await interfaceChangeStep(node, change, plan.present).verify(pve, null)) return false
+    return true
+  }
+  const saves = plan.changes.map((change): Step => ({
     ...interfaceChangeStep(node, change, plan.present),
-    id: `save-${change.name}`,
+    id: `${last.includes(change) ? 'save' : 'release'}-${change.name}`,
+    isAlreadyDone: async (pve) => (await isSaved(pve, [change])) || isSaved(pve),
   }))
   async function isApplied(pve: PveReader) {
     const now = await pve.node.network(node)
-    for (const step of saves) if (await step.verify(pve, null)) return false
+    if (!(await isSaved(pve))) return false
     // Changes that were already pending are among these.
     const others = plan.present.interfaces.filter(({ name }) => !plan.changes.some((change) => change.name === name))
     const isSame = others.every(({ name, settings }) =>

@@ -13,6 +13,8 @@ import { findRenamedRoot, nameOfSource, presenceOf, sourceOfStorage, type Source
 export type StoragePlan = RebuildStorage & {
   source: Source
   path: string | null
+  /** PVE only activates it while its file system is mounted. */
+  provesMount: boolean
   content: string[]
   /** Whether the node will have it. One of the boot disk is empty then. */
   isUsable: boolean
@@ -20,6 +22,8 @@ export type StoragePlan = RebuildStorage & {
 }
 /** `volumes` is null until the node can open the storage. */
 export type SurveyedStorage = StoragePlan & { volumes: readonly string[] | null }
+
+export type Place = { node: string; storages: readonly StoragePlan[] }
 
 export const listVolumes = async (pve: PveReader, node: string, storage: string): Promise<string[] | null> =>
   (await pve.get('/nodes/{node}/storage/{storage}/content', { node, storage }).catch(nullIfRefused))?.map(
@@ -34,13 +38,15 @@ function secretsOf({ settings: { type = '', username }, key }: StorageConfigNow)
   return hasPassword ? (key ? ['password', 'key'] : ['password']) : []
 }
 
+const hasMountGuard = ({ is_mountpoint: option = '' }: StoredSettings): boolean =>
+  isPveTrue(option) || option.startsWith('/')
+
 function settingsToAdd(settings: StoredSettings, source: Source): StoredSettings {
-  const isGuarded = isPveTrue(settings['is_mountpoint']) || settings['is_mountpoint']?.startsWith('/')
   return withEdits(settings, {
     // PVE lists this for types that are always shared, and refuses it for them.
     ...(!['dir', 'btrfs', 'lvm'].includes(settings['type'] ?? '') && { shared: null }),
     // Without its disk, the storage would fill the boot disk.
-    ...(source.kind === 'mount' && !isGuarded && { is_mountpoint: source.path }),
+    ...(source.kind === 'mount' && !hasMountGuard(settings) && { is_mountpoint: source.path }),
     ...(settings['options'] === maskedValue && { options: null }),
     'master-pubkey': null,
   })
@@ -76,23 +82,27 @@ async function survey(
   // Ceph's keyring and the SSH key of ZFS over iSCSI are files on the node.
   const needsFiles = !defined && ['rbd', 'cephfs', 'zfs'].includes(settings['type'] ?? '')
   const isBoot = source.kind === 'boot'
-  const isLost = !isBoot && input.lost.includes(id)
+  const isLost = input.lost.includes(id)
+  // Guests may have been restored to it since, so an error does not show that it is empty.
+  const isEmptied = isBoot && (!defined || context.isJoining || volumes !== null)
   const returns = isBoot
-    ? settings['type'] === 'dir' || (installed !== undefined && !mayList)
+    ? isEmptied && (settings['type'] === 'dir' || installed !== undefined)
     : !isLost && presence !== 'missing' && hasSecrets && !needsFiles
   const isUsable = volumes !== null || (returns && isEnabled)
   const added = returns ? { id, from: null, to: settingsToAdd(settings, source) } : null
   const write = defined ? (isBoot && !context.isMember ? editOf(former, defined.settings) : null) : added
   const found = volumes ? 'ready' : !isEnabled ? 'disabled' : returns ? 'found' : hasSecrets ? 'missing' : 'locked'
+  const after = write?.to ?? defined?.settings ?? settings
   return {
     id,
     type: settings['type'] ?? '',
     location: nameOfSource(source) || (settings['server'] ?? ''),
-    state: isBoot ? 'boot' : isLost ? 'lost' : found,
+    state: isEmptied ? 'boot' : isLost ? 'lost' : found,
     needs,
     source: isMoved && !isBoot ? { kind: 'remote' } : source,
     path: settings['path'] ?? null,
-    content: splitList((write?.to ?? defined?.settings ?? settings)['content']),
+    provesMount: source.kind === 'mount' && hasMountGuard(after),
+    content: splitList(after['content']),
     isUsable,
     write,
     volumes,

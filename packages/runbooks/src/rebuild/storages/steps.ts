@@ -49,8 +49,6 @@ function mountSteps(node: string, sources: readonly Source[]): Step[] {
   if (sources.length === 0) return []
   const pools = sources.flatMap((source) => (source.kind === 'pool' ? importCommand(source.name) : []))
   const mounts = sources.flatMap((source) => (source.kind === 'mount' ? mountCommands(source) : []))
-  const receipt = provenByReceipt(node, 'rebuild-mounts')
-  const disks = sources.filter((source) => source.kind !== 'mount' || !isShare(source))
   return [
     {
       id: 'mount',
@@ -61,9 +59,7 @@ function mountSteps(node: string, sources: readonly Source[]): Step[] {
         ...(pools.length > 0 && { risk: say('rebuild.import-risk') }),
         commands: [onNodes([node], [...pools, ...mounts, receiptCommand('rebuild-mounts')])],
       },
-      capture: receipt.capture,
-      // The report is too expensive to be polled.
-      verify: async (pve, before) => (await receipt.verify(pve, before)) ?? whyNotMounted(pve, node, disks),
+      ...provenByReceipt(node, 'rebuild-mounts'),
       undo: 'nothing-to-undo',
     },
   ]

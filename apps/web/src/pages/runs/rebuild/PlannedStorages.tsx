@@ -42,7 +42,11 @@ function Row(props: ChoiceProps & { storage: RebuildStorage }) {
       </div>
       {state !== 'boot' && state !== 'ready' && (
         <CheckField
-          label={t('rebuild:markLost', { storage: id })}
+          label={
+            <>
+              {t('rebuild:markLost')} <span className="sr-only">{id}</span>
+            </>
+          }
           checked={choices.lost?.includes(id) ?? false}
           onChange={({ target }) => onChange({ lost: toggled(choices.lost, id, target.checked) })}
         />

@@ -20,6 +20,7 @@ import {
   Button,
   CheckField,
   Crumbs,
+  Disclosure,
   FoldedSection,
   Icon,
   Loading,
@@ -132,9 +133,17 @@ function Plan({ node, plan, view, rebuild, ...props }: PlanProps) {
       {t('run:planAgain')}
     </Button>
   )
+  const passed = plan.checks.filter(({ level }) => level === 'ok')
   const checks = plan.checks.length > 0 && (
     <Section label={t('run:checks')} action={rebuild ? undefined : again}>
-      <Checks checks={plan.checks} />
+      <div className="grid gap-2">
+        <Checks checks={plan.checks.filter(({ level }) => level !== 'ok')} />
+        {passed.length > 0 && (
+          <Disclosure summary={t('run:checksPassed', { count: passed.length })}>
+            <Checks small checks={passed} />
+          </Disclosure>
+        )}
+      </div>
     </Section>
   )
   if (!rebuild) return checks

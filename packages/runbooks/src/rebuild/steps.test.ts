@@ -1,0 +1,208 @@
+import { expect, test } from 'vitest'
+import { describeManualAct } from '../channel/manual-step.ts'
+import { firewallOf } from '../firewall/testing/situation.ts'
+import { disk, otherIdentity } from '../testing/samples.ts'
+import { combine, readerFor, type Situation } from '../testing/situation.ts'
+import { formatCall, planIn, plannedSteps } from '../testing/tables.ts'
+import { withSavedConfigs } from './guests/config-file.ts'
+import {
+  formerly,
+  installed,
+  ipAddress,
+  localStorages,
+  member,
+  node,
+  printCards,
+  singleNode,
+  summaryIn,
+  survivor,
+  uplink,
+  withNetwork,
+} from './testing/situations.ts'
+
+/** The calls and commands of the stages that match. */
+async function actsIn(stages: string, ...situations: Situation[]) {
+  const steps = await plannedSteps('node-rebuild', combine(...situations))
+  return steps.flatMap(({ id, act }) => {
+    if (!act || !new RegExp(`^(${stages})`).test(id)) return []
+    return act.kind === 'pve' ? formatCall(act) : describeManualAct(act).commands.map((command) => command.line)
+  })
+}
+
+test('mounts by UUID, imports pools, and guards a directory against a missing disk', async () => {
+  const tank = { storage: 'tank', type: 'zfspool', pool: 'tank/guests', content: 'images' }
+  const former = formerly({
+    files: { '/etc/fstab': '/dev/sdb1 /mnt/data ext4 noatime 0 2\n' },
+    answers: { 'GET /storage': [...localStorages, tank] },
+  })
+  const [command, ...calls] = await actsIn('storages', singleNode, former)
+  expect(command).toContain('{ zpool list tank || zpool import -f tank; }')
+  expect(command).toContain(String.raw`'\nUUID=d4ta /mnt/data ext4 noatime,nofail 0 0\n' >> /etc/fstab`)
+  expect(calls).toEqual([
+    'POST /storage storage=data type=dir path=/mnt/data content=images,rootdir is_mountpoint=/mnt/data',
+    'POST /storage storage=tank type=zfspool pool=tank/guests content=images',
+  ])
+})
+
+test('a restore never gets a surviving volume or directory', async () => {
+  const config = { rootfs: `${disk},size=8G`, mp0: `${survivor},mp=/data,size=4T`, mp1: '/mnt/data/films,mp=/films' }
+  expect(await actsIn('backups', singleNode, formerly({ guest: { kind: 'lxc' }, config }))).toEqual([
+    'POST /nodes/alder/lxc vmid=101 ostemplate=<volume> restore=1 rootfs=fast:8 onboot=0',
+    `PUT /nodes/alder/lxc/101/config mp0=${config.mp0} mp1=${config.mp1}`,
+  ])
+})
+
+test('a configuration is written with its snapshots and passwords, which the run does not store', async () => {
+  const config = { scsi0: survivor, onboot: '1', lock: 'backup', cipassword: 'it’s $ecret' }
+  const situation = combine(singleNode, formerly({ config, sections: '\n[before]\nonboot: 1\n' }))
+  expect(JSON.stringify((await planIn('node-rebuild', situation)).plan)).not.toContain('ecret')
+  const [line] = await actsIn('guests', situation)
+  const filled = withSavedConfigs(line, await readerFor(situation).node.savedSettings(node))
+  expect(filled).toMatch(/^\{ test -e (\S+101.conf) \|\| printf %b '.*' > \1; \}/)
+  expect(filled).toContain(String.raw`memory: 1024\ncipassword: it\0342\0200\0231s $ecret\n\n[before]\nonboot: 1\n'`)
+})
+
+test('root gets the IDs that a container maps', async () => {
+  const sections = 'lxc.idmap: u 0 100000 1005\nlxc.idmap = u 1005 1005 1\nlxc.idmap: g 44 44 2\n'
+  const [line] = await actsIn(
+    'guests',
+    singleNode,
+    formerly({ guest: { kind: 'lxc' }, config: { rootfs: survivor }, sections }),
+  )
+  expect(line).toMatch(/^usermod --add-subuids 1005-1005 --add-subgids 44-45 root && /)
+})
+
+const withAccess: Situation = {
+  'GET /access/users': [{ userid: 'mia@pve' }, { userid: 'steward@pve' }, { userid: 'tom@ldap' }],
+  'GET /access/roles': [{ roleid: 'Watcher', privs: 'VM.Audit,VM.Monitor' }],
+  'GET /access/acl': ['mia@pve', 'steward@pve', 'tom@ldap'].map((ugid) => ({
+    ugid,
+    path: '/vms/101',
+    roleid: 'Watcher',
+  })),
+  'GET /cluster/backup': [{ id: 'nightly', storage: 'nas', vmid: '101' }],
+}
+
+test('permissions and jobs follow a guest to its new VMID, and jobs are disabled', async () => {
+  expect(
+    await actsIn('users|jobs', singleNode, formerly({ answers: withAccess }), installed({}, { 101: otherIdentity })),
+  ).toEqual([
+    'POST /access/roles roleid=Watcher privs=VM.Audit',
+    'POST /access/users userid=mia@pve',
+    'PUT /access/acl path=/vms/102 roles=Watcher users=mia@pve propagate=1',
+    'POST /cluster/backup id=nightly storage=nas vmid=102 enabled=0',
+  ])
+})
+
+test('nothing refers to the VMID of a lost guest', async () => {
+  expect(
+    (await actsIn('', singleNode, formerly({ answers: withAccess, guest: { backups: [] } }))).join(),
+  ).not.toContain('101')
+})
+
+const withRules = formerly({
+  config: { onboot: '1' },
+  answers: firewallOf('datacenter', { rules: 'IN ACCEPT -i eno1\nIN SMB(DROP)' }),
+})
+
+test('guests start after the firewall’s trial, and a second rebuild adds only the missing rules', async () => {
+  const halfDone = firewallOf('datacenter', { enable: '0', rules: 'IN SMB(DROP)' })
+  expect(
+    await actsIn(
+      'firewall|start',
+      singleNode,
+      withRules,
+      halfDone,
+      installed({ [ipAddress]: printCards({ nic0: 1 }) }),
+      withNetwork(['nic0']),
+    ),
+  ).toEqual([
+    'POST /cluster/firewall/rules action=ACCEPT enable=1 iface=nic0 type=in',
+    'PUT /cluster/firewall/options enable=2',
+    'PUT /cluster/firewall/options enable=1',
+    'POST /nodes/alder/qemu/101/status/start',
+    'PUT /nodes/alder/qemu/101/config onboot=1',
+  ])
+})
+
+test('rules that the user has written meanwhile stay', async () => {
+  expect(
+    await actsIn('firewall', singleNode, withRules, firewallOf('datacenter', { enable: '0', rules: 'IN SSH(ACCEPT)' })),
+  ).toEqual([])
+})
+
+test('a member pauses HA and its own jobs, and joins with force', async () => {
+  const cluster: Situation = {
+    'GET /cluster/ha/resources': [{ sid: 'vm:101' }],
+    'GET /cluster/replication': [
+      { id: '105-0', target: node },
+      { id: '106-0', target: 'cedar' },
+    ],
+    jobs: { own: { vmid: '101' }, all: { all: '1' } },
+  }
+  expect(await actsIn('cluster|backups|start', member, cluster)).toEqual([
+    'PUT /cluster/ha/resources/vm:101 state=ignored',
+    'PUT /cluster/backup/own enabled=0',
+    'PUT /cluster/replication/105-0 disable=1',
+    'POST /cluster/config/join hostname=192.0.2.2 fingerprint=AA password=<secret> link0=192.0.2.1 force=1',
+    'POST /nodes/alder/qemu vmid=101 archive=<volume> onboot=0',
+    'POST /nodes/alder/qemu/101/status/start',
+    'PUT /cluster/ha/resources/vm:101 state=started',
+  ])
+})
+
+test('a member’s guest that stays off does not start at the next boot either', async () => {
+  const former = formerly({ config: { scsi0: survivor, onboot: '1' }, ownVmid: 101 })
+  expect(await actsIn('cluster-hold|start', member, former)).toEqual(['PUT /nodes/alder/qemu/101/config onboot=0'])
+})
+
+const twoCards = (...interfaces: object[]) =>
+  combine(
+    formerly({
+      outputs: { [ipAddress]: printCards({ eno1: 1, eno2: 2 }) },
+      answers: {
+        'GET /nodes/{node}/network': [{ iface: 'eno1', type: 'eth' }, { iface: 'eno2', type: 'eth' }, ...interfaces],
+      },
+    }),
+    installed({ [ipAddress]: printCards({ eno2: 1, eno1: 2 }) }),
+    withNetwork(['eno2', 'eno1']),
+  )
+
+test('cards that have swapped their names are found by MAC address', async () => {
+  expect(
+    await actsIn('network', singleNode, twoCards(uplink, { iface: 'vmbr1', type: 'bridge', bridge_ports: 'eno2.20' })),
+  ).toEqual(['POST /nodes/alder/network iface=vmbr1 type=bridge bridge_ports=eno1.20', 'PUT /nodes/alder/network'])
+})
+
+test('the installer’s bridge releases its card for a bond, under the rollback timer', async () => {
+  const bonded = twoCards({ ...uplink, bridge_ports: 'bond0' }, { iface: 'bond0', type: 'bond', slaves: 'eno1 eno2' })
+  expect(await actsIn('network', singleNode, bonded)).toEqual([
+    'PUT /nodes/alder/network/vmbr0 type=bridge cidr=192.0.2.1/24 delete=bridge_ports',
+    'POST /nodes/alder/network iface=bond0 type=bond slaves=eno2 eno1',
+    'PUT /nodes/alder/network/vmbr0 type=bridge cidr=192.0.2.1/24 bridge_ports=bond0',
+    'PUT /nodes/alder/config description=steward-network-unconfirmed',
+    expect.stringContaining('systemd-run'),
+    'PUT /nodes/alder/network',
+    'PUT /nodes/alder/config delete=description',
+  ])
+})
+
+test('new hardware keeps the card and the address from the installer', async () => {
+  const present = combine(
+    installed({ [ipAddress]: printCards({ nic0: 7 }) }),
+    withNetwork(['nic0'], { cidr: '192.0.2.9/24' }),
+  )
+  expect(await actsIn('network', singleNode, present)).toEqual([])
+  expect((await summaryIn(singleNode, present)).todo[0].key).toBe('rebuild.todo-address')
+})
+
+test('former boot and mount files are compared, without what belongs to the former boot disk', async () => {
+  const files = {
+    '/proc/cmdline': 'BOOT_IMAGE=/vmlinuz root=/dev/mapper/pve-root ro iommu=pt\n',
+    '/etc/fstab': '/dev/pve/root / ext4\nUUID=AB /boot/efi vfat\nUUID=d4ta /mnt/data ext4\nUUID=05b /mnt/usb ext4\n',
+  }
+  expect((await summaryIn(singleNode, formerly({ files }))).files.flatMap(({ lines }) => lines)).toEqual([
+    'UUID=05b /mnt/usb ext4',
+    'iommu=pt',
+  ])
+})
