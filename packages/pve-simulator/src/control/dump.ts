@@ -1,3 +1,4 @@
+import { allDevices } from '../disks/model.ts'
 import { votesOf } from '../cluster/membership.ts'
 import { drivesOf, lockOf, nameOf } from '../world/guest.ts'
 import { interfacesShownByApi } from '../world/interfaces.ts'
@@ -34,6 +35,7 @@ export function dumpWorld(world: World): object {
       maintenance: node.maintenance,
       services: Object.fromEntries(node.services),
       network: interfacesShownByApi(node),
+      disks: allDevices(node.hardware).map(({ path, device }) => `${path} ${device.used ?? ''}`),
     })),
     // Reading a firewall creates its empty file.
     firewalls: [...world.firewalls].filter(([, file]) =>

@@ -4,12 +4,22 @@ import { hash } from '../sim/random.ts'
 import { UsageError } from '../usage-error.ts'
 import { DiskSchema } from '../world/description-node.ts'
 import { makeDisk } from './build.ts'
-import { findDevice, type Disk, type Hardware } from './model.ts'
+import { findDevice, partitionForZfs, type Disk, type Hardware, type Member } from './model.ts'
 
 function diskOf({ disks }: Hardware, body: JsonFields): Disk {
   const disk = disks.find(({ given }) => given.serial === stringField(body, 'serial'))
   if (!disk) throw new UsageError('There is no disk with this serial number.')
   return disk
+}
+
+function changeMembers(hardware: Hardware, disk: Disk, change: (member: Member) => Partial<Member>): void {
+  for (const pool of hardware.pools) {
+    pool.members = pool.members.map((member) =>
+      findDevice(hardware, member.name)?.disk === disk ? { ...member, ...change(member) } : member,
+    )
+    const working = pool.members.filter(({ state }) => state === 'ONLINE').length
+    if (working < pool.members.length) pool.health = working > 0 && pool.layout !== 'stripe' ? 'DEGRADED' : 'SUSPENDED'
+  }
 }
 
 export const diskEvents: Readonly<Record<string, WorldEvent>> = {
@@ -23,16 +33,27 @@ export const diskEvents: Readonly<Record<string, WorldEvent>> = {
     const disk = diskOf(nodeOf(world, body).hardware, body)
     disk.given = DiskSchema.parse({ ...disk.given, ...jsonFieldsOf(body.set) })
   },
+  // As if the disk had been replaced without proxmox-boot-tool. With `wholeDisk`, it has no boot partitions either.
+  'boot-loader-remove': (world, body) => {
+    const { hardware } = nodeOf(world, body)
+    const disk = diskOf(hardware, body)
+    for (const partition of disk.partitions)
+      if (hardware.loaders.delete(partition.uuid ?? '')) partition.uuid = undefined
+    if (body.wholeDisk === true) changeMembers(hardware, disk, () => ({ name: partitionForZfs(disk) }))
+  },
+  'zfs-errors-add': (world, body) => {
+    const { hardware } = nodeOf(world, body)
+    changeMembers(hardware, diskOf(hardware, body), () => ({ cksum: 12 }))
+  },
   // As after a reboot without the disk: its pool lists it by GUID.
   'disk-unplug': (world, body) => {
     const { hardware } = nodeOf(world, body)
     const disk = diskOf(hardware, body)
-    for (const pool of hardware.pools)
-      for (const [index, { name }] of pool.members.entries()) {
-        if (findDevice(hardware, name)?.disk !== disk) continue
-        pool.members[index] = { name: `${hash(name)}${hash(pool.name)}`, state: 'UNAVAIL', msg: `was ${name}` }
-        pool.health = pool.members.some(({ state }) => state === 'ONLINE') ? 'DEGRADED' : 'SUSPENDED'
-      }
+    changeMembers(hardware, disk, ({ name }) => ({
+      name: `${hash(name)}${hash(disk.given.devpath)}`,
+      state: 'UNAVAIL',
+      msg: `was ${name}`,
+    }))
     hardware.disks = hardware.disks.filter((other) => other !== disk)
   },
 }

@@ -47,10 +47,7 @@ export function vdevTree({ name, health, members, layout = 'mirror' }: Pool): Ro
   const rows = members.map(({ replacement, ...member }, index) =>
     replacement === undefined
       ? leaf(member)
-      : branch(`replacing-${index}`, health, [
-          leaf(member),
-          leaf({ name: replacement, state: 'ONLINE', msg: '(resilvering)' }),
-        ]),
+      : branch(`replacing-${index}`, health, [leaf(member), leaf({ name: replacement, state: 'ONLINE' })]),
   )
   return branch(name, health, rows.length < 2 || layout === 'stripe' ? rows : [branch(`${layout}-0`, health, rows)])
 }

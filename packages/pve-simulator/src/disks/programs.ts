@@ -40,7 +40,8 @@ function sgdisk(args: readonly string[], session: Session): string {
   const line = args.join(' ')
   const partitions = [...disk.partitions]
   for (const [, number, amount, unit] of line.matchAll(/-n(\d+):\w+:(?:0|\+(\d+)([KM]))/g)) {
-    const free = partitions.reduce((rest, { size }) => rest - size, diskSize - mib)
+    // The first MiB is left free, for a BIOS boot partition.
+    const free = partitions.reduce((rest, { size }) => rest - size, diskSize - (unit === 'K' ? 0 : mib))
     const size = amount === undefined ? free : Number(amount) * (unit === 'K' ? 1024 : mib)
     if (size <= 0 || size > free || partitions.some((other) => other.number === Number(number)))
       throw new Error(`Could not create partition ${number}`)

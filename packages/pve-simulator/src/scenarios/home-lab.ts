@@ -14,6 +14,7 @@ import {
   pendingUpdates,
 } from './builders/common.ts'
 import { homeLabFirewalls } from './builders/firewalls.ts'
+import { homeLabDisks } from './builders/home-lab-disks.ts'
 import { withNotes } from './builders/home-lab-notes.ts'
 import { withSystem } from './builders/home-lab-systems.ts'
 import type { Scenario } from './scenario.ts'
@@ -152,18 +153,21 @@ export const homeLab: Scenario = () => ({
   cluster: { name: 'homelab', version: 5 },
   nodes: [
     homeNode('alder', {
+      ...homeLabDisks.alder,
       wakeOnLan: 'BC:24:11:00:00:11',
       uptime: 41 * day + 5 * hour,
       updates: pendingUpdates,
       guestUpdates: true,
     }),
     homeNode('birch', {
+      ...homeLabDisks.birch,
       wakeOnLan: 'BC:24:11:00:00:12',
       uptime: 40 * day + 2 * hour,
       updates: pendingUpdates,
       guestUpdates: true,
     }),
     homeNode('cedar', {
+      ...homeLabDisks.cedar,
       wakeOnLan: 'BC:24:11:00:00:13',
       uptime: 12 * day + 7 * hour,
       updates: pendingUpdates,

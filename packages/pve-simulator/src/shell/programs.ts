@@ -1,6 +1,7 @@
 import { hasBrokenCorosync } from '../cluster/corosync-file.ts'
 import { votesOf } from '../cluster/membership.ts'
 import { worldEvents } from '../control/world-events.ts'
+import { scrub } from '../disks/zpool.ts'
 import { runUpdateScript } from '../guest-system/update-script.ts'
 import { zfsSnapshotListOutput } from '../guests/snapshot-limits.ts'
 import { aptUpdateErrorLines } from '../handlers/apt.ts'
@@ -296,6 +297,13 @@ export const simulatedPrograms: Readonly<Record<string, Program>> = {
   unshare,
   zfs: (world, node, args) =>
     args.includes('-Hp') ? zfsUsage(world, node, args) : ok(zfsSnapshotListOutput(world, args.at(-1) ?? '')),
+  zpool(world, node, [verb, ...args]) {
+    try {
+      return verb === 'scrub' ? ok(scrub(args, { world, node })) : dies(`unrecognized command '${verb}'`)
+    } catch (error) {
+      return { status: 1, output: `${error instanceof Error ? error.message : String(error)}\n` }
+    }
+  },
   uname: (_, node, [what]) => ok(`${what === '-r' ? node.kernel : node.name}\n`),
   chronyc: (_, node) =>
     ok(

@@ -80,6 +80,7 @@ const someLines =
 export const textPrograms: Programs = {
   grep,
   sed,
+  true: () => '',
   echo: (args) => `${args.join(' ')}\n`,
   'printf %b': (args) => unescape(args.join('')),
   head: someLines((lines, count) => lines.slice(0, count)),

@@ -23,8 +23,12 @@ const fixed: Partial<Record<Storage['type'], readonly string[]>> = {
   pbs: ['server', 'datastore'],
 }
 
-const settingsIn = (call: ApiCall): Record<string, string> =>
-  Object.fromEntries(Object.keys(call.params).flatMap((key) => (special.has(key) ? [] : [[key, call.needed(key)]])))
+const settingsIn = (call: ApiCall): Storage['config'] =>
+  Object.fromEntries(
+    Object.entries(call.params).flatMap(([key, value]) =>
+      special.has(key) ? [] : [[key, typeof value === 'boolean' ? Number(value) : call.needed(key)]],
+    ),
+  )
 
 /** Changing the list of storages needs the cluster's lock, which fails after ten seconds without quorum. */
 async function needStorageFile(call: ApiCall, verb: string): Promise<void> {
