@@ -1,8 +1,17 @@
 export { disksOf, fateOf, type Carrier, type Fate } from './carrier.ts'
-export { findDevice, type PhysicalDisk } from './devices.ts'
-export { diskLayoutOf, isStorageOn, storageSetting, type DiskLayout, type DiskSources } from './layout.ts'
+export { contentsOf, findDevice, isBootPartition, physicalDisksOf, type PhysicalDisk } from './devices.ts'
+export {
+  diskLayoutOf,
+  isStorageOn,
+  storageSetting,
+  storagesServedBy,
+  type DiskLayout,
+  type DiskSources,
+} from './layout.ts'
 export { carrierOfSource, dataSourcesOf, forecastLoss, type GuestData, type GuestLoss, type Loss } from './loss.ts'
 export { carrierOfPath } from './paths.ts'
-export { hasFullCopy, membersOfPool, type Pool, type PoolMember } from './pools.ts'
+export { hasFullCopy, membersOfPool, poolOf, type Pool, type PoolMember } from './pools.ts'
 export { diskReportOf, type DiskReport } from './report.ts'
 export { savedDiskLayout, savedDiskReport, savedGuestData } from './saved.ts'
+export { bootAbilityOf, onlyBootableDisk, rootPoolOf } from './boot.ts'
+export { countBeforeGrowth, sectorTrendDays, wearOf, type DiskHistory } from './health.ts'

@@ -1,3 +1,4 @@
+import type { GuestRow } from '@steward/contracts'
 import {
   isPveTrue,
   type MountUnit,
@@ -32,6 +33,7 @@ export type DiskLayout = {
   groups: { name: string; sizeBytes: number; freeBytes: number; carrier: Carrier }[]
   links: DeviceLinks
   mounts: MountPoint[]
+  report: Pick<DiskReport, 'boot' | 'efiDisks'> | null
   root: Carrier
   /** The storages of this node. */
   storages: { id: string; type: string; carrier: Carrier }[]
@@ -44,6 +46,16 @@ export function storageSetting(storage: StorageConfig, key: string): string {
 
 export const isStorageOn = (storage: StorageConfig, node: string): boolean =>
   !storage.nodes || storage.nodes.split(',').includes(node)
+
+/** The storages whose server has the address or the host name of this guest. */
+export const storagesServedBy = (
+  { name, addresses }: Pick<GuestRow, 'name' | 'addresses'>,
+  storages: readonly StorageConfig[],
+): string[] =>
+  storages.flatMap((storage) => {
+    const server = storageSetting(storage, 'server')
+    return addresses.some(({ text }) => text === server) || server.split('.')[0] === name ? storage.storage : []
+  })
 
 const remoteTypes = new Set(['nfs', 'cifs', 'pbs', 'rbd', 'cephfs', 'glusterfs', 'iscsi', 'iscsidirect', 'zfs', 'esxi'])
 
@@ -78,7 +90,7 @@ export function diskLayoutOf(sources: DiskSources): DiskLayout {
     carrier: withoutRedundancy(children.map((volume) => find(volume.name))),
   }))
   const volumes = { disks, links, groups, pools: sources.pools.map((pool) => poolOf(pool, find)) }
-  const layout = { ...volumes, mounts: mountPointsOf(volumes, report, sources.mountUnits) }
+  const layout = { ...volumes, report, mounts: mountPointsOf(volumes, report, sources.mountUnits) }
   return {
     ...layout,
     root: report?.mounts ? carrierOfPath(layout, '/') : installedRoot(volumes),

@@ -4,6 +4,8 @@ import type { DiskLayout } from './layout.ts'
 import { carrierOfPath } from './paths.ts'
 
 type Backup = { volid: string; takenAt: number }
+/** Nodes use the same IDs for their own storages, so a volume's ID does not show where it is. */
+type ListedBackup = Backup & { isOnOtherNode?: boolean }
 
 /** A guest of the node. null stands for what could not be read. */
 export type GuestData = {
@@ -11,7 +13,9 @@ export type GuestData = {
   name: string
   config: ConfigValues | null
   /** Without damaged ones and those of former guests. */
-  backups: readonly Backup[] | null
+  backups: readonly ListedBackup[] | null
+  /** Some storage could not be listed. */
+  mayHaveOtherBackups?: boolean
   /** Its newest replica. */
   replica?: { node: string; takenAt: number } | undefined
   /** The storages whose server it is. */
@@ -55,6 +59,9 @@ const isReplicated = ({ config, replica }: GuestData, source: string): boolean =
     ({ volume, storage, options }) => volume === source && storage !== null && !isPveFalse(options['replicate']),
   )
 
+const fateOfBackup = ({ volid, isOnOtherNode }: ListedBackup, fateAt: (source: string) => Fate): Fate =>
+  isOnOtherNode ? 'safe' : fateAt(volid)
+
 function lossOfGuest(guest: GuestData, fateAt: (source: string) => Fate): GuestLoss {
   const { vmid, name, config, backups, replica } = guest
   if (config === null) return { vmid, name, state: 'unknown' }
@@ -65,12 +72,13 @@ function lossOfGuest(guest: GuestData, fateAt: (source: string) => Fate): GuestL
   const lost = own.filter((source) => fateAt(source) === 'lost')
   const useful = lost.some((source) => saved.includes(source)) ? backups : []
   const [backup] = (useful ?? [])
-    .filter(({ volid }) => fateAt(volid) === 'safe')
+    .filter((entry) => fateOfBackup(entry, fateAt) === 'safe')
     .toSorted((a, b) => b.takenAt - a.takenAt)
   if (replica && replica.takenAt > (backup?.takenAt ?? 0) && lost.every((source) => isReplicated(guest, source)))
     return { vmid, name, state: 'replica', ...replica }
   if (backup) return { vmid, name, state: 'backup', volid: backup.volid, takenAt: backup.takenAt }
-  return { vmid, name, state: useful?.every(({ volid }) => fateAt(volid) === 'lost') ? 'lost' : 'unknown' }
+  const isCertain = !guest.mayHaveOtherBackups && useful?.every((entry) => fateOfBackup(entry, fateAt) === 'lost')
+  return { vmid, name, state: isCertain ? 'lost' : 'unknown' }
 }
 
 /** A share or a Backup Server in a guest is only as safe as that guest's disks, any of which may hold its files. */
@@ -106,9 +114,9 @@ export function forecastLoss(layout: DiskLayout, failed: readonly string[], gues
       vmids: [...new Set(users.map(({ vmid }) => vmid))],
       fate: fateAt(source),
     })),
-    backups: guests.flatMap(({ vmid, name, backups }) => {
-      const count = backups?.filter(({ volid }) => fateAt(volid) === 'lost').length ?? 0
-      return count === 0 ? [] : [{ vmid, name, count, areAll: count === backups?.length }]
+    backups: guests.flatMap(({ vmid, name, backups, mayHaveOtherBackups }) => {
+      const count = backups?.filter((entry) => fateOfBackup(entry, fateAt) === 'lost').length ?? 0
+      return count === 0 ? [] : [{ vmid, name, count, areAll: !mayHaveOtherBackups && count === backups?.length }]
     }),
   }
 }
