@@ -14,6 +14,7 @@ export const changeTopics = [
   'backups',
   'certificates',
   'disk-pools',
+  'disks',
   'journal',
   'network',
   'packages',

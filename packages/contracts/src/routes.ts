@@ -138,6 +138,8 @@ export const routes = {
 
   // what fills storages, adding them, and the files in their backups
   readSpace: { method: 'GET', path: '/api/clusters/:cluster/nodes/:node/space' },
+  readDisks: { method: 'GET', path: '/api/clusters/:cluster/nodes/:node/disks' },
+  refreshDiskHealth: { method: 'POST', path: '/api/clusters/:cluster/nodes/:node/disks/health' },
   scanStorage: { method: 'POST', path: '/api/clusters/:cluster/nodes/:node/storage-scan' },
   createBackupKey: { method: 'POST', path: '/api/clusters/:cluster/backup-keys' },
   listBackupFiles: { method: 'GET', path: '/api/clusters/:cluster/nodes/:node/backup-files' },

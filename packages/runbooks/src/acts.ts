@@ -93,6 +93,8 @@ export type ManualAct = {
   says: TranslatableMessage
   /** Exact commands, grouped by the system that they are for. */
   commands: readonly ManualCommands[]
+  /** The commands can destroy data, so they are withdrawn as soon as the step's guard objects. */
+  isRisky?: true
   risk?: TranslatableMessage
 }
 
@@ -242,7 +244,8 @@ const placeOf = (target: CallTarget): PlannedTarget =>
 export const callTargetOf = (act: Act | null): CallTarget | null => (act?.kind === 'pve' ? (act.at ?? null) : null)
 
 /** Whether an act is a shell command that can destroy data or break the cluster. */
-export const isRiskyAct = (act: Act | null) => act?.kind === 'shell' && commandRisk(act.command) === 'risky'
+export const isRiskyAct = (act: Act | null) =>
+  act?.kind === 'shell' ? commandRisk(act.command) === 'risky' : act?.kind === 'person' && act.isRisky === true
 
 export const withDigest = (act: Act, digest?: string | null): Act =>
   digest && act.kind === 'pve' ? { ...act, parameters: { ...act.parameters, digest } } : act

@@ -106,6 +106,9 @@ export type TakesSpace = {
   diskOf?: EffectGuest
 }
 
+/** Overwrites a physical disk. Its path may soon mean another disk, so such a plan is never scheduled. */
+type ErasesDisk = { kind: 'erases-disk'; node: string }
+
 export type InstallsPackages = { kind: 'installs-packages'; node: string }
 
 /**
@@ -124,6 +127,7 @@ export type Effect =
   | ReliesOnBackup
   | TakesSpace
   | InstallsPackages
+  | ErasesDisk
 
 export const takesSpace = (
   { node, storage }: { node: string; storage: string },

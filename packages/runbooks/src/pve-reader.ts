@@ -4,6 +4,7 @@ import type { ExternalClient } from './external-client.ts'
 import type { AccessReader } from './reader/access.ts'
 import type { BackupReader } from './reader/backup.ts'
 import type { ClusterReader } from './reader/cluster.ts'
+import type { DiskReader } from './reader/disks.ts'
 import type { FirewallReader } from './reader/firewall.ts'
 import type { GuestReader } from './reader/guest.ts'
 import type { GuestUpdateReader } from './reader/guest-update.ts'
@@ -17,6 +18,7 @@ import type { TaskReader } from './reader/task.ts'
 export type * from './reader/access.ts'
 export type * from './reader/backup.ts'
 export type * from './reader/cluster.ts'
+export type * from './reader/disks.ts'
 export type * from './reader/failover.ts'
 export type * from './reader/firewall.ts'
 export type * from './reader/guest.ts'
@@ -43,6 +45,7 @@ export type PveReader = {
   access: AccessReader
   backup: BackupReader
   cluster: ClusterReader
+  disks: DiskReader
   firewall: FirewallReader
   guest: GuestReader
   node: NodeReader

@@ -76,6 +76,7 @@ const troubles: Readonly<Record<DemoTrouble, readonly object[]>> = {
       endsAs: 'VM quit/powerdown failed - got timeout',
     },
   ],
+  'fail-disk': [{ type: 'disk-unplug', node: 'cedar', serial: 'WD-WX32D81C9PD4' }],
   'unplug-node': [{ type: 'node-power-off', node: 'cedar' }],
   'break-guest': [
     { type: 'directory-remove', node: 'cedar', path: '/dev/dri/card1' },

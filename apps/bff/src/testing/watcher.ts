@@ -4,6 +4,7 @@ import { emptyClusterState, type ClusterState } from '@steward/cluster-state'
 import { acquireSimulator } from '@steward/testing/open-simulator'
 import type { Simulator } from '@steward/testing/start-simulator'
 import { diagnoseOnce, type OneOffDiagnosis } from '../pve/diagnosis/diagnose-once.ts'
+import { observeDisks } from '../pve/diagnosis/disk-observations.ts'
 import { emptyObservations, updateObservations } from '../pve/diagnosis/observations.ts'
 import type { ReadingsSource } from '../pve/readers/cluster-poller.ts'
 import { readClusterOnce } from '../pve/readers/read-once.ts'
@@ -50,7 +51,7 @@ export async function watchScenario({ scenario, args = [], addresses }: WatchOpt
       const now = unixSeconds(clock)
       const before = observed
       clusterState = source.clusterState()
-      observed = updateObservations(before, clusterState, now)
+      observed = observeDisks(updateObservations(before, clusterState, now), source.gathered().inputs, now)
       return (profile) => diagnoseOnce(source, profile, now, before)
     },
     async wait(length) {

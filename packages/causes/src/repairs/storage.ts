@@ -1,3 +1,4 @@
+import type { Context } from '../context.ts'
 import { form, page, plan, valueOf } from './builders.ts'
 
 export const freeStorageSpace = page(['Free up space', '释放空间'], 'storage/{{node}}/{{storage}}')
@@ -12,3 +13,24 @@ export const mountStorage = plan(['Mount', '挂载'], 'storage-mount', (context)
   node: context.node,
   storage: valueOf(context, 'storage'),
 }))
+export const addBackupStorage = form(['Add storage', '添加存储'], 'storage-add')
+
+/** Opens the disk's row: to choose its successor in a ZFS pool, or else to move its guests away. */
+export const replaceDisk = page(
+  ['Replace disk', '更换磁盘'],
+  'nodes/{{node}}/disks?replace={{serial}}',
+  'zfs-disk-replace',
+)
+export const replacePoolMember = page(
+  ['Replace disk', '更换磁盘'],
+  'nodes/{{node}}/disks?replace={{member}}',
+  'zfs-disk-replace',
+)
+export const makeBootable = plan(['Make bootable', '设为可引导'], 'disk-make-bootable', (context) => ({
+  node: context.node,
+  serial: valueOf(context, 'serial'),
+}))
+
+const poolInput = (context: Context) => ({ node: context.node, pool: valueOf(context, 'pool') })
+export const scrubPool = plan(['Scrub now', '立即校验'], 'zfs-scrub', poolInput)
+export const clearPoolErrors = plan(['Reset error counters', '重置错误计数'], 'zfs-clear-errors', poolInput)

@@ -13,6 +13,7 @@ export const EffectKind = z
     'takes-space',
     'installs-packages',
     'risks-vote',
+    'erases-disk',
   ])
   .describe(
     'An effect that a plan can have on a cluster. Safety checks and open problems refer to effects, not to ' +

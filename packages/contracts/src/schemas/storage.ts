@@ -26,6 +26,18 @@ export const storage = {
     }),
     response: (r) => r.SpaceReport,
   },
+  readDisks: {
+    summary: 'Show the disks and ZFS pools of a node, and what the failure of each disk would lose',
+    access: 'token',
+    params: nodeParams,
+    response: (r) => r.NodeDisks,
+  },
+  refreshDiskHealth: {
+    summary: 'Read the SMART values of a node now, which wakes sleeping disks',
+    access: 'token',
+    params: nodeParams,
+    response: (r) => r.NodeDisks,
+  },
   scanStorage: {
     summary: 'List what an NFS, SMB or Backup Server offers; PVE writes the password to its access log',
     access: 'session',

@@ -35,6 +35,7 @@ const kinds: Readonly<Record<InputName, 'lasting' | 'passing' | 'context'>> = {
   nodeCertificates: 'lasting',
   nodeDisks: 'lasting',
   nodeJournals: 'lasting',
+  nodeLayout: 'lasting',
   nodeNetwork: 'lasting',
   nodePackages: 'lasting',
   nodeRepositories: 'lasting',

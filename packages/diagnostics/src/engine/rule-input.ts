@@ -35,6 +35,7 @@ import type {
   ThinPool,
   ZfsPool,
 } from '@steward/pve-format'
+import type { DiskHistory, DiskLayout } from '@steward/verdicts/disks'
 import type { FirewallConfig } from '@steward/verdicts/firewall'
 
 /** Re-exports the types of PVE's replies, so that rules can import them together with their inputs. */
@@ -123,6 +124,8 @@ export type BackupFailure = {
 export type ZfsPoolStatus = ZfsPool & {
   /** The error summary from ZFS, such as "No known data errors". */
   errors?: string | undefined
+  /** Its last scrub or resilver, as a sentence. */
+  scan?: string | undefined
   /** The pool's devices. `errors` is the sum of a device's read, write and checksum errors. */
   devices?: readonly { name: string; state: string; errors: number }[] | undefined
 }
@@ -178,6 +181,10 @@ export type ObservedSince = {
    * down.
    */
   wentOff: ReadonlySet<string>
+  /** By `node/serial number`. */
+  disks?: ReadonlyMap<string, DiskHistory>
+  /** By `node/pool`: its last complete scrub, or else the earliest time since which it is known to have had none. */
+  unscrubbedSince?: ReadonlyMap<string, number>
   storageUsed: ReadonlyMap<string, readonly { at: number; used: number }[]>
 }
 
@@ -259,7 +266,10 @@ export type RuleInput = {
   pvestatd: InputReading<readonly PvestatdStatus[]>
   nodeStatus: KeyedReadings<PveNodeStatus>
   nodeServices: KeyedReadings<readonly Service[]>
-  nodeDisks: KeyedReadings<readonly (NodeDisk & { celsius?: number | null })[]>
+  nodeDisks: KeyedReadings<
+    readonly (NodeDisk & Partial<Record<'celsius' | 'badSectors' | 'powerOnHours', number | null>>)[]
+  >
+  nodeLayout: KeyedReadings<DiskLayout>
   nodeZfs: KeyedReadings<readonly ZfsPoolStatus[]>
   nodeThinPools: KeyedReadings<readonly ThinPool[]>
   nodeNetwork: KeyedReadings<NodeNetwork>

@@ -8,10 +8,12 @@ import { backupMissed } from './backup/backup-missed.ts'
 import { backupRetentionMissing } from './backup/backup-retention-missing.ts'
 import { backupStorageMissing } from './backup/backup-storage-missing.ts'
 import { backupVerificationFailed } from './backup/backup-verification-failed.ts'
+import { backupsOnSameDisk } from './backup/backups-on-same-disk.ts'
 import { ballooningOverMemory } from './guest/ballooning-over-memory.ts'
 import { boardDeviceLocked } from './steward/board-device-locked.ts'
 import { boardPageDown } from './steward/board-page-down.ts'
 import { bondMemberMissing } from './network/bond-member-missing.ts'
+import { bootMirrorIncomplete } from './storage/boot-mirror-incomplete.ts'
 import { bootOrderDeviceMissing } from './guest/disks/boot-order-device-missing.ts'
 import { bootOrderWithoutDisk } from './guest/disks/boot-order-without-disk.ts'
 import { bridgeMissingOnNode } from './guest/bridge-missing-on-node.ts'
@@ -56,6 +58,7 @@ import { diskExcludedFromBackup } from './guest/disks/disk-excluded-from-backup.
 import { diskHealthFailed } from './storage/disk-health-failed.ts'
 import { diskIothreadIneffective } from './guest/disks/disk-iothread-ineffective.ts'
 import { diskOnIde } from './guest/disks/disk-on-ide.ts'
+import { diskSectorsGrowing } from './storage/disk-sectors-growing.ts'
 import { diskUnused } from './guest/disks/disk-unused.ts'
 import { diskWorn } from './storage/disk-worn.ts'
 import { efiDiskMissing } from './guest/disks/efi-disk-missing.ts'
@@ -216,6 +219,7 @@ import { zfsPoolDegraded } from './storage/zfs-pool-degraded.ts'
 import { zfsPoolErrors } from './storage/zfs-pool-errors.ts'
 import { zfsPoolFilling } from './storage/zfs-pool-filling.ts'
 import { zfsPoolFragmented } from './storage/zfs-pool-fragmented.ts'
+import { zfsScrubOverdue } from './storage/zfs-scrub-overdue.ts'
 
 export const rules: readonly AnyRule[] = [
   backupFailed,
@@ -226,10 +230,12 @@ export const rules: readonly AnyRule[] = [
   backupRetentionMissing,
   backupStorageMissing,
   backupVerificationFailed,
+  backupsOnSameDisk,
   ballooningOverMemory,
   boardDeviceLocked,
   boardPageDown,
   bondMemberMissing,
+  bootMirrorIncomplete,
   bootOrderDeviceMissing,
   bootOrderWithoutDisk,
   bridgeMissingOnNode,
@@ -274,6 +280,7 @@ export const rules: readonly AnyRule[] = [
   diskHealthFailed,
   diskIothreadIneffective,
   diskOnIde,
+  diskSectorsGrowing,
   diskUnused,
   diskWorn,
   efiDiskMissing,
@@ -434,4 +441,5 @@ export const rules: readonly AnyRule[] = [
   zfsPoolErrors,
   zfsPoolFilling,
   zfsPoolFragmented,
+  zfsScrubOverdue,
 ]

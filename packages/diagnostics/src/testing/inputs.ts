@@ -120,6 +120,7 @@ export function inputsOf(values: Partial<RuleInput>): RuleInputs {
     'nodeThinPools',
     'nodeNetwork',
     'nodeHosts',
+    'nodeLayout',
     'nodeCertificates',
     'nodePackages',
     'nodeRepositories',

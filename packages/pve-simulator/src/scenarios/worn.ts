@@ -28,7 +28,7 @@ const larch = homeNode('larch', { uptime: 25 * minute, votes: 2, services: noMan
 const yew = homeNode('yew', {
   uptime: 80 * day,
   services: { ...noManager, pvescheduler: 'failed' },
-  zfs: [{ ...pool, frag: 71 }],
+  zfs: [{ ...pool, frag: 71, scrubAge: 130 * day }],
 })
 
 const replication = { source: 'yew', schedule: '*/15' } as const

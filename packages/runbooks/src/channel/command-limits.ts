@@ -7,6 +7,7 @@ const slow: Partial<Record<ShellCommand['name'], number>> = {
   'container-unmount': 80,
   'container-trim': 1820,
   'thin-pool-grow': 170,
+  'zfs-scrub': 140,
   'service-restart': 140,
   'pvecm-delnode': 80,
   'pvecm-updatecerts': 80,

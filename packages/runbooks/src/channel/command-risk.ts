@@ -22,6 +22,7 @@ const risky = new Set<ShellCommand['name']>([
 const writes = new Set<ShellCommand['name']>([
   'container-trim',
   'thin-pool-grow',
+  'zfs-scrub',
   'packages-clean',
   'ha-maintenance',
   'ghost-keys-remove',

@@ -28,6 +28,7 @@ const Dataset = z
   .string()
   .max(255)
   .regex(/^[A-Za-z][\w.:/-]*\/(?:vm|subvol)-[\w.-]+$/)
+export const ZfsPoolName = z.string().regex(/^[A-Za-z][\w.:-]{0,99}$/)
 /** `vg/lv`. */
 export const ThinPoolName = z.string().regex(/^\w[\w.-]{0,126}\/\w[\w.-]{0,126}$/)
 /** Absolute paths, one per line. */
@@ -68,6 +69,7 @@ export const ShellCommand = z.discriminatedUnion('name', [
   z.object({ name: z.literal('space-report'), of: z.enum(['thin', 'zfs', 'root']) }),
   /** An unprivileged container may not trim its own file systems. Leaves a receipt. */
   z.object({ name: z.literal('container-trim'), vmid: Vmid }),
+  z.object({ name: z.literal('zfs-scrub'), pool: ZfsPoolName }),
   /** `mib` is the new total size. Refused for anything but a thin pool. */
   z.object({
     name: z.literal('thin-pool-grow'),

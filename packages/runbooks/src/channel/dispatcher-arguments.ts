@@ -26,6 +26,8 @@ export function dispatcherArguments(given: ShellCommand): readonly string[] {
       return ['path-types', bytesOf(command.content)]
     case 'space-report':
       return ['space', command.of]
+    case 'zfs-scrub':
+      return ['zpool', 'scrub', command.pool]
     case 'container-trim':
       return ['pct', 'fstrim', String(command.vmid)]
     case 'thin-pool-grow':

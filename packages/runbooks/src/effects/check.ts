@@ -36,6 +36,9 @@ export function checkEffect(effect: Effect, context: SafetyContext): EffectResul
       return checkSpace(effect, context)
     case 'installs-packages':
       return checkPackages(effect, context)
+    // A call has only the disk's path. Its checks need the serial number, and are in `disks/target.ts`.
+    case 'erases-disk':
+      return { checks: [] }
   }
 }
 

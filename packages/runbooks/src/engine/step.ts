@@ -28,6 +28,10 @@ const betweenLooksMs = 1500
 /** Most effects show within a moment, so the first checks follow each other more quickly. */
 const firstPausesMs = [250, 500, 750]
 
+/** Work that may take days is checked less and less often. */
+const pauseMsOf = (waitSec: number, attempt: number): number =>
+  waitSec > 86_400 ? Math.min(15_000, betweenLooksMs + attempt * 250) : betweenLooksMs
+
 /**
  * Continues one step from its saved state: before the write, after the intent was saved, during the task, or after it.
  */
@@ -408,6 +412,6 @@ async function settle(doing: StepContext): Promise<StepResult> {
       updateStep(record, { problem, unanswered: true })
       return completeStep(doing, 'done')
     }
-    await ports.sleep(firstPausesMs[attempt] ?? betweenLooksMs)
+    await ports.sleep(firstPausesMs[attempt] ?? pauseMsOf(step.waitSec ?? verifySec, attempt))
   }
 }

@@ -1,4 +1,5 @@
 import type { ExportForm } from '@steward/contracts'
+import { say } from '../say.ts'
 import { toAnsible } from './ansible.ts'
 import { withChosenVmid } from './chosen-vmid.ts'
 import type { ExportInput, ExportablePlan, ExportResult } from './common.ts'
@@ -27,14 +28,20 @@ const forms: Readonly<Record<ExportForm, (plan: ExportInput) => ExportResult>> =
 const isOfThisMoment = ({ act }: ExportablePlan['steps'][number]): boolean =>
   act.kind === 'shell' && act.command.endsWith(' /usr/local/sbin/steward-dispatch')
 
+/** A script could not check that the device's path still means the same disk. */
+const erasesDisk = ({ act }: ExportablePlan['steps'][number]): boolean =>
+  act.kind === 'pve' && typeof act.path === 'string' && /^\/nodes\/[^/]+\/disks\//.test(act.path)
+
 /**
  * Exports a plan to a script or a tool's format. The notes list what the format cannot express; the text is null if it
  * can express nothing.
  */
 export const exportPlan = (form: ExportForm, plan: ExportablePlan): ExportResult =>
-  forms[form]({
-    ...plan,
-    steps: withChosenVmid(plan)
-      .filter((step) => !isOfThisMoment(step))
-      .map((step) => withoutDigest(step, plan.configs)),
-  })
+  plan.steps.some(erasesDisk)
+    ? { text: null, notes: [say('disks.no-export')] }
+    : forms[form]({
+        ...plan,
+        steps: withChosenVmid(plan)
+          .filter((step) => !isOfThisMoment(step))
+          .map((step) => withoutDigest(step, plan.configs)),
+      })

@@ -50,6 +50,7 @@ type Readings = GuestReadings & {
 /** Moves a disk to another storage, or converts it to qcow2 where it is; a VM may be running. */
 export const guestDiskMove = defineRunbook<Input, Readings>({
   id: 'guest-disk-move',
+  changes: ['disk-pools'],
   input: Input,
   form: { title: 'hardware.move-disk' },
   locks: (_, { from, to }) =>

@@ -5,6 +5,7 @@ import { clone } from './en/clone.ts'
 import { cluster } from './en/cluster.ts'
 import { config } from './en/config.ts'
 import { wanted } from './en/desired-state.ts'
+import { disks } from './en/disks.ts'
 import { engine } from './en/engine.ts'
 import { exported } from './en/export.ts'
 import { fields } from './en/fields.ts'
@@ -75,6 +76,7 @@ export const en = {
     ...imported,
     ...safety,
     ...space,
+    ...disks,
     ...storage,
     ...storageConfig,
     ...replication,

@@ -5,6 +5,7 @@ import { clone } from './zh-CN/clone.ts'
 import { cluster } from './zh-CN/cluster.ts'
 import { config } from './zh-CN/config.ts'
 import { wanted } from './zh-CN/desired-state.ts'
+import { disks } from './zh-CN/disks.ts'
 import { engine } from './zh-CN/engine.ts'
 import { exported } from './zh-CN/export.ts'
 import { fields } from './zh-CN/fields.ts'
@@ -74,6 +75,7 @@ export const zhCN = {
     ...imported,
     ...safety,
     ...space,
+    ...disks,
     ...storage,
     ...storageConfig,
     ...replication,

@@ -54,7 +54,9 @@ describe('the list of allowed commands', () => {
       const words = dispatcherArguments(command).join(' ').replace(' /etc/ssh', ` ${node.root}/etc/ssh`)
       const run = words.replace(' /etc/pve', ` ${node.root}/etc/pve`)
       const isProgram =
-        /^(qm|pct|pvecm|ha-manager|systemctl|journalctl|corosync-cfgtool|ssh-keygen|chronyc|timedatectl|zfs) /.test(run)
+        /^(qm|pct|pvecm|ha-manager|systemctl|journalctl|corosync-cfgtool|ssh-keygen|chronyc|timedatectl|zfs|zpool) /.test(
+          run,
+        )
       if (command.name === 'container-trim' || command.name === 'packages-clean')
         expect(node.calls().join(' && ')).toBe(commandText(command))
       else if (command.name === 'space-report') expect(node.calls()[0]).toMatch(/^(lvs|zfs list|unshare -m) /)

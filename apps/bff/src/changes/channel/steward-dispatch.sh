@@ -66,6 +66,10 @@ pool() {
   case $1 in */*/* | *[!A-Za-z0-9._/-]*) refuse 'the name of a thin pool is wanted' ;; esac
   case $1 in [A-Za-z0-9_]*/[A-Za-z0-9_]*) ;; *) refuse 'the name of a thin pool is wanted' ;; esac
 }
+zfs_pool() {
+  case $1 in '' | [!A-Za-z]* | *[!A-Za-z0-9._:-]*) refuse 'the name of a ZFS pool is wanted' ;; esac
+  [ ${#1} -le 100 ] || refuse 'the name of a ZFS pool is wanted'
+}
 mebibytes() { digits "$1"; [ ${#1} -le 10 ] || refuse 'a size is wanted'; }
 snippet() {
   case $1 in steward-.yaml | *[!A-Za-z0-9._-]*) refuse 'this name is not allowed' ;; esac
@@ -1196,6 +1200,7 @@ case $asked in
   'path-types '*) words 2 && bytes "$2" && show_path_types "$2" ;;
   'guest-config move '*) words 6 && kind "$3" && vmid "$4" && node "$5" && node "$6" && move_config "$3" "$4" "$5" "$6" ;;
   'zfs list -H -t snapshot -o name -s creation '*) words 10 && dataset "${10}" && run 20 zfs list -H -t snapshot -o name -s creation "${10}" ;;
+  'zpool scrub '*) words 3 && zfs_pool "$3" && run 120 zpool scrub "$3" ;;
   'space thin') run 30 lvs --noheadings --units b --nosuffix -o lv_full_name,lv_size,data_percent ;;
   'space zfs') run 30 zfs list -Hp -t filesystem,volume,snapshot -o name,used,usedbysnapshots,usedbyrefreservation ;;
   'space root') measure_root ;;

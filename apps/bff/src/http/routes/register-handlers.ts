@@ -32,6 +32,7 @@ const strict = new Set<RouteName>([
   'pasteToken',
   'probeAddress',
   'scanStorage',
+  'refreshDiskHealth',
   'saveNodeSettings',
   'setUpChannel',
   'openBoard',
@@ -53,7 +54,10 @@ const bodyLimits: Partial<Record<RouteName, number>> = { saveBoard: 1024 * 1024 
 const rateLimitOf = (name: RouteName) =>
   keptBytes.has(name)
     ? false
-    : { max: strict.has(name) ? 12 : signIns.has(name) || name === 'readSpace' ? 120 : 900, timeWindow: '1 minute' }
+    : {
+        max: strict.has(name) ? 12 : signIns.has(name) || name === 'readSpace' || name === 'readDisks' ? 120 : 900,
+        timeWindow: '1 minute',
+      }
 
 /** Registers all routes of the contract; a missing handler does not compile. */
 export function registerHandlers(app: FastifyInstance, handlers: Handlers) {

@@ -3,6 +3,7 @@ import { routes } from '@steward/contracts'
 import { contract, type HandlerArgs } from '@steward/contracts/schemas'
 import { downloadBackupFile } from '@steward/pve-client'
 import type { FastifyInstance } from 'fastify'
+import { readNodeDisks, refreshDiskHealth } from '../../changes/lookups/disks.ts'
 import { readSpaceReport, type SpaceReportDeps } from '../../changes/runs/plan/space-report.ts'
 import type { AuditLog } from '../../data/store/tables/audit.ts'
 import { connectionTo } from '../../changes/uploads/uploads.ts'
@@ -17,7 +18,7 @@ import { actorOf, credentialsOf, type RequestAuth } from './auth.ts'
 import type { Handlers } from './register-handlers.ts'
 
 type Deps = { requestAuth: RequestAuth; clock: Clock; audit: AuditLog }
-type Names = 'readSpace' | 'scanStorage' | 'createBackupKey' | 'listBackupFiles'
+type Names = 'readSpace' | 'readDisks' | 'refreshDiskHealth' | 'scanStorage' | 'createBackupKey' | 'listBackupFiles'
 
 export const storageHandlers = ({
   requestAuth,
@@ -32,6 +33,13 @@ export const storageHandlers = ({
       { node, ...query },
       { clock, history, outside, channel },
     ),
+  readDisks: async ({ params }, { request }) =>
+    readNodeDisks(await actorOf(requestAuth, request, params.cluster), params.node, { clock, outside }),
+  async refreshDiskHealth({ params }, { request }) {
+    const actor = await actorOf(requestAuth, request, params.cluster)
+    await refreshDiskHealth(actor, params.node, clock)
+    return readNodeDisks(actor, params.node, { clock, outside })
+  },
   scanStorage({ params, body }, { request }) {
     const { cluster, auth } = requestAuth.ticket(request, params.cluster)
     return scanServer(cluster.api(auth), params.node, body)

@@ -126,6 +126,7 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
     record: () => record,
     own: () => ({ ...deps.own(id), installations: installations.ruleInput() }),
     renumbered: () => deps.renumbered(id),
+    installations,
     failureSources: deps.failureSources(id),
     ticketOf: (user) => deps.ticketOf(id, user),
     askedAt: (poller) => views.askedAt(poller),

@@ -12,6 +12,7 @@ import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import type { Log } from '../../runtime/log.ts'
 import { guestAgentPrivileges, hasPrivilegeAt } from '../permissions/visibility.ts'
 import { createDiagnosis, loadFindings, type Diagnosis } from '../diagnosis/diagnosis.ts'
+import type { Installations } from '../saved-settings/installations.ts'
 import type { FailureSources } from '../failures/sources.ts'
 import type { EventStreamHub } from '../live/hub.ts'
 import { createClusterPoller, type ClusterPoller } from '../readers/cluster-poller.ts'
@@ -41,6 +42,7 @@ type Deps = {
   own(): InternalRuleInput
   renumbered(): Promise<readonly RenumberedGuest[]>
   /** Only for the shared poller: they are not limited to one user's permissions. */
+  installations: Installations
   failureSources: FailureSources
   confirmedPage: (vmid: string) => string | null
   isOnBoard: (vmid: string) => boolean
@@ -96,6 +98,7 @@ export function createPollers(deps: Deps) {
       damagedBackups: deps.damagedBackups,
       isRuleOff: (rule) => diagnoses.get(poller)?.settings().switches[rule] === false,
       renumbered: () => deps.renumbered(),
+      installations: deps.installations,
       failureSources: prefix === sharedPrefix ? deps.failureSources : undefined,
       onHistory: () => deps.onHistory(prefix),
       restored,

@@ -10,6 +10,7 @@ import {
   type Profile,
 } from '@steward/diagnostics'
 import type { ReadingsSource } from '../readers/cluster-poller.ts'
+import { observeDisks } from './disk-observations.ts'
 import { emptyObservations, updateObservations } from './observations.ts'
 import { newInputCache, ruleInputsOf } from './rule-inputs.ts'
 
@@ -36,7 +37,8 @@ export function diagnoseOnce(
   now: number,
   before: ObservedSince = emptyObservations,
 ): OneOffDiagnosis {
-  const inputs = ruleInputsOf(source, updateObservations(before, source.clusterState(), now), newInputCache())
+  const observed = observeDisks(updateObservations(before, source.clusterState(), now), source.gathered().inputs, now)
+  const inputs = ruleInputsOf(source, observed, newInputCache())
   const none = new Map<string, never>()
   const outcomes = runRules(rules, inputs, {
     profile,

@@ -8,6 +8,7 @@ import {
   type Absence,
   type AnyRule,
   type DetectedProblem,
+  type ObservedSince,
   type RuleOutcome,
   type RuleRunSettings,
   type InternalRuleInput,
@@ -21,6 +22,7 @@ import type { ClusterPoller } from '../readers/cluster-poller.ts'
 import { isCheckComplete, summarizeMissingInputs } from './check-status.ts'
 import { clampFindingTimes, clampInitialScanTime, clampObservedTimes } from './clamp-times.ts'
 import { createDiagnosisSaver } from './diagnosis-saver.ts'
+import { observeDisks } from './disk-observations.ts'
 import { vmidOfFinding, advanceFindings, nextFindingTransitionAt, type FindingsState } from './finding-lifecycle.ts'
 import { withRepairs } from './finding-repairs.ts'
 import { compileIgnores } from './ignores.ts'
@@ -70,6 +72,7 @@ export type Diagnosis = {
   stoppedSince(guest: string): number | null
   /** Since when this lock has been seen on the guest (Unix seconds). */
   lockSince(guest: string, lock: string | null): number | null
+  diskHistories(): ObservedSince['disks']
   changeSettings(change: {
     profile?: RuleSettings['profile'] | undefined
     switches?: Record<string, boolean | null> | undefined
@@ -146,6 +149,7 @@ export function createDiagnosis({ cluster, clock, log, remembered, own }: Deps):
       const { isolations } = observed
       const fencing = { armed: armedNodes(poller.readings().ha ?? []), change: ownInput?.networkChange.value ?? null }
       observed = updateObservations(observed, { ...clusterState, guests, ...fencing }, now, observedGuests)
+      observed = observeDisks(observed, poller.gathered().inputs, now)
       // Steward may run on the node that is about to be reset.
       if (isolations && observed.isolations !== isolations) saver.makeDue()
       observedGuests = guests
@@ -221,6 +225,7 @@ export function createDiagnosis({ cluster, clock, log, remembered, own }: Deps):
     settings: () => settings,
     stoppedSince: (guest) => observed.stateSince.get(`${guest}:stopped`) ?? null,
     lockSince: (guest, lock) => observed.lockSince.get(`${guest}:${lock}`) ?? null,
+    diskHistories: () => observed.disks,
     rules: () => ({ checkedAt, settings, rules: rules.map((rule) => ruleRow(rule, outcomes.get(rule.id), settings)) }),
     async changeSettings(given) {
       settings = changedSettings(settings, given)

@@ -44,6 +44,20 @@ const later: Readonly<Record<string, readonly Reading[]>> = {
 
 /** Findings that depend on Steward's connection or PVE's version, or that pass within seconds. */
 const special: readonly Visit[] = [
+  {
+    scenario: 'zfs-at-home',
+    readings: [
+      {},
+      {
+        name: 'zfs-at-home, with neglected disks',
+        after: 60,
+        async first({ simulator }) {
+          await simulator.event('disk-set', { node: 'proxmox', serial: 'WD-WX12D3456789', set: { badSectors: 8 } })
+          await simulator.event('boot-loader-remove', { node: 'proxmox', serial: 'S649NX0T731051', wholeDisk: true })
+        },
+      },
+    ],
+  },
   { scenario: 'healthy', addresses: 1, readings: [{ name: 'healthy, by one address' }] },
   {
     scenario: 'healthy',

@@ -1,6 +1,7 @@
 import type { GuestWithoutMetrics } from '@steward/contracts'
 import type { ObservedSince } from '@steward/diagnostics'
 import type { ClusterState } from '@steward/cluster-state'
+import type { DiskHistory } from '@steward/verdicts/disks'
 import type { InitialScan } from './initial-scan.ts'
 import { trackIsolations, type Isolation, type IsolationFacts } from './isolations.ts'
 
@@ -29,7 +30,8 @@ export function updateObservations(
   guestsBefore?: Seen['guests'],
 ): ObservedSince {
   const next: ObservedSince = {
-    ...(seen.guests === guestsBefore ? before : observeGuests(before, seen.guests, now, guestsBefore)),
+    ...before,
+    ...(seen.guests !== guestsBefore && observeGuests(before, seen.guests, now, guestsBefore)),
     isolations: trackIsolations(before.isolations ?? new Map(), { armed: [], change: null, ...seen }, now),
     silentSince: since(before.silentSince ?? noTimes, silentNodes(seen), now),
     storageUsed: usage(before.storageUsed, seen, now),
@@ -103,6 +105,8 @@ export const serializeObservations = (
     lockSince: [...observed.lockSince],
     isolations: [...(observed.isolations ?? [])],
     stateSince: [...observed.stateSince],
+    disks: [...(observed.disks ?? [])],
+    unscrubbedSince: [...(observed.unscrubbedSince ?? [])],
     storageUsed: [...observed.storageUsed],
   })
 
@@ -117,6 +121,8 @@ export function parseObservations(text: string | null): ObservedSince {
     lockSince: [string, number][]
     isolations?: [string, Isolation][]
     stateSince: [string, number][]
+    disks?: [string, DiskHistory][]
+    unscrubbedSince?: [string, number][]
     storageUsed: [string, { at: number; used: number }[]][]
   } = JSON.parse(text)
   return {
@@ -125,6 +131,8 @@ export function parseObservations(text: string | null): ObservedSince {
     // A guest that was running may have ended in any way while Steward was off.
     stateSince: new Map(parsed.stateSince.filter(([key]) => !key.endsWith(':running'))),
     wentOff: new Set(),
+    disks: new Map(parsed.disks),
+    unscrubbedSince: new Map(parsed.unscrubbedSince),
     storageUsed: new Map(parsed.storageUsed),
   }
 }

@@ -45,6 +45,7 @@ export type PollerDeps = Omit<ListDeps, 'onClusterState'> &
     agentViewerOf?: RoundContext['agentViewerOf']
     isRuleOff?: RoundContext['isRuleOff']
     renumbered?: RoundContext['renumbered']
+    installations?: RoundContext['installations']
     failureSources?: RoundContext['failureSources']
     restored: {
       clusterState: ClusterState
@@ -147,6 +148,7 @@ export function createClusterPoller(deps: PollerDeps): ClusterPoller {
       agentViewerOf: deps.agentViewerOf,
       isRuleOff: deps.isRuleOff,
       renumbered: deps.renumbered,
+      installations: deps.installations,
       failureSources: deps.failureSources,
       signal: stop.signal,
       nowSec,

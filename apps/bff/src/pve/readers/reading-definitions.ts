@@ -90,6 +90,7 @@ export const readingDefinitions = {
   guestConfigs: { per: 'guest', everySec: 900, calmSec: 3600 },
   firewall: { per: 'cluster', everySec: hour, last: true, early: true },
   nodeFirewalls: { per: 'node', everySec: hour, last: true, early: true },
+  nodeLayout: { per: 'node', everySec: 25 * hour, slow: true, last: true, early: true },
   snapshots: { per: 'guest', everySec: 2 * hour, last: true },
   qemuAnswers: { per: 'some-guests', everySec: 60, slow: true },
   cloudInit: { per: 'some-guests', everySec: hour, last: true },

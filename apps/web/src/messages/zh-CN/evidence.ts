@@ -45,6 +45,7 @@ const labels: Readonly<Record<string, string>> = {
   'votes present and enough': '在线票数是否足够',
   'votes present': '在线票数',
   'wearout (per cent left)': '剩余寿命（%）',
+  'bad sectors': '坏扇区',
   address: '地址',
   answer: '响应',
   attempts: '尝试次数',

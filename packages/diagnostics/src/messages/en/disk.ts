@@ -38,4 +38,27 @@ export const disk = {
   'thin-pool-metadata-filling.detail': 'On {{node}}, metadata has its own small volume, which snapshots fill faster',
   'thin-pool-metadata-filling.cost':
     'With full metadata the pool becomes read-only and must be repaired with all guests stopped',
+  'disk-sectors-growing.title': 'Growing sector errors',
+  'disk-sectors-growing.says': '{{disk}} on {{node}} has {{count}} bad sectors',
+  'disk-sectors-growing.says_one': '{{disk}} on {{node}} has {{count}} bad sector',
+  'disk-sectors-growing.detail':
+    'The count has risen from {{before}} within a month. The disk is model {{model}}, serial {{serial}}.',
+  'disk-sectors-growing.cost': 'Such a disk often fails soon, even while SMART says that it has passed',
+  'zfs-scrub-overdue.title': 'ZFS pool not scrubbed',
+  'zfs-scrub-overdue.says': '{{pool}} on {{node}}: no scrub for {{count}} days',
+  'zfs-scrub-overdue.says_one': '{{pool}} on {{node}}: no scrub for {{count}} day',
+  'zfs-scrub-overdue.detail': 'PVE scrubs early on the second Sunday of each month, if the node is running',
+  'zfs-scrub-overdue.cost': 'Damaged data stays unnoticed until its last good copy fails too',
+  'boot-mirror-incomplete.title': 'Only one disk of the mirror can boot',
+  'boot-mirror-incomplete.says': '{{node}} can only boot from {{bootable}}',
+  'boot-mirror-incomplete.detail': '{{disk}} ({{serial}}) is in the root pool, but has no boot partition',
+  'boot-mirror-incomplete.detail_unregistered':
+    '{{disk}} ({{serial}}) has an EFI partition, but proxmox-boot-tool does not use it',
+  'boot-mirror-incomplete.cost': 'If that disk fails, the node no longer starts, although its data is intact',
+  'backups-on-same-disk.title': 'Backups on the same disk as their guests',
+  'backups-on-same-disk.says': '{{count}} guests on {{node}} share a disk with their backups',
+  'backups-on-same-disk.says_one': '{{count}} guest on {{node}} shares a disk with its backups',
+  'backups-on-same-disk.detail':
+    'The only backups are on {{storages}}, which lies on {{disk}} too. The node’s Disks tab names the guests.',
+  'backups-on-same-disk.cost': 'If this disk fails, guests and backups are lost together',
 } as const

@@ -115,13 +115,13 @@ export const guidesCluster = {
     'On {{node}}, check which gateway is used:\n$ ip route show default\nIn System, Network, keep the gateway only on the interface to your router. Use routes for other subnets.',
   'replace-disk.title': 'Replace disk',
   'replace-disk.steps':
-    'Back up the data on the disk first.\nOn {{node}}, find the disk by its serial number:\n$ lsblk -o NAME,SIZE,MODEL,SERIAL\nIn a ZFS pool, use zpool replace. For a single disk, move the guest disks to another storage first.\nCheck the serial number before you remove the disk.',
+    'Back up the data on the disk first.\nOn {{node}}, find the disk by its serial number:\n$ lsblk -o NAME,SIZE,MODEL,SERIAL\nFor a ZFS pool, plug in a new disk and choose Replace disk in the node’s Disks tab. For a single disk, move the guest disks to another storage first.\nCheck the serial number before you remove the disk.',
   'repair-zfs-errors.title': 'Check the ZFS pool',
   'repair-zfs-errors.steps':
     'On {{node}}, list the affected disks and files:\n$ zpool status -v {{pool}}\nRestore damaged files or guests from a backup.\nCheck the cables and the SMART values of the disks, then check all data:\n$ zpool scrub {{pool}}\nWhen the scrub has ended without errors, reset the counters:\n$ zpool clear {{pool}}\nIf the errors return, replace the disk.',
   'repair-zfs.title': 'Repair ZFS pool',
   'repair-zfs.steps':
-    'On {{node}}, check which disk is affected:\n$ zpool status -v\nCheck the cables first, then run zpool clear and check again.\nIf the disk is defective, replace it with one of at least the same size and run zpool replace. For a boot pool, also copy the boot partitions with proxmox-boot-tool.\nUntil then, avoid reboots and keep current backups.',
+    'On {{node}}, check which disk is affected:\n$ zpool status -v\nCheck the cables first, then run zpool clear and check again.\nIf the disk is defective, plug in one of at least the same size, and choose Replace disk in the node’s Disks tab.\nUntil then, avoid reboots and keep current backups.',
   'free-zfs.title': 'Free up space in the ZFS pool',
   'free-zfs.steps':
     'On {{node}}, check whether data, snapshots or reservations take the space:\n$ zfs list -o space -r {{pool}}\n$ zfs list -t snapshot -o name,used,creation -S used\nDelete old snapshots and unused disks on the storage’s summary, or move large disks elsewhere. Deleted files free nothing while a snapshot holds them.\nSnapshots that PVE does not list belong to another tool: lower its retention.',
@@ -178,4 +178,13 @@ export const guidesCluster = {
   'read-journal.title': 'Read the node’s journal',
   'read-journal.steps':
     'Open the tab Log of {{node}}, and read the lines around the message.\nThe node’s shell lists all warnings:\n$ journalctl -b -p warning',
+  'scrub-zfs.title': 'Scrub the ZFS pool',
+  'scrub-zfs.steps':
+    'On {{node}}, start a scrub. Guests keep running.\n$ zpool scrub {{pool}}\nIf the node is often off at night, change the time in /etc/cron.d/zfsutils-linux.',
+  'make-bootable.title': 'Make the second disk bootable',
+  'make-bootable.steps':
+    'On {{node}}, list the partitions that can boot:\n$ proxmox-boot-tool status\nIf the other disk has an EFI partition, choose Make bootable in the Disks tab.\nIf ZFS fills the whole disk, replace it with an empty one there, which gets boot partitions.',
+  'back-up-elsewhere.title': 'Back up to another disk',
+  'back-up-elsewhere.steps':
+    'Add a storage on a NAS or a Backup Server, or use a second disk of {{node}} as a directory.\nChoose that storage in the backup job.\nRun the job once.',
 } as const

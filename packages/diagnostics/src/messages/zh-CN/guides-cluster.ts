@@ -115,13 +115,13 @@ export const guidesCluster = translationOf<typeof english>()({
     '在 {{node}} 上检查使用的网关：\n$ ip route show default\n在 系统 → 网络 中，只保留通向路由器的接口上的网关。其他子网请使用路由。',
   'replace-disk.title': '更换磁盘',
   'replace-disk.steps':
-    '先备份该磁盘上的数据。\n在 {{node}} 上按序列号查找磁盘：\n$ lsblk -o NAME,SIZE,MODEL,SERIAL\n属于 ZFS 池时，使用 zpool replace。单独的磁盘：先将客户机磁盘移动到其他存储。\n拔出磁盘前，请核对序列号。',
+    '先备份该磁盘上的数据。\n在 {{node}} 上按序列号查找磁盘：\n$ lsblk -o NAME,SIZE,MODEL,SERIAL\n属于 ZFS 池时，接入新磁盘，并在节点的“磁盘”页选择“更换磁盘”。单独的磁盘：先将客户机磁盘移动到其他存储。\n拔出磁盘前，请核对序列号。',
   'repair-zfs-errors.title': '检查 ZFS 池',
   'repair-zfs-errors.steps':
     '在 {{node}} 上列出受影响的磁盘和文件：\n$ zpool status -v {{pool}}\n从备份还原损坏的文件或客户机。\n检查线缆和磁盘的 SMART 数据，然后校验全部数据：\n$ zpool scrub {{pool}}\n校验结束且没有错误后，重置计数器：\n$ zpool clear {{pool}}\n如果错误再次出现，请更换磁盘。',
   'repair-zfs.title': '修复 ZFS 池',
   'repair-zfs.steps':
-    '在 {{node}} 上检查受影响的磁盘：\n$ zpool status -v\n先检查线缆，然后运行 zpool clear 并再次检查。\n如果磁盘损坏，请换上不小于原容量的磁盘，并运行 zpool replace。引导池还需使用 proxmox-boot-tool 复制引导分区。\n修复之前，避免重启，并保留最新备份。',
+    '在 {{node}} 上检查受影响的磁盘：\n$ zpool status -v\n先检查线缆，然后运行 zpool clear 并再次检查。\n如果磁盘损坏，请换上不小于原容量的磁盘，并在节点的“磁盘”页选择“更换磁盘”。\n修复之前，避免重启，并保留最新备份。',
   'free-zfs.title': '释放 ZFS 池空间',
   'free-zfs.steps':
     '在 {{node}} 上检查空间是被数据、快照还是预留占用：\n$ zfs list -o space -r {{pool}}\n$ zfs list -t snapshot -o name,used,creation -S used\n在存储的概要页删除旧快照和未使用的磁盘，或将大磁盘移到别处。快照仍保留文件时，删除文件不会释放空间。\nPVE 未列出的快照属于其他工具：请减少其保留数量。',
@@ -178,4 +178,13 @@ export const guidesCluster = translationOf<typeof english>()({
   'read-journal.title': '查看节点的系统日志',
   'read-journal.steps':
     '打开 {{node}} 的“日志”标签页，查看该消息前后的内容。\n在节点的 Shell 中可列出所有警告：\n$ journalctl -b -p warning',
+  'scrub-zfs.title': '校验 ZFS 池',
+  'scrub-zfs.steps':
+    '在 {{node}} 上开始校验。客户机会继续运行。\n$ zpool scrub {{pool}}\n如果节点夜间经常关机，请修改 /etc/cron.d/zfsutils-linux 中的时间。',
+  'make-bootable.title': '让第二块磁盘可引导',
+  'make-bootable.steps':
+    '在 {{node}} 上列出可引导的分区：\n$ proxmox-boot-tool status\n如果另一块磁盘有 EFI 分区，请在“磁盘”页选择“设为可引导”。\n如果 ZFS 占满了整块磁盘，请在该页换上一块空盘，新盘会获得引导分区。',
+  'back-up-elsewhere.title': '备份到另一块磁盘',
+  'back-up-elsewhere.steps':
+    '添加位于 NAS 或备份服务器的存储，或将 {{node}} 的另一块磁盘用作目录存储。\n在备份作业中选择该存储。\n运行一次该作业。',
 })

@@ -1,3 +1,4 @@
+import { replaceDisk } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { nodeSubject, readingsOfOnlineNodes } from '../../helpers/nodes.ts'
@@ -10,7 +11,7 @@ export const diskHealthFailed = defineRule({
   effects: { warns: ['stops-node'] },
   needs: ['nodes', 'nodeDisks'],
   fix: 'replace-disk',
-  repairs: { manual: 'a disk or its cable has to be replaced' },
+  repairs: [replaceDisk],
   check: ({ nodes, nodeDisks }) =>
     readingsOfOnlineNodes(nodeDisks, nodes).flatMap(({ node, part }) =>
       part.value

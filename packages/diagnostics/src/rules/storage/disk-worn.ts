@@ -1,6 +1,7 @@
+import { replaceDisk } from '@steward/causes/repairs'
+import { wearOf } from '@steward/verdicts/disks'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
-import type { NodeDisk } from '../../engine/rule-input.ts'
 import { nodeSubject, readingsOfOnlineNodes } from '../../helpers/nodes.ts'
 
 export const diskWorn = defineRule({
@@ -14,11 +15,11 @@ export const diskWorn = defineRule({
     wornOut: { unit: 'percent', home: 95, production: 85, min: 50, max: 100 },
   },
   fix: 'replace-disk',
-  repairs: { manual: 'a disk or its cable has to be replaced' },
+  repairs: [replaceDisk],
   check: ({ nodes, nodeDisks }, { settings }) =>
     readingsOfOnlineNodes(nodeDisks, nodes).flatMap(({ node, part }) =>
       part.value.flatMap((disk) => {
-        const worn = wornOf(disk)
+        const worn = wearOf(disk)
         if (worn === null || worn < settings.worn) return []
         return [
           {
@@ -40,13 +41,3 @@ export const diskWorn = defineRule({
       }),
     ),
 })
-
-/**
- * How worn a disk is. PVE returns the remaining life, which is negative for an NVMe disk beyond its rating, and "N/A"
- * or nothing for hard disks.
- */
-function wornOf({ wearout, type }: NodeDisk): number | null {
-  if (wearout === undefined || wearout === '' || type === 'hdd') return null
-  const left = Number(wearout)
-  return left <= 100 ? 100 - left : null
-}

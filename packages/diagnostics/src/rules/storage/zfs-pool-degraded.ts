@@ -1,3 +1,4 @@
+import { replacePoolMember, showDisks } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { nodeSubject, readingsOfOnlineNodes } from '../../helpers/nodes.ts'
@@ -12,7 +13,7 @@ export const zfsPoolDegraded = defineRule({
   effects: { warns: ['stops-node'] },
   needs: ['nodes', 'nodeZfs'],
   fix: 'repair-zfs',
-  repairs: { manual: 'a disk or its cable has to be replaced' },
+  repairs: [replacePoolMember, showDisks],
   learnMore: 'https://pve.proxmox.com/wiki/ZFS_on_Linux#_zfs_administration',
   check: ({ nodes, nodeZfs }) =>
     readingsOfOnlineNodes(nodeZfs, nodes).flatMap(({ node, part }) =>
@@ -28,6 +29,7 @@ export const zfsPoolDegraded = defineRule({
               health: pool.health,
               ...(failed.length > 0 && {
                 context: 'disks',
+                member: failed[0]?.name ?? '',
                 disks: joinSorted(failed.map(({ name }) => name.replace(/^.*\//, ''))),
               }),
             },

@@ -1,3 +1,4 @@
+import { clearPoolErrors, replacePoolMember, scrubPool, when } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { nodeSubject, readingsOfOnlineNodes } from '../../helpers/nodes.ts'
@@ -14,7 +15,7 @@ export const zfsPoolErrors = defineRule({
   effects: { warns: ['stops-node'] },
   needs: ['nodes', 'nodeZfs'],
   fix: 'repair-zfs-errors',
-  repairs: { manual: 'a disk or its cable has to be replaced' },
+  repairs: [scrubPool, replacePoolMember, when(({ values }) => values['context'] !== 'data', clearPoolErrors)],
   learnMore: 'https://openzfs.github.io/openzfs-docs/msg/ZFS-8000-8A/',
   check: ({ nodes, nodeZfs }) =>
     readingsOfOnlineNodes(nodeZfs, nodes).flatMap(({ node, part }) =>
@@ -30,6 +31,7 @@ export const zfsPoolErrors = defineRule({
               node: node.name,
               pool: name,
               disks: joinSorted(faulty.map((device) => device.name.replace(/^.*\//, ''))),
+              ...(faulty[0] && { member: faulty[0].name }),
               ...(hasLostData && { context: 'data', errors }),
             },
             evidence: [

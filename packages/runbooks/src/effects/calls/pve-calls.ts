@@ -49,6 +49,7 @@ const changesGuestInId: Touches = ({ values: { sid, id } }) => [
 const backupJob = withoutEffects('nothing happens until the job runs', changesJob, needsStorage)
 const replication = withoutEffects('affects only the replica', changesJob, changesGuestInId, needsTarget)
 const storageEntry = withoutEffects('the data on the storage stays', changesStorage)
+const erasesDisk = withEffects([({ node }) => [{ kind: 'erases-disk', node }]], needsNode)
 const stagedNetwork = withoutEffects('nothing happens until the changes are applied', changesNode)
 const packageSources = withoutEffects('installs nothing', needsNode)
 const haPlacement = withoutEffects('only HA itself moves guests, which the plan forecasts', needsHa)
@@ -106,6 +107,11 @@ export const callEffects = {
   'PUT /cluster/replication/{id}': replication,
   'DELETE /cluster/replication/{id}': replication,
   'POST /nodes/{node}/replication/{id}/schedule_now': replication,
+
+  'POST /nodes/{node}/disks/lvmthin': erasesDisk,
+  'POST /nodes/{node}/disks/zfs': erasesDisk,
+  'POST /nodes/{node}/disks/directory': erasesDisk,
+  'PUT /nodes/{node}/disks/wipedisk': erasesDisk,
 
   'POST /storage': storageEntry,
   'PUT /storage/{storage}': storageEntry,

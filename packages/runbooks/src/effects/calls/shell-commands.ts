@@ -21,6 +21,7 @@ export const commandEffects: Readonly<Record<ShellCommand['name'], Entry>> = {
   'container-unmount': withoutEffects('the container is off', changesGuest),
   'container-trim': withoutEffects('discards only unused blocks', usesGuest),
   'thin-pool-grow': withoutEffects('uses only unallocated space', needsNode),
+  'zfs-scrub': withoutEffects('rewrites only damaged blocks, from their good copies', needsNode),
   'packages-clean': withoutEffects('installs nothing', needsNode),
   'guest-config-move': withoutEffects('moves only the configuration of a guest that is off', changesGuest, needsNode),
   'guest-updates-start': withoutEffects('acts only inside the guest', usesGuest),

@@ -58,7 +58,8 @@ export const storageAdd = defineOperation(storageResource, 'create', {
         parameters: { ...parametersOf(input), ...(firstNodes && { nodes: firstNodes }) },
         compared: locationKeys(input),
         explainFailure: ({ words }) => explain(input, words ?? ''),
-        undo: input.type === 'pbs' && input.key ? { notPossible: say('storage-add.undo-key') } : removal(storage),
+        undo:
+          input.type === 'pbs' && input.key ? { notPossible: say('storage-add.undo-key') } : storageRemoval(storage),
       }),
       accessCheckStep(storage, first),
       // Undoing the first step removes the whole storage.
@@ -116,7 +117,7 @@ function explain({ type, storage, server = '', nfs4 }: AddStorageInput, error: s
   return is('storage-not-mounted') ? say('storage-add.not-mounted') : null
 }
 
-const removal = (storage: string): Undo => ({
+export const storageRemoval = (storage: string): Undo => ({
   says: say('storage-add.undo', { storage }),
   act: () => pveshAct('DELETE /storage/{storage}', { path: { storage } }),
   async guard(pve) {

@@ -27,6 +27,10 @@ pool() {
   case $1 in */*/* | *[!A-Za-z0-9._/-]*) refuse 'the name of a thin pool is wanted' ;; esac
   case $1 in [A-Za-z0-9_]*/[A-Za-z0-9_]*) ;; *) refuse 'the name of a thin pool is wanted' ;; esac
 }
+zfs_pool() {
+  case $1 in '' | [!A-Za-z]* | *[!A-Za-z0-9._:-]*) refuse 'the name of a ZFS pool is wanted' ;; esac
+  [ ${#1} -le 100 ] || refuse 'the name of a ZFS pool is wanted'
+}
 mebibytes() { digits "$1"; [ ${#1} -le 10 ] || refuse 'a size is wanted'; }
 snippet() {
   case $1 in steward-.yaml | *[!A-Za-z0-9._-]*) refuse 'this name is not allowed' ;; esac

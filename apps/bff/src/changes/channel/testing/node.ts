@@ -54,6 +54,7 @@ const programs = [
   'apt-get',
   'dpkg',
   'zfs',
+  'zpool',
   'lvs',
   'lvextend',
   'unshare',
@@ -273,6 +274,7 @@ export const sampleCommands: { [N in ShellCommand['name']]: readonly Extract<She
     { name: 'space-report', of: 'zfs' },
     { name: 'space-report', of: 'root' },
   ],
+  'zfs-scrub': [{ name: 'zfs-scrub', pool: 'tank' }],
   'container-trim': [{ name: 'container-trim', vmid: 108 }],
   'thin-pool-grow': [
     { name: 'thin-pool-grow', pool: 'pve/data', part: 'data', mib: 4096 },

@@ -86,6 +86,7 @@ const roundsByTopic: Partial<Record<ChangeTopic, readonly (ReadingName | 'addres
   agent: ['agents'],
   certificates: ['nodeCertificates'],
   'disk-pools': ['nodeThinPools', 'nodeZfs'],
+  disks: ['storageConfig', 'nodeLayout'],
   journal: ['nodeJournals'],
   network: ['nodeNetwork'],
 }
@@ -94,5 +95,9 @@ const roundsByTopic: Partial<Record<ChangeTopic, readonly (ReadingName | 'addres
 export function readingsRepairedBy({ runbook, input }: Pick<RunRecord, 'runbook' | 'input'>): RefreshRequest[] {
   const { node, vmid }: { node?: string; vmid?: number } = Object(input)
   const rounds = findRunbook(runbook)?.changes?.flatMap((topic) => roundsByTopic[topic] ?? []) ?? []
-  return rounds.map((round) => ({ round, target: node ?? String(vmid), withinMs: 0 }))
+  return rounds.map((round) => ({
+    round,
+    target: round === 'storageConfig' ? clusterWideKey : (node ?? String(vmid)),
+    withinMs: 0,
+  }))
 }

@@ -1,4 +1,4 @@
-import { changesMembership, hasRunEnded, type RunRecord } from '@steward/runbooks'
+import { changesMembership, findRunbook, hasRunEnded, type RunRecord } from '@steward/runbooks'
 import * as z from 'zod'
 import type { RunStore } from '../../../data/store/tables/runs.ts'
 import type { Cluster } from '../../../pve/clusters/cluster.ts'
@@ -44,6 +44,9 @@ export async function refreshAfterRun(
     await service.update(id, { name }, run)
   // A reading that PVE has refused is otherwise not tried again for half an hour.
   if (run.runbook === 'journal-access' || run.runbook === 'reading-access') cluster.wake()
+  // Mounts and boot partitions are only known from the saved settings.
+  if (findRunbook(run.runbook)?.changes?.includes('disks'))
+    await cluster.installations.update(Named.safeParse(run.input).data?.node ?? '', { isOutdated: true })
   await confirmWebPage(run, cluster)
   if (run.parent !== null) return
   const children = await store.childrenOf(run.id)

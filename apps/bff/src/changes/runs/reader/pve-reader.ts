@@ -10,6 +10,7 @@ import { backupReader } from './backup-jobs.ts'
 import { backupReads } from './backups.ts'
 import { readStateBeforeFirstPoll } from './before-first-poll.ts'
 import { clusterReader } from './cluster.ts'
+import { diskReader } from './disks.ts'
 import { firewallReader } from './firewall.ts'
 import { guestReader } from './guest/guest.ts'
 import { startReads } from './guest/start-reads.ts'
@@ -79,6 +80,7 @@ export function createPveReader({
     },
     backup: backupReader(context),
     cluster: clusterReads,
+    disks: diskReader(context),
     firewall: firewallReader(context, outside, requestAddress),
     safety: safetyReader(context, clusterReads, ownerAccess),
     guest: guestReader(context, { onGuest, backups, shell, starts, vmids }),

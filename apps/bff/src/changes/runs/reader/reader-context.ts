@@ -23,7 +23,9 @@ export type ReaderView = StuckView & {
   poller: Pick<ClusterPoller, 'clusterState' | 'readings' | 'gathered'> &
     Partial<Pick<ClusterPoller, 'configsNow' | 'listsNow' | 'readNow'>>
   /** The diagnosis; empty where no rules run. */
-  diagnosis: Partial<Pick<Diagnosis, 'outcomeForPlans' | 'forecast' | 'findings' | 'stoppingNodes' | 'knowledge'>>
+  diagnosis: Partial<
+    Pick<Diagnosis, 'outcomeForPlans' | 'forecast' | 'findings' | 'stoppingNodes' | 'knowledge' | 'diskHistories'>
+  >
   refresh?: () => void
 }
 

@@ -17,8 +17,9 @@ export function assertSchedulable(
     throw new AppError('bad-input', 'A change with an override cannot be scheduled. Start it now.', {
       reason: { key: 'schedule-override' },
     })
+  const erasesDisk = plan.effects?.some(({ kind }) => kind === 'erases-disk')
   // A new token's secret can only be fetched for an hour.
-  if (runbook === 'api-token-create' || findRunbook(runbook)?.batch?.(input, readings).together)
+  if (erasesDisk || runbook === 'api-token-create' || findRunbook(runbook)?.batch?.(input, readings).together)
     throw new AppError('bad-input', 'This change cannot be scheduled. Start it now.', {
       reason: { key: 'schedule-impossible' },
     })

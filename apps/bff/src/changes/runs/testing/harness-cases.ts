@@ -2,6 +2,7 @@ import { resources, toEdits, withEdits, type Resource } from '@steward/runbooks'
 import { accessCases } from './harness-cases/access.ts'
 import { clusterCases } from './harness-cases/cluster.ts'
 import { copyCases } from './harness-cases/copies.ts'
+import { diskCases } from './harness-cases/disks.ts'
 import { guestUpdateCases } from './harness-cases/guest-updates.ts'
 import { firewallCases } from './harness-cases/firewall.ts'
 import { guestCases } from './harness-cases/guests.ts'
@@ -24,6 +25,7 @@ export const cases: readonly HarnessCase[] = [
   ...hardwareCases,
   ...settingCases,
   ...storageCases,
+  ...diskCases,
   ...copyCases,
   ...restoreTestCases,
   ...guestUpdateCases,

@@ -49,6 +49,8 @@ export type HarnessCase = {
   prepare?: readonly { type: string; [key: string]: unknown }[]
   /** A call that is sent first, such as the one that adds the entry to edit. */
   firstCall?: RawCall
+  /** The runbook needs the polled configurations of all guests. */
+  withConfigs?: true
   /** Adds this running task to the input, as `upid`. */
   withTask?: { node: string; type: string }
   /** Adds the newest backup of the guest, or of another one, on this storage to the input, with a node that can read it. */
@@ -93,9 +95,10 @@ const begins = new Map<string, Promise<Begin>>()
 async function readBegin(
   { api, transport, clock }: Pick<HarnessRig, 'api' | 'transport' | 'clock'>,
   simulator: Simulator,
+  { withConfigs }: HarnessCase,
 ) {
   const [source, permissions, text] = await Promise.all([
-    readClusterOnce({ api, transport, clock, guests: 0 }),
+    readClusterOnce({ api, transport, clock, guests: withConfigs ? 50 : 0 }),
     api.call('accessPermissions', {}),
     worldText(simulator),
   ])
@@ -143,8 +146,9 @@ export async function openRig(simulator: Simulator, testCase: HarnessCase): Prom
     testCase.prepare,
     testCase.joins,
     testCase.firstCall,
+    testCase.withConfigs,
   ])
-  const reading = begins.get(entered) ?? readBegin({ api, transport, clock }, simulator)
+  const reading = begins.get(entered) ?? readBegin({ api, transport, clock }, simulator, testCase)
   begins.set(entered, reading)
   const { source, rights: permissions, text: worldBefore } = await reading
   const own = connectionFor({ user: 'root@pam', api, nodes, clock, source, rights: permissions })
@@ -316,7 +320,7 @@ export type WorldDump = {
     snapshots: unknown
     pending: unknown
   }[]
-  nodes: { name: string; power: unknown; maintenance: unknown; network: unknown }[]
+  nodes: { name: string; power: unknown; maintenance: unknown; network: unknown; disks: unknown }[]
   firewalls: unknown
 }
 
@@ -334,7 +338,7 @@ export async function worldText(simulator: Simulator): Promise<string> {
       snapshots,
       pending,
     })),
-    nodes: nodes.map(({ name, power, maintenance, network }) => ({ name, power, maintenance, network })),
+    nodes: nodes.map(({ name, power, maintenance, network, disks }) => ({ name, power, maintenance, network, disks })),
   })
 }
 

@@ -31,6 +31,8 @@ export type NodeInstallation = {
   schedulesPausedFor?: number | undefined
   /** Hashes of the reading tokens that ended with former installations. */
   formerTokens?: readonly string[]
+  /** A run has changed its disks since the last save began. */
+  isOutdated?: boolean
   savedAt: number | null
   /** The VMIDs in the last copy. */
   guests: readonly number[]

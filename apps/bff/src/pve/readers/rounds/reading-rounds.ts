@@ -18,6 +18,7 @@ import { forbiddenRetryMs } from '../scheduler/backoff.ts'
 import { toPollTargets, type PollingRound, type RoundContext, type PollTarget } from '../scheduler/round.ts'
 import { readAgent, reasonToAskAgain } from '../sources/agent.ts'
 import { readCeph, cephPollTargets } from '../sources/ceph.ts'
+import { diskLayoutTargets, readDiskLayout } from '../sources/disk-layout.ts'
 import { smartPollTargets, readDisks } from '../sources/disks.ts'
 import { readClusterOptions, readNodeNetwork } from '../sources/filtered-settings.ts'
 import {
@@ -85,6 +86,7 @@ const readings: Readings = {
   nodeNetwork: { targets: nodesForNetwork, source: ofNode('network'), read: readNodeNetwork },
   clusterOptions: { read: (_, context) => readClusterOptions(context) },
   nodeDisks: { targets: smartPollTargets, source: ofNode('disks/list'), read: readDisks },
+  nodeLayout: { targets: diskLayoutTargets, source: ofNode('disks/list'), read: readDiskLayout },
   snapshots: { source: (id) => `GET /nodes/…/${id}/snapshot`, read: readSnapshots },
   firewall: {
     targets: datacenterFirewallTargets,

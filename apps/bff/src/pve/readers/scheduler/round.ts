@@ -3,6 +3,7 @@ import type { PveApi } from '@steward/pve-client'
 import type { ClusterState } from '@steward/cluster-state'
 import type { RenumberedGuest } from '../../clusters/renumbered.ts'
 import type { FailureSources } from '../../failures/sources.ts'
+import type { Installations } from '../../saved-settings/installations.ts'
 import type { RoundResults } from '../round-results.ts'
 import type { ReachabilityLevel } from '../sources/node-views.ts'
 import type { PollIntervals } from './intervals.ts'
@@ -21,6 +22,7 @@ export type RoundContext = {
   /** The guests that got another VMID when their node joined. */
   renumbered?: (() => Promise<readonly RenumberedGuest[]>) | undefined
   failureSources?: FailureSources | undefined
+  installations?: Installations | undefined
   signal: AbortSignal
   nowSec: () => number
   clusterState: ClusterState

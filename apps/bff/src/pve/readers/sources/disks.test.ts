@@ -3,7 +3,7 @@ import { emptyClusterState } from '@steward/cluster-state'
 import { expect, test } from 'vitest'
 import { recordReading } from '../reading-store.ts'
 import { roundContext } from '../testing/round-context.ts'
-import { smartTemperatureOf, isWearoutUnreliable, smartPollTargets, withKnownSmart } from './disks.ts'
+import { smartCountersOf, smartTemperatureOf, isWearoutUnreliable, smartPollTargets, withKnownSmart } from './disks.ts'
 
 test("reads the temperature from smartctl's output for ATA, NVMe and SAS", () => {
   expect(smartTemperatureOf({ attributes: [{ id: '194', raw: '34 (Min/Max 19/52)' }] })).toBe(34)
@@ -64,4 +64,27 @@ test('a list without SMART values gets the known ones, except for a disk that ha
   const listed = (serial: string) => [{ devpath: '/dev/sda', serial, health: 'UNKNOWN', wearout: 'N/A' }]
   expect(withKnownSmart(listed('A'), known)).toEqual(known)
   expect(withKnownSmart(listed('B'), known)).toEqual(listed('B'))
+})
+
+const attributes = (...rows: string[]) => ({
+  attributes: rows.map((row) => row.split('|')).map(([id, name, raw]) => ({ id, name, raw })),
+})
+
+test.each([
+  [
+    attributes(
+      '  5|Reallocated_Sector_Ct|3 (0 7)',
+      '197|Current_Pending_Sector|8',
+      '198|Offline_Uncorrectable|8',
+      '  9|Power_On_Hours|120h+05m',
+    ),
+    11,
+    120,
+  ],
+  [attributes('  5|Reallocate_NAND_Blk_Cnt|0', '197|Current_Pending_ECC_Cnt|1', '198|Host_Reads_GiB|900'), 0, null],
+  [{ text: 'Power On Hours:   19,000\nMedia and Data Integrity Errors:    2\n' }, 2, 19_000],
+  [{ text: 'Elements in grown defect list: 4' }, 4, null],
+  [{}, null, null],
+])('counts bad sectors and hours (%#)', (smart, badSectors, powerOnHours) => {
+  expect(smartCountersOf(smart)).toEqual({ badSectors, powerOnHours })
 })

@@ -17,7 +17,12 @@ export async function readZfs(node: string, { api, signal }: RoundContext): Prom
       if (error instanceof PveError && pool.health !== 'ONLINE') return null
       throw error
     })
-    pools.push({ ...pool, errors: status?.data.errors, devices: status?.data.children?.flatMap(devicesIn) })
+    pools.push({
+      ...pool,
+      errors: status?.data.errors,
+      scan: status?.data.scan,
+      devices: status?.data.children?.flatMap(devicesIn),
+    })
   }
   return pools
 }

@@ -166,6 +166,7 @@ export const findings = {
   'part-nodeZfs': 'ZFS pools',
   'part-nodeThinPools': 'LVM thin pools',
   'part-nodeNetwork': 'Node networks',
+  'part-nodeLayout': 'Disk layout',
   'part-nodeHosts': 'Hosts files',
   'part-nodeCertificates': 'Certificates',
   'part-nodePackages': 'Package versions',

@@ -150,6 +150,8 @@ export const shell = {
   'caused-fill-storage': 'Someone has copied a huge file to nas. Steward will notice in a moment.',
   'caused-hang-shutdown': 'minecraft was asked to shut down, and ignores it',
   'caused-unplug-node': 'cedar has lost power. Steward will notice in a moment.',
+  'trouble-fail-disk': 'Fail a disk',
+  'caused-fail-disk': 'A disk of cedar’s mirror has failed. A spare is plugged in.',
   'trouble-break-guest': 'Break a guest',
   'caused-break-guest': 'frigate no longer starts. Steward will find out why in a moment.',
 } as const

@@ -161,6 +161,7 @@ export const findings = translationOf<typeof english>()({
   'part-nodeZfs': 'ZFS 池',
   'part-nodeThinPools': 'LVM 精简池',
   'part-nodeNetwork': '节点网络',
+  'part-nodeLayout': '磁盘布局',
   'part-nodeHosts': 'hosts 文件',
   'part-nodeCertificates': '证书',
   'part-nodePackages': '软件包版本',

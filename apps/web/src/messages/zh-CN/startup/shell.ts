@@ -147,6 +147,8 @@ export const shell = translationOf<typeof english>()({
   'caused-fill-storage': '一个大文件被复制到了 nas，Steward 很快就会发现。',
   'caused-hang-shutdown': 'minecraft 收到了关机请求，但没有响应',
   'caused-unplug-node': 'cedar 已断电，Steward 很快就会发现。',
+  'trouble-fail-disk': '让磁盘损坏',
+  'caused-fail-disk': 'cedar 的镜像中有一块磁盘损坏。已接入一块备用磁盘。',
   'trouble-break-guest': '让客户机出故障',
   'caused-break-guest': 'frigate 无法启动了，Steward 很快就会查明原因。',
 })

@@ -1,0 +1,43 @@
+import { diskLayoutOf } from '@steward/verdicts/disks'
+import { linkOf, usualNode } from '@steward/verdicts/disks/testing'
+import { expect, test } from 'vitest'
+import { createReadingStore, recordReading } from '../readers/reading-store.ts'
+import { observeDisks } from './disk-observations.ts'
+import { emptyObservations, parseObservations, serializeObservations } from './observations.ts'
+
+test('remembers bad sectors, pool members and the last scrub across restarts', () => {
+  const readings = createReadingStore()
+  const scrubbed = 'scrub repaired 0B in 00:00:01 with 0 errors on Thu Jan  1 00:00:07 1970'
+  let observed = emptyObservations
+  for (const [readAt, badSectors, scan] of [
+    [10, 0, scrubbed],
+    [20, 0, 'resilver in progress'],
+    [30, 8, 'scrub canceled'],
+  ] as const) {
+    const read = { readAt, call: '' }
+    recordReading(readings.nodeDisks, 'alder', {
+      ...read,
+      value: [{ devpath: `/dev/sd${readAt}`, serial: 'B', badSectors }],
+    })
+    recordReading(readings.nodeZfs, 'alder', { ...read, value: [{ name: 'tank', health: 'ONLINE', scan }] })
+    recordReading(readings.nodeLayout, 'alder', {
+      ...read,
+      value: diskLayoutOf({ ...usualNode, ...(readAt > 10 && { disks: [] }) }),
+    })
+    observed = observeDisks(parseObservations(serializeObservations(observed, null, null)), readings, readAt)
+  }
+  expect(observed.disks?.get('alder/B')).toMatchObject({
+    firstSeenAt: 10,
+    poolPath: linkOf('B', 1),
+    badSectors: [
+      { count: 0, until: 20 },
+      { count: 8, until: 30 },
+    ],
+  })
+  expect(observed.unscrubbedSince?.get('alder/tank')).toBe(7)
+  expect(observeDisks(observed, readings, 40)).toBe(observed)
+})
+
+test('opens observations from before disks were tracked', () => {
+  expect(parseObservations('{"lockSince":[],"stateSince":[],"storageUsed":[]}').disks?.size).toBe(0)
+})

@@ -1,0 +1,91 @@
+import type { DiskLoss } from '@steward/contracts'
+import { isFileBasedStorage } from '@steward/pve-format'
+import {
+  contentsOf,
+  disksOf,
+  fateOf,
+  forecastLoss,
+  isBootPartition,
+  membersOfPool,
+  onlyBootableDisk,
+  type Carrier,
+  type DiskLayout,
+  type PhysicalDisk,
+} from '@steward/verdicts/disks'
+import type { DiskUses } from './obstacles.ts'
+
+/** The topmost mount points that belong neither to the system nor to a storage. Their files are the owner's own. */
+export function ownMounts({ mounts, root, storages }: DiskLayout): DiskLayout['mounts'] {
+  const own = mounts.filter(
+    ({ path, carrier }) =>
+      disksOf(carrier).length > 0 &&
+      carrier !== root &&
+      !/^\/boot\b/.test(path) &&
+      !storages.some((storage) => storage.carrier === carrier),
+  )
+  return own.filter(
+    ({ path, carrier }) => !own.some((other) => other.carrier === carrier && path.startsWith(`${other.path}/`)),
+  )
+}
+
+/** Whether a disk has content that no pool, storage, mount or guest accounts for. */
+function hasUntracedContent({ layout, claims }: DiskUses, disk: PhysicalDisk): boolean {
+  const claim = claims.find((candidate) => candidate.disk === disk.id)
+  if (claim) return !claim.isCertain || claim.name === null || !/^(?:scsi|sata|virtio|ide|mp|dev)\d/.test(claim.through)
+  const isOnIt = (carrier: Carrier) => disksOf(carrier).includes(disk.id)
+  const isTraced = [layout.root, ...[...layout.storages, ...layout.mounts].map(({ carrier }) => carrier)].some(isOnIt)
+  const members = layout.pools.filter(({ carrier }) => !carrier.isUnknown).flatMap(membersOfPool)
+  return contentsOf(disk).some((part) => {
+    if (disk.used === null || isBootPartition(part) || part.used === 'ZFS reserved' || part.used === 'swap')
+      return false
+    if (members.some(({ device }) => device?.disk === disk.id && device.partition === part.partition)) return false
+    return !(isTraced && (part.isMounted || part.used === 'LVM'))
+  })
+}
+
+/** The forecast as the user may see it. `others` fail together with the disk. */
+export function lossOf(uses: DiskUses, disk: PhysicalDisk, others: readonly string[] = []): DiskLoss {
+  const { layout, guests } = uses
+  const isIncomplete = hasUntracedContent(uses, disk)
+  // What could not be traced cannot lie on an empty disk.
+  if (disk.used === null && !uses.claims.some((claim) => claim.disk === disk.id))
+    return {
+      node: 'safe',
+      guests: [],
+      files: [],
+      backups: [],
+      isIncomplete: guests.some(({ config }) => config === null),
+    }
+  const failed = [disk.id, ...others]
+  const loss = forecastLoss(layout, failed, guests)
+  const visible = new Map(guests.flatMap(({ vmid, name, isHidden }) => (isHidden ? [] : [[vmid, name] as const])))
+  const affected = loss.guests.flatMap(({ state, ...guest }) =>
+    state === 'safe'
+      ? []
+      : [{ vmid: guest.vmid, name: guest.name, state, takenAt: 'takenAt' in guest ? guest.takenAt : null }],
+  )
+  const ofGuests = loss.files
+    .map(({ source, vmids, fate }) => ({
+      source,
+      guests: vmids.flatMap((vmid) => visible.get(vmid) ?? []),
+      isCertain: fate === 'lost',
+    }))
+    .filter((entry) => entry.guests.length > 0)
+  const directories = layout.storages.filter(({ type, carrier }) => isFileBasedStorage(type) && carrier !== layout.root)
+  const ofNode = [...ownMounts(layout), ...directories.map(({ id, carrier }) => ({ path: id, carrier }))]
+    .filter(
+      ({ path, carrier }) => fateOf(carrier, failed) === 'lost' && !ofGuests.some(({ source }) => source === path),
+    )
+    .map(({ path }) => ({ source: path, guests: [], isCertain: true }))
+  const vmids = [
+    ...[...affected, ...loss.backups].map(({ vmid }) => vmid),
+    ...loss.files.flatMap((entry) => entry.vmids),
+  ]
+  return {
+    node: loss.node === 'safe' && onlyBootableDisk(layout) === disk ? 'unbootable' : loss.node,
+    guests: affected.filter(({ vmid }) => visible.has(vmid)),
+    files: [...ofGuests, ...ofNode],
+    backups: loss.backups.flatMap(({ vmid, name, areAll }) => (visible.has(vmid) ? { name, areAll } : [])),
+    isIncomplete: isIncomplete || vmids.some((vmid) => !visible.has(vmid)),
+  }
+}

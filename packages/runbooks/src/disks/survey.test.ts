@@ -1,0 +1,65 @@
+import { diskRows, linkOf, mirroredNode } from '@steward/verdicts/disks/testing'
+import { expect, test } from 'vitest'
+import { ReadRefused } from '../reader/errors.ts'
+import { combine, readerFor, type Situation } from '../testing/situation.ts'
+import { surveyDisks } from './survey.ts'
+import { nodeWith, withDisks, withGuest } from './testing/situations.ts'
+
+const survey = (...changes: Situation[]) => surveyDisks(readerFor(combine(nodeWith({}), ...changes)), 'alder')
+const rowOf = async (id: string, ...changes: Situation[]) =>
+  (await survey(...changes)).disks.find((disk) => disk.id === id)
+const nothing = { node: 'safe', guests: [], files: [], backups: [], isIncomplete: false }
+
+test('says what is on each disk, and what its failure loses', async () => {
+  expect((await survey()).disks.slice(0, 4)).toMatchObject([
+    {
+      holdsRoot: true,
+      storages: ['fast', 'local'],
+      guests: ['web'],
+      loss: { node: 'lost', guests: [{ state: 'lost' }], isIncomplete: false },
+    },
+    { storages: ['tank'], partners: ['sdc'], loss: nothing, health: { state: 'unknown' } },
+    { partners: ['sdb'] },
+    { isUnused: true, obstacle: null, loss: nothing },
+  ])
+})
+
+test('a mirror whose other disk is failing protects nothing', async () => {
+  const health = { disks: diskRows('c', [], { health: 'FAILED!' }), readAt: 1, histories: new Map() }
+  const changes = [withGuest({ rootfs: 'fast:vm-101-disk-0', mp0: '/tank/photos,mp=/a' }), { 'disks.health': health }]
+  expect(await rowOf('B', ...changes)).toMatchObject({
+    failingPartners: ['sdc'],
+    loss: { files: [{ source: '/tank/photos', guests: ['web'] }] },
+  })
+  expect((await rowOf('C', ...changes))?.loss).toEqual(nothing)
+})
+
+test('the only disk that can boot takes the node with it', async () => {
+  const { disks } = await survey(nodeWith({}, mirroredNode(['uefi'])))
+  expect(disks.slice(0, 2).map(({ boot, loss }) => `${boot} ${loss.node}`)).toEqual([
+    'boots unbootable',
+    'unregistered safe',
+  ])
+})
+
+test('content that cannot be traced is never “nothing”', async () => {
+  expect((await rowOf('D', withDisks(diskRows('d', ['linux_raid_member']))))?.loss.isIncomplete).toBe(true)
+})
+
+test('a hidden guest keeps its disk from being offered, and is not named', async () => {
+  const found = await survey(
+    withGuest({ scsi0: 'fast:vm-101-disk-0', scsi1: `${linkOf('D')},backup=0` }, { isHidden: true }),
+  )
+  expect(found.disks[3]).toMatchObject({ isUnused: false, loss: { isIncomplete: true } })
+  expect(JSON.stringify(found)).not.toMatch(/web|\b101\b/)
+})
+
+function refuse(): never {
+  throw new ReadRefused('Permission check failed')
+}
+
+test('a user who may not list pools sees their disks, but not as unused', async () => {
+  expect(await rowOf('B', { 'GET /nodes/{node}/disks/zfs': refuse, 'GET /storage': [] })).toMatchObject({
+    isUnused: false,
+  })
+})
