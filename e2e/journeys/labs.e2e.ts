@@ -47,19 +47,19 @@ test.describe('a node with hard disks', () => {
   test('shows the known SMART values, and is only asked for new ones on request', async ({ page, simulator }) => {
     const smartRequests: string[] = []
     page.on('request', (request) => {
-      if (/disks\/list(?!.*skipsmart)/.test(request.url())) smartRequests.push(request.url())
+      if (request.url().endsWith('/disks/health')) smartRequests.push(request.url())
     })
     await signInByApi(page, simulator)
     // Steward reads the disks only after it has become ready.
     const knownDisks = '/api/clusters/first-installation/pve/nodes/pve/disks/list?skipsmart=1'
     await expect.poll(async () => (await page.request.get(knownDisks)).text()).toContain('PASSED')
     await page.goto('/c/first-installation/nodes/pve/disks')
-    const read = page.getByRole('button', { name: 'Read SMART values' })
+    const read = page.getByRole('button', { name: 'Read now' })
     await expect(read).toBeVisible()
-    await expect(page.getByText('PASSED')).toHaveCount(3)
+    await expect(page.getByText('Good', { exact: true })).toHaveCount(3)
     expect(smartRequests).toEqual([])
     await read.click()
     await expect.poll(() => smartRequests).toHaveLength(1)
-    await expect(page.getByText('PASSED')).toHaveCount(3)
+    await expect(page.getByText('Good', { exact: true })).toHaveCount(3)
   })
 })

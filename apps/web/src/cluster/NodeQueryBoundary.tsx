@@ -20,12 +20,20 @@ type Props<Data> = {
 /** Renders a query to a node, including its waiting, loading, error, paused and forbidden states. */
 export function NodeQueryBoundary<Data>({ query, right, node, what, children }: Props<Data>) {
   const t = useT()
-  const error = query.error ? toApiError(query.error) : null
-  if (error?.code === 'pve-resting') return <SlowCallsPausedNotice node={node} onAgain={() => void query.refetch()} />
-  if (query.data) return children(query.data.data, query.data)
-  if (!error && query.fetchStatus === 'idle') return <p className="text-sm text-ink-3">{t('node:waits')}</p>
-  if (!error) return <Loading {...(what === undefined ? {} : { what })} />
-  if (error.code !== 'forbidden' && error.code !== 'pve-refused')
-    return <ErrorNotice error={error} onAgain={() => void query.refetch()} />
+  const { data, error } = query
+  if (error && (!data || toApiError(error).code === 'pve-resting'))
+    return <NodeQueryError error={error} right={right} node={node} onAgain={() => void query.refetch()} />
+  if (data) return children(data.data, data)
+  if (query.fetchStatus === 'idle') return <p className="text-sm text-ink-3">{t('node:waits')}</p>
+  return <Loading {...(what === undefined ? {} : { what })} />
+}
+
+type ErrorProps = Pick<Props<unknown>, 'right' | 'node'> & { error: Error; onAgain: () => void }
+
+export function NodeQueryError({ error: thrown, right, node, onAgain }: ErrorProps) {
+  const t = useT()
+  const error = toApiError(thrown)
+  if (error.code === 'pve-resting') return <SlowCallsPausedNotice node={node} onAgain={onAgain} />
+  if (error.code !== 'forbidden' && error.code !== 'pve-refused') return <ErrorNotice error={error} onAgain={onAgain} />
   return <MissingPermission right={right}>{t('node:right', right)}</MissingPermission>
 }

@@ -53,7 +53,7 @@ export {
   withGuestNames,
   worstCauseFirst,
 } from './problems.ts'
-export { NodeQueryBoundary } from './NodeQueryBoundary.tsx'
+export { NodeQueryBoundary, NodeQueryError } from './NodeQueryBoundary.tsx'
 export { guestAuditPermission, PveQueryBoundary, clusterAuditPermission } from './PveQueryBoundary.tsx'
 export { prefetchClusterLists } from './prefetch.ts'
 export { SlowCallsPausedNotice } from './SlowCallsPausedNotice.tsx'

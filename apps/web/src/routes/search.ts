@@ -28,8 +28,8 @@ export const backupFilesSearch = pickedUpTo(5500)('node', 'volume', 'path')
 export const findingsSearch = picked('q', 'severity', 'state', 'area', 'id')
 /** `edit`: the setting whose row is open. `do=diagnose` asks why the guest does not react. */
 export const guestSearch = picked('tab', 'span', 'days', 'edit', 'do', 'from', 'port')
-/** `unit` and `q` belong to the log, `at` (Unix seconds) to the log and the charts. */
-export const nodeSearch = picked('tab', 'span', 'days', 'unit', 'q', 'at', 'show')
+/** `unit` and `q` belong to the log, `at` (Unix seconds) to the log and the charts. `replace` names a disk. */
+export const nodeSearch = picked('tab', 'span', 'days', 'unit', 'q', 'at', 'show', 'replace')
 /** `view`: `screen`, `text` or a serial port. */
 export const consoleSearch = picked('view')
 export const historySearch = picked('days', 'q')

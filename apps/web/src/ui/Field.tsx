@@ -147,6 +147,15 @@ export function CheckField({ label, ...rest }: TickProps) {
   )
 }
 
+export function RadioField({ label, ...rest }: TickProps) {
+  return (
+    <label className="flex min-h-6.5 cursor-pointer items-center gap-2 touch:min-h-touch">
+      <input {...rest} type="radio" className="size-4 shrink-0 accent-accent" />
+      <span className="min-w-0">{label}</span>
+    </label>
+  )
+}
+
 /** A toggle that takes effect at once. Use `CheckField` for a value that is submitted with a form. */
 export function SwitchField({ label, ...rest }: TickProps) {
   return (

@@ -15,6 +15,7 @@ export {
   CheckField,
   innerInputClass,
   inputBoxClass,
+  RadioField,
   SelectField,
   SwitchField,
   TextField,

@@ -5,6 +5,7 @@ import {
   Button,
   ButtonLink,
   CheckField,
+  RadioField,
   Dialog,
   FilterBar,
   IconButton,
@@ -45,7 +46,7 @@ export function FieldExamples() {
   const [view, setView] = useState('map')
   const [searchText, setSearchText] = useState('')
   return (
-    <KitSection name="TextField, SelectField, TextAreaField, CheckField, SwitchField, Segmented, FilterBar">
+    <KitSection name="TextField, SelectField, TextAreaField, CheckField, RadioField, SwitchField, Segmented, FilterBar">
       <div className="grid gap-4 sm:grid-cols-2">
         <TextField label={t('guests:name')} defaultValue="jellyfin" hint={t('guests:placeholder')} />
         <TextField label={t('overview:memory')} defaultValue="8" unit="GiB" mono />
@@ -58,6 +59,7 @@ export function FieldExamples() {
       <TextAreaField label={t('guests:tags')} rows={2} />
       <div className={galleryRowClass}>
         <CheckField label={t('guests:state-running')} defaultChecked />
+        <RadioField label={t('disks:type-zfspool')} defaultChecked />
         <SwitchField label={t('guests:state-running')} defaultChecked />
         <SwitchField label={t('guests:state-stopped')} />
       </div>

@@ -19,13 +19,13 @@ import {
   TabRows,
   UnknownValue,
 } from '../../ui/index.ts'
+import { LazyDisksTab } from '../disks/index.ts'
 import { ObjectProblems } from '../findings/index.ts'
 import { LazyFirewallTab } from '../firewall/index.ts'
 import { NodeLog } from '../node-log/index.ts'
 import { SpaceSummary } from '../space/index.ts'
 import { NodeUpdates } from '../updates/index.ts'
 import { CertificatesSection } from './CertificatesSection.tsx'
-import { DisksSection } from './DisksSection.tsx'
 import { LostNode } from './LostNode.tsx'
 import { NetworkSection } from './NetworkSection.tsx'
 import { NodeGuests } from './NodeGuests.tsx'
@@ -160,12 +160,7 @@ function FromNode({ node, queries, tab }: TabProps & { tab: Exclude<NodeTab, 'su
   const name = sanitizeInlineName(node.name)
   switch (tab) {
     case 'disks':
-      return (
-        <>
-          <DisksSection queries={queries} node={name} />
-          {queries.disks.isFetched && <PveLinks tabs={['ceph']} node={node.name} />}
-        </>
-      )
+      return <LazyDisksTab node={node.name} />
     case 'network':
       return (
         <>

@@ -1,7 +1,5 @@
 import type { NodeRow } from '@steward/contracts'
-import { diskMaySpinDown } from '@steward/pve-format'
 import { useQuery } from '@tanstack/react-query'
-import { useState } from 'react'
 import { pveQuery } from '../../api/index.ts'
 import { useClusterId } from '../../cluster/index.ts'
 import type { NodeTab } from '../../routes/index.ts'
@@ -35,17 +33,6 @@ export function useNodeQueries(row: NodeRow, tab: NodeTab) {
   })
   const slow = (enabled: boolean) => ({ enabled: mayAsk && enabled, staleTime: 5 * minute })
   const services = useQuery({ ...pveQuery(cluster, 'nodeServices', node), ...slow(tab === 'system') })
-  const listed = useQuery({ ...pveQuery(cluster, 'nodeDisks', node, { skipsmart: '1' }), ...slow(tab === 'disks') })
-  // SMART values wake sleeping disks, so a node that may have some is only asked on request.
-  const [smartOf, setSmartOf] = useState<string | null>(null)
-  const isAwake = listed.data?.data.some(diskMaySpinDown) === false
-  const smart = useQuery({
-    ...pveQuery(cluster, 'nodeDisks', node),
-    ...slow(tab === 'disks' && (isAwake || smartOf === row.name)),
-    staleTime: isAwake ? 5 * minute : Infinity,
-  })
-  const disks = smart.isFetched ? smart : listed
-  const readSmart = smart.isFetched || isAwake ? null : () => setSmartOf(row.name)
   const packages = useQuery({
     ...pveQuery(cluster, 'nodePackages', node),
     ...slow(tab === 'system' && services.isFetched),
@@ -56,9 +43,6 @@ export function useNodeQueries(row: NodeRow, tab: NodeTab) {
     network,
     certificates,
     services,
-    disks,
-    readSmart,
-    isReadingSmart: smart.isLoading,
     packages,
   }
 }

@@ -97,7 +97,7 @@ export function StartBar({ plan, view, mayWait = false, label, formId, startAt, 
         </Button>
         {mayOverride && <Button onClick={() => view.override(mayOverride)}>{t('run:override')}</Button>}
         <div className={stacked ? 'grid auto-cols-fr grid-flow-col gap-2 empty:hidden *:[span]:grid' : 'contents'}>
-          {mayWait && !plan.blocked && !isOverridden && (
+          {mayWait && !plan.blocked && !isOverridden && !plan.effects?.some(({ kind }) => kind === 'erases-disk') && (
             <Button
               icon={later ? 'play' : 'clock'}
               off={needsPresence(plan) ? t(plan.declares === null ? 'run:laterOff' : 'run:laterDeclares') : null}

@@ -31,7 +31,6 @@ export const nodes = {
   cpuShort: 'CPU',
   memory: 'Memory',
   arc: 'plus {{size}} ZFS ARC',
-  readSmart: 'Read SMART values',
   guests: 'Guests',
   guestsOf: '{{running}} of {{all}} running',
   guestsWhy: 'running guests of all guests, without templates',

@@ -32,7 +32,6 @@ export const nodes = translationOf<typeof english>()({
   cpuShort: 'CPU',
   memory: '内存',
   arc: '另有 {{size}} ZFS ARC',
-  readSmart: '读取 SMART 数据',
   guests: '客户机',
   guestsOf: '{{running}}/{{all}} 台运行中',
   guestsWhy: '运行中的客户机/全部客户机，不含模板',

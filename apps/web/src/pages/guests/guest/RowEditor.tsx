@@ -8,7 +8,7 @@ import type { SettingEdit } from '../../../guest-config/index.ts'
 import { useT } from '../../../messages/index.ts'
 import { RowPlan, useEditorControls } from '../../../row-editor/index.ts'
 import { nextNight } from '../../../runs/index.ts'
-import { cx, UntrustedText } from '../../../ui/index.ts'
+import { cx, UntrustedText, RadioField } from '../../../ui/index.ts'
 import { CapacityImpact } from './CapacityImpact.tsx'
 import { useMayRun } from './use-guest.ts'
 
@@ -82,16 +82,13 @@ function Columns({ guest, config, edit, fields, input, isTouched, onClose }: Pro
         {mayReboot && (
           <div role="radiogroup" aria-label={t('guestSettings:when')}>
             {moments.map((candidate) => (
-              <label key={candidate} className="flex min-h-6.5 cursor-pointer items-center gap-2 touch:min-h-touch">
-                <input
-                  type="radio"
-                  name={`${formId}when`}
-                  className="size-4 shrink-0 accent-accent"
-                  checked={candidate === chosen}
-                  onChange={() => choose(candidate)}
-                />
-                {t(`guestSettings:when-${candidate}`, { time })}
-              </label>
+              <RadioField
+                key={candidate}
+                name={`${formId}when`}
+                label={t(`guestSettings:when-${candidate}`, { time })}
+                checked={candidate === chosen}
+                onChange={() => choose(candidate)}
+              />
             ))}
           </div>
         )}

@@ -1,0 +1,1 @@
+export { LazyDisksTab } from './LazyDisksTab.tsx'
