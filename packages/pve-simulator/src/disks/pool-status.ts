@@ -66,3 +66,6 @@ export const printPoolStatus = (pool: Pool, now: number): string =>
     ...printRow(vdevTree(pool), ''),
     `\nerrors: ${pool.errors ?? 'No known data errors'}\n`,
   ].join('\n')
+
+export const foreignPoolError = ({ name }: Pool): string =>
+  `cannot import '${name}': pool was previously in use from another system.`

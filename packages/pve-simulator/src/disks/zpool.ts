@@ -1,28 +1,9 @@
 import { hasFlag, operandsOf, type Programs, type Session, toText } from '../terminal/program.ts'
-import { findDevice, importedPools, mib, partitionForZfs, type Pool } from './model.ts'
-import { isScanning, printPoolStatus } from './pool-status.ts'
+import { findDevice, mib, partitionForZfs } from './model.ts'
+import { foreignPoolError, printPoolStatus } from './pool-status.ts'
 import { printPools } from './report.ts'
+import { openPool, scanSec, scrub, startScan } from './scan.ts'
 import { activateStoragesOn, disksOfPool } from './storages.ts'
-
-const scanSec = 40
-
-function openPool({ node }: Session, name = ''): Pool {
-  const pool = importedPools(node.hardware).find((candidate) => candidate.name === name)
-  if (!pool) throw new Error(`cannot open '${name}': no such pool`)
-  return pool
-}
-
-function startScan({ world }: Session, pool: Pool, kind: 'scrub' | 'resilver'): void {
-  pool.scan = { kind, from: world.now(), until: world.now() + world.scheduler.span(scanSec) }
-}
-
-export function scrub([name]: readonly string[], session: Session): string {
-  const pool = openPool(session, name)
-  if (isScanning(pool, session.world.now()))
-    throw new Error(`cannot scrub ${name}: currently ${pool.scan?.kind === 'scrub' ? 'scrubbing' : 'resilvering'}`)
-  startScan(session, pool, 'scrub')
-  return ''
-}
 
 function replace(args: readonly string[], session: Session): string {
   const { hardware } = session.node
@@ -67,9 +48,6 @@ function importPool(args: readonly string[], { world, node }: Session): string {
   activateStoragesOn(world, node, disksOfPool(node.hardware, pool))
   return ''
 }
-
-export const foreignPoolError = ({ name }: Pool): string =>
-  `cannot import '${name}': pool was previously in use from another system.`
 
 export const zpoolPrograms: Programs = {
   'zpool status': (args, session) => {

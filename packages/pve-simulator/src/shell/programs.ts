@@ -1,7 +1,7 @@
 import { hasBrokenCorosync } from '../cluster/corosync-file.ts'
 import { votesOf } from '../cluster/membership.ts'
 import { worldEvents } from '../control/world-events.ts'
-import { scrub } from '../disks/zpool.ts'
+import { scrub } from '../disks/scan.ts'
 import { runUpdateScript } from '../guest-system/update-script.ts'
 import { zfsSnapshotListOutput } from '../guests/snapshot-limits.ts'
 import { aptUpdateErrorLines } from '../handlers/apt.ts'

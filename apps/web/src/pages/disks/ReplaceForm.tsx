@@ -13,7 +13,7 @@ type Props = TabContext & { pool: DiskPool; member: DiskPool['members'][number] 
 export function ReplaceForm({ pool, member, node, survey, editor }: Props) {
   const t = useT()
   const [chosenId, setChosenId] = useState('')
-  const refresh = useSubmit(async () => void (await invalidate('readDisks')))
+  const refresh = useSubmit(() => invalidate('readDisks'))
   const peers = survey.disks.filter(({ id }) =>
     pool.members.some(({ disk, role }) => disk === id && role === member.role),
   )

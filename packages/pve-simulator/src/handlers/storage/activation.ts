@@ -1,5 +1,5 @@
 import { isMountPoint, poolOfStorage } from '../../disks/storages.ts'
-import { foreignPoolError } from '../../disks/zpool.ts'
+import { foreignPoolError } from '../../disks/pool-status.ts'
 import type { ApiCall } from '../../protocol/context.ts'
 import {
   acceptsPassword,
