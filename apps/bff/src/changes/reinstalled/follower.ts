@@ -20,7 +20,7 @@ type Deps = {
   settingsSaver: Pick<SettingsSaver, 'saveNow'>
 }
 
-const rebuildId: string = 'node-rebuild'
+const rebuildId = 'node-rebuild'
 const RebuildInput = z.object({ node: z.string() })
 
 export const hasRebuilt = (

@@ -1,17 +1,8 @@
 import type { CallResult, Reinstallation } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
-import { Link, useParams, useRouter } from '@tanstack/react-router'
+import { Link, useNavigate, useParams } from '@tanstack/react-router'
 import { type FormEvent, useState } from 'react'
-import {
-  api,
-  apiQuery,
-  basePath,
-  queryClient,
-  refreshSession,
-  toApiError,
-  useSession,
-  useSubmit,
-} from '../../api/index.ts'
+import { api, apiQuery, queryClient, refreshSession, toApiError, useSession, useSubmit } from '../../api/index.ts'
 import { ErrorNotice, FormError } from '../../cluster/index.ts'
 import { formatDateTime } from '../../format/index.ts'
 import { useLocale, useT } from '../../messages/index.ts'
@@ -96,7 +87,7 @@ export function ReconnectPage() {
 
 function ConnectForm({ cluster, found, onConnected }: { cluster: string; found: Found; onConnected: () => void }) {
   const t = useT()
-  const router = useRouter()
+  const navigate = useNavigate()
   const { node, address, fingerprint, isConfirmed } = found
   const [isSame, setSame] = useState(isConfirmed)
   const [password, setPassword] = useState('')
@@ -108,7 +99,7 @@ function ConnectForm({ cluster, found, onConnected }: { cluster: string; found: 
     // All that was read describes the former installation.
     queryClient.removeQueries({ predicate: ({ queryKey }) => queryKey[0] !== 'readSession' })
     await refreshSession()
-    router.history.replace(`${basePath}/c/${cluster}/nodes/${encodeURIComponent(node)}/rebuild`)
+    await navigate({ ...paths.nodeRebuild(cluster, node), replace: true })
   })
   const onSubmit = (event: FormEvent) => {
     event.preventDefault()

@@ -50,7 +50,7 @@ export type RunStore = {
   /** True if a later run of the same runbook has succeeded on the same subject. */
   hasSucceededAfter(run: StoredRun): Promise<boolean>
   /** All stored runs of these runbooks, in all clusters. */
-  ofRunbooks(runbooks: readonly string[]): Promise<RunRecord[]>
+  ofRunbooks(runbooks: readonly RunbookId[]): Promise<RunRecord[]>
   /** Appends a line to the run's log. */
   note(run: number, at: number, user: string, line: LogLine): Promise<void>
   find(cluster: string, id: number): Promise<StoredRun | null>
