@@ -6,6 +6,8 @@ import { followNodeAddress } from './changes/runs/execute/follow-address.ts'
 import { refreshAfterRun } from './changes/runs/execute/refresh-after.ts'
 import { trustCommand } from './http/certificate/trust-command.ts'
 import { findOwnContainer, rollbackEvidence } from './pve/clusters/own-location.ts'
+import type { Cluster } from './pve/clusters/cluster.ts'
+import { settingsCopyInput } from './pve/saved-settings/copy.ts'
 import { readRenumberedGuests } from './pve/clusters/renumbered.ts'
 import type { Config } from './config.ts'
 import { createOwnDataServices, type OwnDataServices } from './data/own-data/services.ts'
@@ -198,7 +200,16 @@ export async function createServices(deps: AppDeps) {
     isInRun: (cluster, guest) => runs.executor.interrupts(cluster, guest),
     isBrokenByUpdate: (cluster, vmid) => runs.guestUpdates.isBroken(cluster, vmid),
     connections: connectionStore(database, seal),
-    own: ownInput({ ownData, notifications, releases, devices, runs, pages }),
+    own: ownInput({
+      clock,
+      findCluster: (id): Cluster | null => registry.find(id),
+      ownData,
+      notifications,
+      releases,
+      devices,
+      runs,
+      pages,
+    }),
     renumbered: (cluster) => readRenumberedGuests(runs.store, cluster),
     failureSources: (cluster) => ({
       shell: (node) => (command) => channel.ask(cluster, node, command),
@@ -339,6 +350,8 @@ export async function createServices(deps: AppDeps) {
 export type Services = Awaited<ReturnType<typeof createServices>>
 
 type OwnSources = {
+  clock: Clock
+  findCluster: (id: string) => Cluster | null
   ownData: OwnDataServices
   notifications: NotificationServices
   releases: ReleaseChecker
@@ -349,13 +362,14 @@ type OwnSources = {
 
 /** Rule input from Steward itself. Some of it concerns no cluster and is reported with the first one. */
 const ownInput =
-  ({ ownData, notifications, releases, devices, runs, pages }: OwnSources) =>
+  ({ clock, findCluster, ownData, notifications, releases, devices, runs, pages }: OwnSources) =>
   (cluster: string, isHome: boolean): Omit<InternalRuleInput, 'overload' | 'installations'> => ({
     failingTargets: isHome ? notifications.notifier.failing() : emptyInternalInput.failingTargets,
     newerVersions: isHome ? releases.newer() : emptyInternalInput.newerVersions,
     lockedDevices: isHome ? devices.locked() : emptyInternalInput.lockedDevices,
     tilePages: isHome ? pages.ruleInput() : emptyInternalInput.tilePages,
     ownData: isHome ? ownData.ruleInput() : emptyInternalInput.ownData,
+    settingsCopy: settingsCopyInput(findCluster(cluster), ownData.externalCopies(), clock),
     plannedChanges: runs.scheduleProblems.of(cluster),
     schedules: runs.scheduleMonitor.ruleInput(cluster),
     restoreTests: runs.restoreTests.ruleInput(cluster),

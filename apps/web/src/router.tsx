@@ -146,6 +146,7 @@ const clusterPages = [
   ),
   clusterPage('guests/templates', () => import('./pages/templates/TemplatesPage.tsx'), 'TemplatesPage'),
   clusterPage('nodes', () => import('./pages/nodes/NodesPage.tsx'), 'NodesPage', search.nodesSearch),
+  clusterPage('nodes/$node/recovery', () => import('./pages/recovery/RecoveryPage.tsx'), 'RecoveryPage'),
   clusterPage('nodes/$node/rebuild', () => import('./pages/runs/rebuild/RebuildPage.tsx'), 'RebuildPage'),
   clusterPage('nodes/$node/{-$tab}', () => import('./pages/nodes/NodePage.tsx'), 'NodePage', search.nodeSearch),
   clusterPage('storage', () => import('./pages/storage/StoragesPage.tsx'), 'StoragesPage', search.storageSearch),

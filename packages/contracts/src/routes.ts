@@ -49,6 +49,7 @@ export const routes = {
   readOwnAccess: { method: 'GET', path: '/api/clusters/:cluster/nodes/:node/own-access' },
   renewOwnAccess: { method: 'POST', path: '/api/clusters/:cluster/nodes/:node/own-access' },
   resumeNodeSchedules: { method: 'POST', path: '/api/clusters/:cluster/nodes/:node/resume-schedules' },
+  readRecoveryPlan: { method: 'GET', path: '/api/clusters/:cluster/nodes/:node/recovery-plan' },
   listSavedSettings: { method: 'GET', path: '/api/clusters/:cluster/nodes/:node/saved-settings' },
   readSavedSettings: { method: 'GET', path: '/api/clusters/:cluster/nodes/:node/saved-settings/content' },
   saveNodeSettings: { method: 'POST', path: '/api/clusters/:cluster/nodes/:node/saved-settings' },

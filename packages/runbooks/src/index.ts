@@ -129,6 +129,7 @@ export {
   type RunRecord,
   type StepRecord,
 } from './engine/record.ts'
+export { describeRecovery } from './rebuild/recovery-plan.ts'
 export { describeRebuild } from './rebuild/summary.ts'
 export { changesMembership, findRunbook, runbooks } from './registry.ts'
 export {

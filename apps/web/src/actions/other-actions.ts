@@ -56,6 +56,13 @@ export function nodeActions({ name: node, state, maintenance, ghost }: NodeRow, 
       fits: isOnline && mayOpenShell,
     },
     {
+      id: 'node-recovery',
+      icon: 'disk',
+      group: 'rare',
+      runbook: 'node-rebuild',
+      target: { link: paths.nodeRecovery(cluster, node) },
+    },
+    {
       id: 'node-reboot',
       icon: 'restart',
       group: 'power',

@@ -28,6 +28,8 @@ export const paths = {
     ({ to: '/c/$cluster/guests/$vmid/console', params: { cluster, vmid } }) as const,
   shell: (cluster: string, node: string) =>
     ({ to: '/c/$cluster/nodes/$node/shell', params: { cluster, node } }) as const,
+  nodeRecovery: (cluster: string, node: string) =>
+    ({ to: '/c/$cluster/nodes/$node/recovery', params: { cluster, node } }) as const,
   nodeRebuild: (cluster: string, node: string) =>
     ({ to: '/c/$cluster/nodes/$node/rebuild', params: { cluster, node } }) as const,
   nodes: (cluster: string) => ({ to: '/c/$cluster/nodes', params: { cluster } }) as const,

@@ -64,6 +64,13 @@ export type RestoreSteps = z.infer<typeof RestoreSteps>
 
 export const OwnData = z.object({
   nightly: NightlyBackup,
+  share: z
+    .object({
+      location: z.string().nullable().describe('The network share with the newest nightly backup, if it is on one.'),
+      where: RestoreSteps.shape.where.nullable().describe('How Steward is installed; null in Home Assistant.'),
+      container: z.number().nullable().describe('The VMID of its container, if known.'),
+    })
+    .describe('For sending the nightly backups to a network share.'),
   restore: z
     .object({ download: z.array(RestoreSteps), nightly: z.array(RestoreSteps) })
     .describe(

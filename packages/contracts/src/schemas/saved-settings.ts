@@ -3,6 +3,12 @@ import { fingerprint } from './connections.ts'
 import { cluster, nodeParams, password, type Routes } from './fields.ts'
 
 export const savedSettings = {
+  readRecoveryPlan: {
+    summary: 'Read what to do if the boot disk of a node fails',
+    access: 'admin',
+    params: nodeParams,
+    response: (r) => r.RecoveryPlan,
+  },
   listSavedSettings: {
     summary: 'List when the settings of a node were saved',
     access: 'admin',

@@ -67,6 +67,7 @@ const kinds: Readonly<Record<InputName, 'lasting' | 'passing' | 'context'>> = {
   observed: 'passing',
   overload: 'passing',
   ownData: 'passing',
+  settingsCopy: 'lasting',
   plannedChanges: 'passing',
   pveMessages: 'passing',
   pvestatd: 'passing',

@@ -188,6 +188,7 @@ import { snapshotWithMemory } from './guest/disks/snapshot-with-memory.ts'
 import { snapshotsMany } from './guest/disks/snapshots-many.ts'
 import { socketsMany } from './guest/sockets-many.ts'
 import { stewardBackupFailed } from './steward/steward-backup-failed.ts'
+import { stewardBackupOnNode } from './steward/steward-backup-on-node.ts'
 import { stewardDataRolledBack } from './steward/steward-data-rolled-back.ts'
 import { stewardDiskFull } from './steward/steward-disk-full.ts'
 import { stewardOverLimit } from './steward/steward-over-limit.ts'
@@ -410,6 +411,7 @@ export const rules: readonly AnyRule[] = [
   snapshotsMany,
   socketsMany,
   stewardBackupFailed,
+  stewardBackupOnNode,
   stewardDataRolledBack,
   stewardDiskFull,
   stewardOverLimit,

@@ -135,6 +135,7 @@ export function inputsOf(values: Partial<RuleInput>): RuleInputs {
     'installations',
     'lockedDevices',
     'ownData',
+    'settingsCopy',
     'overload',
     'plannedChanges',
     'schedules',

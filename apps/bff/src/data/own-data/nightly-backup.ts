@@ -13,10 +13,13 @@ import type { SecretCipher } from '../store/secret-cipher.ts'
 import { jsonSetting, saveSettingText } from '../store/tables/settings.ts'
 import { addNightlyBackup, listNightlyBackups } from './backup-directory.ts'
 import { isBackupDue, nextBackupDueMs } from './backup-schedule.ts'
+import { readShare, type NetworkShare } from './network-share.ts'
 
 export type NightlyBackups = {
   read(): Promise<NightlyBackup>
   failure(): NightlyBackup['failure']
+  /** The network share that the last backup was written to, with its time. */
+  share(): SharedCopy | null
   /**
    * Sets the backup password and writes a backup with it. Null disables nightly backups but keeps the existing files.
    */
@@ -32,7 +35,8 @@ type Deps = {
   seal: SecretCipher
   config: Pick<Config, 'dataDir' | 'keyFile' | 'backupDir'>
 }
-type State = { id: string; failure: NightlyBackup['failure'] }
+export type SharedCopy = NetworkShare & { at: number }
+type State = { id: string; failure: NightlyBackup['failure']; share?: SharedCopy | null }
 
 const passwordKey = 'backup-password'
 const retryMs = 3_600_000
@@ -103,7 +107,9 @@ export async function createNightlyBackups({ clock, log, database, seal, config 
     }
     last = started
     failedMs = null
-    await setFailure(null)
+    const share = await readShare(directory.path)
+    state = { ...state, failure: null, share: share && { ...share, at: unixSeconds(clock) } }
+    await writeOrDefer(database, 'nightly-backup', () => stored.save(state))
   }
 
   /** A directory that cannot be read has no copies to show; the next backup reports the cause. */
@@ -135,6 +141,7 @@ export async function createNightlyBackups({ clock, log, database, seal, config 
       failure: currentFailure(),
     }),
     failure: currentFailure,
+    share: () => state.share ?? null,
     setPassword: (next) =>
       inTurn(async () => {
         await stored.save(state)

@@ -12,7 +12,7 @@ export type RestoreContext = {
 /** `directory` is the directory on the server that holds the backup; null if the user has downloaded it. */
 type Backup = { name: string; directory: string | null }
 
-const whereOf: Record<Installation['kind'], RestoreSteps['where'] | null> = {
+export const whereOf: Record<Installation['kind'], RestoreSteps['where'] | null> = {
   lxc: 'lxc',
   container: 'docker',
   debian: 'service',

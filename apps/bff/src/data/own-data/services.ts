@@ -14,9 +14,13 @@ import { householdBoardStore } from '../store/tables/boards.ts'
 import { jsonSetting } from '../store/tables/settings.ts'
 import type { SettingsAuditor } from '../store/tables/settings-auditor.ts'
 import { createDiskMonitor } from './disk-monitor.ts'
-import { createNightlyBackups } from './nightly-backup.ts'
-import { restoreSteps } from './restore-steps.ts'
+import { writeOrDefer } from '../store/deferred-writes.ts'
+import { createNightlyBackups, type SharedCopy } from './nightly-backup.ts'
+import { restoreSteps, whereOf } from './restore-steps.ts'
 import { createRollbackDetector, withoutPairedDevices, type ClusterTasks } from './rollback-detector.ts'
+
+/** The newest backups that have left Steward's host. */
+export type ExternalCopies = { share: SharedCopy | null; downloadedAt: number | null }
 
 type Deps = {
   config: Config
@@ -46,6 +50,8 @@ export async function createOwnDataServices(deps: Deps) {
   const nightly = await createNightlyBackups(deps)
   const rollbacks = await createRollbackDetector(deps)
   const lostSetting = jsonSetting(database, lostSecretsKey)
+  const download = jsonSetting<number>(database, 'backup-downloaded')
+  let downloadedAt = await download.read()
   const missingSecrets = () => lostSecrets(sqliteConnectionOf(database))
   let input: InternalRuleInput['ownData'] | null = null
   let isDiskFull = disk.isFull()
@@ -65,6 +71,11 @@ export async function createOwnDataServices(deps: Deps) {
     nightly,
     rollbacks,
     checkRollback,
+    externalCopies: (): ExternalCopies => ({ share: nightly.share(), downloadedAt }),
+    async noteDownload(): Promise<void> {
+      downloadedAt = unixSeconds(clock)
+      await writeOrDefer(database, 'backup-downloaded', () => download.save(downloadedAt))
+    },
     async read(): Promise<OwnData> {
       const status = await nightly.read()
       const { kind } = installationOf(false, config)
@@ -76,6 +87,7 @@ export async function createOwnDataServices(deps: Deps) {
       const paired = devices.flatMap(({ board, name }) => (board === null ? [] : [name]))
       return {
         nightly: status,
+        share: { location: nightly.share()?.location ?? null, where: whereOf[kind], container: context.container },
         restore: {
           download: restoreSteps(context, { name: downloadName, directory: null }),
           nightly: newest ? restoreSteps(context, { name: newest.name, directory: status.folder }) : [],

@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import process from 'node:process'
 import { backupPath, type AboutInfo } from '@steward/contracts'
 import type { FastifyInstance } from 'fastify'
+import type { OwnDataServices } from '../../data/own-data/services.ts'
 import type { BackupDownloads } from '../../data/store/backup/backup-downloads.ts'
 import { backupFileName } from '../../data/store/backup/write-backup.ts'
 import type { Database } from '../../data/store/database.ts'
@@ -86,7 +87,12 @@ export function aboutHandlers({
 /** Serves a backup as a download, and then deletes it. */
 export function installBackupRoute(
   app: FastifyInstance,
-  { requestAuth, backups, clock }: Pick<Deps, 'requestAuth' | 'backups' | 'clock'>,
+  {
+    requestAuth,
+    backups,
+    clock,
+    ownData,
+  }: Pick<Deps, 'requestAuth' | 'backups' | 'clock'> & { ownData: OwnDataServices },
 ) {
   app.get<{ Params: { id: string } }>(backupPath(':id'), (request, reply) => {
     requestAuth.requireAllSettings(request)
@@ -96,6 +102,7 @@ export function installBackupRoute(
         reason: { key: 'backup-downloaded' },
       })
     const stream = createReadStream(file)
+    stream.once('end', () => void ownData.noteDownload().catch((error: unknown) => request.log.error(error)))
     stream.once('close', () => rmSync(file, { force: true }))
     return reply
       .type('application/octet-stream')

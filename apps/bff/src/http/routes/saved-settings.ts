@@ -1,28 +1,53 @@
 import type { FastifyRequest } from 'fastify'
+import { readRecoveryPlan } from '../../changes/lookups/recovery-plan.ts'
+import type { OwnDataServices } from '../../data/own-data/services.ts'
 import type { Cluster } from '../../pve/clusters/cluster.ts'
 import type { ClusterRegistry } from '../../pve/clusters/registry.ts'
+import { unixSeconds, type Clock } from '../../runtime/clock.ts'
+import { settingsCopyOf } from '../../pve/saved-settings/copy.ts'
 import { maskedSettings, savedSettingsStatus } from '../../pve/saved-settings/queries.ts'
 import type { SettingsSaver } from '../../pve/saved-settings/saver.ts'
 import type { RequestAuth } from './auth.ts'
 import type { Handlers } from './register-handlers.ts'
 
-type Deps = { requestAuth: RequestAuth; registry: ClusterRegistry; settingsSaver: SettingsSaver }
-type Names = 'listSavedSettings' | 'readSavedSettings' | 'saveNodeSettings'
+type Deps = {
+  requestAuth: RequestAuth
+  registry: ClusterRegistry
+  settingsSaver: SettingsSaver
+  ownData: OwnDataServices
+  clock: Clock
+}
+type Names = 'readRecoveryPlan' | 'listSavedSettings' | 'readSavedSettings' | 'saveNodeSettings'
 
-export function savedSettingsHandlers({ requestAuth, registry, settingsSaver }: Deps): Pick<Handlers, Names> {
+export function savedSettingsHandlers({
+  requestAuth,
+  registry,
+  settingsSaver,
+  ownData,
+  clock,
+}: Deps): Pick<Handlers, Names> {
   function administered(request: FastifyRequest, id: string): Cluster {
     requestAuth.requireSettings(request, id)
     return registry.get(id)
   }
+  const copyOf = (cluster: Cluster, node: string) =>
+    settingsCopyOf(cluster, node, ownData.externalCopies(), unixSeconds(clock))
+  const statusOf = async (cluster: Cluster, node: string) => ({
+    ...(await savedSettingsStatus(cluster, node)),
+    copy: copyOf(cluster, node),
+  })
   return {
-    listSavedSettings: ({ params }, { request }) =>
-      savedSettingsStatus(administered(request, params.cluster), params.node),
+    async readRecoveryPlan({ params }, { request }) {
+      const cluster = administered(request, params.cluster)
+      return { ...(await readRecoveryPlan(cluster, params.node)), copy: copyOf(cluster, params.node) }
+    },
+    listSavedSettings: ({ params }, { request }) => statusOf(administered(request, params.cluster), params.node),
     readSavedSettings: ({ params, query }, { request }) =>
       maskedSettings(administered(request, params.cluster), params.node, query),
     async saveNodeSettings({ params }, { request }) {
       const cluster = administered(request, params.cluster)
       await settingsSaver.saveNow(cluster, params.node)
-      return savedSettingsStatus(cluster, params.node)
+      return statusOf(cluster, params.node)
     },
   }
 }

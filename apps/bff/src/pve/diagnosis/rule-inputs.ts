@@ -37,6 +37,7 @@ export const emptyInternalInput: InternalRuleInput = {
   installations: { value: [], readAt: 0, call: 'seen by Steward' },
   tilePages: { value: [], readAt: 0, call: 'asked by Steward' },
   lockedDevices: { value: [], readAt: 0, call: 'seen by Steward' },
+  settingsCopy: { value: null, readAt: 0, call: 'seen by Steward' },
   ownData: { value: { fullFolder: null, backupFailure: null, rolledBackAt: null }, readAt: 0, call: 'seen by Steward' },
   overload: { value: null, readAt: 0, call: 'seen by Steward' },
   plannedChanges: { value: [], readAt: 0, call: 'seen by Steward' },

@@ -76,7 +76,7 @@ export function unlistedBackups(
   return [...newest].map(([storage, takenAt]) => ({ volid: `${storage}:`, takenAt }))
 }
 
-function guestsOf(poller: Poller, node: string): SavedGuest[] {
+export function guestsOf(poller: Poller, node: string): SavedGuest[] {
   const { backups } = poller.gathered()
   const listed = Map.groupBy([...backups.listings().values()].flat(), ({ vmid }) => vmid)
   return [...poller.clusterState().guests.values()]

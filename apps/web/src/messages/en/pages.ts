@@ -31,6 +31,7 @@ import { settings } from './pages/settings.ts'
 import { setup } from './pages/setup.ts'
 import { space } from './pages/space.ts'
 import { storage } from './pages/storage.ts'
+import { recovery } from './pages/recovery.ts'
 import { rebuild } from './pages/rebuild.ts'
 import { firstBackup } from './pages/first-backup.ts'
 import { resources } from './pages/resources.ts'
@@ -65,6 +66,7 @@ export const pages = {
   nodeLog,
   space,
   storage,
+  recovery,
   rebuild,
   firstBackup,
   restoreTests,

@@ -10,6 +10,7 @@ import { DiskHealth } from './DiskHealth.tsx'
 import { hasFailed, type DiskLine } from './groups.ts'
 import { lossStatements } from './loss-texts.ts'
 import type { TabContext } from './tab-context.ts'
+import { useSettingsNote } from './use-settings-note.ts'
 import { useDiskActions } from './use-disk-actions.tsx'
 
 export const columns =
@@ -52,6 +53,7 @@ export function DiskItem({ line, context }: { line: DiskLine; context: TabContex
   const now = useNow()
   const { disk, member } = line
   const { node, editor } = context
+  const settingsNote = useSettingsNote(node)
   const actions = useDiskActions(line, context)
   const problems = useFindingsBySubject()
     .node({ name: node })
@@ -60,7 +62,7 @@ export function DiskItem({ line, context }: { line: DiskLine; context: TabContex
   const identity = disk ? [disk.model, disk.serial] : [member?.serial ?? member?.path]
   const { wearPercent = null, celsius = null } = disk?.health ?? {}
   const loss = disk
-    ? lossStatements(disk, { t, locale, now, node })
+    ? lossStatements(disk, { t, locale, now, node, settingsNote })
     : [{ text: hasFailed(line) ? '–' : t('disks:healthUnknown') }]
   const isOpen = actions.some(({ key }) => key === editor.open)
   return (

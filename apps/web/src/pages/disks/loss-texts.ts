@@ -4,7 +4,7 @@ import { formatAge, formatDateTime } from '../../format/index.ts'
 import type { T } from '../../messages/index.ts'
 import { listOf, type Statement } from './disk-texts.ts'
 
-type Context = { t: T; locale: Locale; now: number; node: string }
+type Context = { t: T; locale: Locale; now: number; node: string; settingsNote?: string | undefined }
 
 /** Guests that would be lost are all named, up to a length that still fits a page. */
 const maxLostNames = 30
@@ -63,7 +63,9 @@ function otherStatements({ files, backups, guests }: DiskLoss, t: T): Statement[
 export function lossStatements({ loss, partners, failingPartners, isUnused }: DiskRow, context: Context): Statement[] {
   const { t, node } = context
   const statements = [
-    ...(loss.node === 'safe' ? [] : [{ text: t(`disks:node-${loss.node}`, { node: listOf(t, [node]) }) }]),
+    ...(loss.node === 'safe'
+      ? []
+      : [{ text: t(`disks:node-${loss.node}`, { node: listOf(t, [node]) }), detail: context.settingsNote }]),
     ...guestStatements(loss, context),
     ...otherStatements(loss, t),
     ...(loss.isIncomplete ? [{ text: t(isUnused ? 'disks:leftovers' : 'disks:incomplete') }] : []),

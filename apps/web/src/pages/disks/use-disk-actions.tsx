@@ -63,6 +63,14 @@ export function useDiskActions(line: DiskLine, context: TabContext): RowAction[]
         'link',
       form: <MoveForm {...context} disk={disk} direction="here" />,
     })
+  if (disk.holdsRoot)
+    actions.push({
+      key: `${key} recovery`,
+      runbook: 'node-rebuild',
+      label: t('actions:node-recovery'),
+      emphasis: 'link',
+      onChoose: () => void navigate(paths.nodeRecovery(cluster, node)),
+    })
   if (disk.obstacle === null)
     actions.push({
       key: `${key} use`,

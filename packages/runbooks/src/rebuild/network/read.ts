@@ -94,7 +94,11 @@ function changesTo(wanted: readonly NodeInterface[], present: NetworkReadings): 
 const byName = (interfaces: readonly NodeInterface[]): NodeInterface[] =>
   interfaces.toSorted((a, b) => a.name.localeCompare(b.name))
 
-async function readFormerNetwork({ node, former, saved }: Context): Promise<NetworkNow> {
+export async function readFormerNetwork({
+  node,
+  former,
+  saved,
+}: Pick<Context, 'node' | 'former' | 'saved'>): Promise<NetworkNow> {
   const rows = await former.get('/nodes/{node}/network', { node }).catch(nullIfRefused)
   const [address = null] = addressesInHostsFile(saved.files['/etc/hosts'] ?? '', node)
   return { interfaces: byName((rows ?? []).map(parseNodeInterface)), address, changes: null, guests: {} }

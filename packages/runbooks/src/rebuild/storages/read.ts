@@ -33,7 +33,7 @@ export const listVolumes = async (pve: PveReader, node: string, storage: string)
 const locationOf = ({ type, path, pool, vgname, thinpool }: StoredSettings): string =>
   [type, path, pool, vgname, thinpool].join()
 
-function secretsOf({ settings: { type = '', username }, key }: StorageConfigNow): RebuildStorage['needs'] {
+export function secretsOf({ settings: { type = '', username }, key }: StorageConfigNow): RebuildStorage['needs'] {
   const hasPassword = ['pbs', 'esxi'].includes(type) || (type === 'cifs' && username !== undefined)
   return hasPassword ? (key ? ['password', 'key'] : ['password']) : []
 }

@@ -9,9 +9,9 @@ import { readCurrentConfigs } from './guest/used-addresses.ts'
 import type { ReaderContext, ReaderView } from './reader-context.ts'
 
 /** Where else the data of each guest of a node lies. */
-function copiesOn(
+export function copiesOn(
   node: string,
-  { poller }: ReaderView,
+  { poller }: Pick<ReaderView, 'poller'>,
 ): (guest: GuestRow) => Pick<DiskGuest, 'backups' | 'mayHaveOtherBackups' | 'replica' | 'serves'> {
   const { inputs, backups: catalog } = poller.gathered()
   const storages = inputs.storageConfig.read.get(clusterWideKey)?.value.filter((storage) => isStorageOn(storage, node))

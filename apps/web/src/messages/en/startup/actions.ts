@@ -90,4 +90,5 @@ export const actions = {
 /** The keys of the action labels that take no parameters. */
 export type ActionName = {
   [Key in keyof typeof actions]: (typeof actions)[Key] extends `${string}{{${string}` ? never : Key
+  'node-recovery': 'Recovery plan',
 }[keyof typeof actions]

@@ -87,4 +87,5 @@ export const actions = translationOf<typeof english>()({
   schedule: '创建计划任务',
   'first-backup': '设置备份',
   'storage-upload': '上传文件',
+  'node-recovery': '恢复计划',
 })

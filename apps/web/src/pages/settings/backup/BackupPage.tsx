@@ -7,6 +7,7 @@ import { SettingsCrumbs } from '../SettingsCrumbs.tsx'
 import { LostSecretsSection, RollbackSection } from './DataNotices.tsx'
 import { DownloadSection } from './DownloadSection.tsx'
 import { NightlySection } from './NightlySection.tsx'
+import { ShareGuide } from './ShareGuide.tsx'
 import { RestoreSection } from './RestoreSection.tsx'
 
 /** Steward's backups of itself, and what is left to do after its data or its key was lost. */
@@ -22,6 +23,7 @@ export function BackupPage() {
           {data.rollback && <RollbackSection rollback={data.rollback} />}
           {data.lostSecrets.length > 0 && <LostSecretsSection secrets={data.lostSecrets} />}
           <NightlySection nightly={data.nightly} />
+          <ShareGuide />
           <DownloadSection />
           <RestoreSection restore={data.restore} />
         </>

@@ -1,0 +1,22 @@
+import type { RecoveryPlan } from '@steward/contracts'
+import { describeRecovery } from '@steward/runbooks'
+import type { Cluster } from '../../pve/clusters/cluster.ts'
+import { guestsOf } from '../../pve/saved-settings/read-settings.ts'
+import { AppError } from '../../runtime/app-error.ts'
+import { copiesOn } from '../runs/reader/disks.ts'
+
+/** From the settings that a rebuild would use, so it also works while the node is down. */
+export async function readRecoveryPlan(cluster: Cluster, node: string): Promise<Omit<RecoveryPlan, 'copy'>> {
+  const { installations } = cluster
+  const saved = await installations.toRebuild(node, false)
+  if (!saved) throw new AppError('not-found', `The settings of ${node} have not been saved yet.`)
+  const poller = cluster.sharedPoller()
+  const isCurrent = saved.installation === installations.of(node)?.id
+  if (!isCurrent || poller?.clusterState().nodes.get(node)?.state !== 'online') return describeRecovery(saved)
+  const [guests, copiesOf] = [guestsOf(poller, node), copiesOn(node, { poller })]
+  return describeRecovery(saved, (vmid) => {
+    const row = poller.clusterState().guests.get(String(vmid))
+    const backups = guests.find((guest) => guest.vmid === vmid)?.backups
+    return row && backups ? { ...copiesOf(row), backups } : {}
+  })
+}

@@ -1,0 +1,2 @@
+export { DownloadSection } from './backup/DownloadSection.tsx'
+export { ShareGuide } from './backup/ShareGuide.tsx'
