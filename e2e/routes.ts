@@ -16,6 +16,7 @@ export const routes = [
   '/c/{cluster}/nodes',
   '/c/{cluster}/nodes/{node}',
   '/c/{cluster}/nodes/{node}/disks',
+  '/c/{cluster}/nodes/{node}/recovery',
   '/c/{cluster}/nodes/{node}/network',
   '/c/{cluster}/nodes/{node}/firewall',
   '/c/{cluster}/nodes/{node}/system',

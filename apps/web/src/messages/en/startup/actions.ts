@@ -32,6 +32,7 @@ export const actions = {
   'restore-over': 'Replace guest',
   rollback: 'Rollback',
   'snapshot-delete': 'Remove',
+  'node-recovery': 'Recovery plan',
   'node-reboot': 'Reboot',
   'node-shutdown': 'Shutdown',
   'node-empty': 'Migrate all guests',
@@ -90,5 +91,4 @@ export const actions = {
 /** The keys of the action labels that take no parameters. */
 export type ActionName = {
   [Key in keyof typeof actions]: (typeof actions)[Key] extends `${string}{{${string}` ? never : Key
-  'node-recovery': 'Recovery plan',
 }[keyof typeof actions]

@@ -14,6 +14,7 @@ import {
   type ResultLine,
 } from '../../../ui/index.ts'
 import { useManualStep } from '../../manual-step/index.ts'
+import { RenewOwnAccess } from '../../reinstalled/index.ts'
 import { RunDecisionPanel, RunHeaderActions, useRunDecision } from '../Decisions.tsx'
 import { PauseReason } from '../PausedRunNotice.tsx'
 import { RunCrumbs } from '../RunCrumbs.tsx'
@@ -179,6 +180,7 @@ function Result({ run, rebuild: { guests, todo } }: Props) {
         <div>
           <ResultColumn label={t('rebuild:next')} lines={next} />
           <ResultColumn label={t('rebuild:refused')} lines={refused} />
+          <RenewOwnAccess node={run.subject.id} />
         </div>
         <TodoList node={run.subject.id} todo={todo} />
       </div>
