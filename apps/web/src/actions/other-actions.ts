@@ -57,7 +57,7 @@ export function nodeActions({ name: node, state, maintenance, ghost }: NodeRow, 
     },
     {
       id: 'node-recovery',
-      icon: 'disk',
+      icon: 'backup',
       group: 'rare',
       runbook: 'node-rebuild',
       target: { link: paths.nodeRecovery(cluster, node) },

@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { TranslatableMessage } from './run-plans.ts'
+import { TranslatableMessage } from './message.ts'
 
 const names = z.array(z.string())
 const known = z.number().nullable()

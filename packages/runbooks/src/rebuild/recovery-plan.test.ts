@@ -14,12 +14,27 @@ const replies = {
   [savedReplyKey('/nodes/{node}/disks/list', { node })]: disks,
   [savedReplyKey('/nodes/{node}/disks/lvm', { node })]: { children: [group] },
 }
-const planOf = (changes = {}) => describeRecovery(formerly({ replies, ...changes })['node.savedSettings'])
+const planOf = (changes = {}) => describeRecovery(Object(formerly({ replies, ...changes })['node.savedSettings']))
 
 test('names the installer’s answers, the disks to unplug, and the backups', async () => {
-  const network = [{ iface: 'eno1', type: 'eth' }, { ...uplink, bridge_ports: 'eno1.20', gateway: '192.0.2.254' }]
-  expect(await planOf({ files: { '/etc/hosts': '192.0.2.1 alder.lan alder' }, answers: { 'GET /nodes/{node}/network': network } })).toMatchObject({
-    installer: { hostName: 'alder.lan', address: '192.0.2.1/24', gateway: '192.0.2.254', card: 'eno1 02:00:00:00:00:01', fileSystem: 'ext4', dns: null },
+  const network = [
+    { iface: 'eno1', type: 'eth' },
+    { ...uplink, bridge_ports: 'eno1.20', gateway: '192.0.2.254' },
+  ]
+  expect(
+    await planOf({
+      files: { '/etc/hosts': '192.0.2.1 alder.lan alder' },
+      answers: { 'GET /nodes/{node}/network': network },
+    }),
+  ).toMatchObject({
+    installer: {
+      hostName: 'alder.lan',
+      address: '192.0.2.1/24',
+      gateway: '192.0.2.254',
+      card: 'eno1 02:00:00:00:00:01',
+      fileSystem: 'ext4',
+      dns: null,
+    },
     uplink: ['eno1.20'],
     bootDisks: [{ serial: 'BOOT', storages: ['local', 'fast'] }],
     otherDisks: [{ serial: 'DATA', storages: ['data'] }],

@@ -4,7 +4,7 @@ import { unlistedBackups } from './read-settings.ts'
 
 const day = 86_400
 const now = 100 * day
-const onShare = (...hosts) => ({ share: { location: 'a share', hosts, at: now - day } })
+const onShare = (...hosts: string[]) => ({ share: { location: 'a share', hosts, at: now - day } })
 
 test.each([
   ['no backup has left the node', {}, {}, 'none'],
@@ -22,8 +22,22 @@ test.each([
 })
 
 test('a backup counts by its task only if the storage has not been listed since', () => {
-  const tasks = [['nas', 10, true], ['usb', 30, true], ['usb', 40, false]]
-  const records = tasks.map(([storage, startedAt, isOk]) => ({ node: 'alder', storage, startedAt, results: [{ vmid: 101, isOk }] }))
-  const read = new Map([['nas', { readAt: 20 }], ['alder/usb', { readAt: 20 }]])
-  expect(unlistedBackups({ backupRecords: records, inputs: { newestBackups: { read } } }, 101)).toEqual([{ volid: 'usb:', takenAt: 30 }])
+  const tasks = [
+    ['nas', 10, true],
+    ['usb', 30, true],
+    ['usb', 40, false],
+  ]
+  const records = tasks.map(([storage, startedAt, isOk]) => ({
+    node: 'alder',
+    storage,
+    startedAt,
+    results: [{ vmid: 101, isOk }],
+  }))
+  const read = new Map([
+    ['nas', { readAt: 20 }],
+    ['alder/usb', { readAt: 20 }],
+  ])
+  expect(unlistedBackups(Object({ backupRecords: records, inputs: { newestBackups: { read } } }), 101)).toEqual([
+    { volid: 'usb:', takenAt: 30 },
+  ])
 })

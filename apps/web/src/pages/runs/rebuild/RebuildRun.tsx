@@ -4,7 +4,7 @@ import { api, invalidate, useSubmit } from '../../../api/index.ts'
 import { FormError, GuestStateText, useClusterId, useGuests } from '../../../cluster/index.ts'
 import { useLocale, useT, type T } from '../../../messages/index.ts'
 import { paths } from '../../../routes/index.ts'
-import { confirmRun, isRunFinished, translateRunMessage, useRuns } from '../../../runs/index.ts'
+import { confirmRun, isRunFinished, toRunRequest, translateRunMessage, useRuns } from '../../../runs/index.ts'
 import {
   Button,
   ResultColumn,
@@ -150,10 +150,12 @@ function Result({ run, rebuild: { guests, todo } }: Props) {
   const isResumed = useRuns().rows.some(
     ({ id, runbook, state }) => id > run.id && runbook === 'jobs-resume' && state === 'succeeded',
   )
-  const next = run.next.map(({ runbook, input, title }): ResultLine => {
+  const next = run.next.flatMap(({ runbook, input, title }): ResultLine | [] => {
+    const request = toRunRequest({ runbook, input: JSON.stringify(input) })
+    if (!request) return []
     const text = translateRunMessage(t, title)
     const action = (
-      <Button size="small" wrap onClick={() => confirmRun(cluster, { runbook, input: Object(input) }, text)}>
+      <Button size="small" wrap onClick={() => confirmRun(cluster, request, text)}>
         {text}
       </Button>
     )
