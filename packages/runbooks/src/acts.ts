@@ -93,7 +93,7 @@ export type ManualAct = {
   says: TranslatableMessage
   /** Exact commands, grouped by the system that they are for. */
   commands: readonly ManualCommands[]
-  /** The commands can destroy data, so they are withdrawn as soon as the step's guard objects. */
+  /** The commands can destroy data, so they are withdrawn when the step's guard objects. */
   isRisky?: true
   risk?: TranslatableMessage
 }

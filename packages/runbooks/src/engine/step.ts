@@ -201,6 +201,17 @@ async function pickUp(doing: StepContext, act: Act): Promise<StepResult | null> 
   return settleDoubt(doing, { act, once: step.neverRepeat })
 }
 
+const guardedAt = new WeakMap<StepRecord, number>()
+const manualGuardSec = 30
+
+/** The guard of a manual act may list all disks and guests. At every poll, that would keep a node busy for hours. */
+function isGuardDue({ step, record, ports }: StepContext): boolean {
+  if (step.act?.kind !== 'person') return isRiskyAct(step.act)
+  if (!isRiskyAct(step.act) || ports.monotonic() - (guardedAt.get(record) ?? -Infinity) < manualGuardSec) return false
+  guardedAt.set(record, ports.monotonic())
+  return true
+}
+
 /** A user runs the command; the step continues when its effect shows. */
 async function waitForUser(doing: StepContext): Promise<StepResult | null> {
   const { run, step, record, ports } = doing
@@ -210,7 +221,7 @@ async function waitForUser(doing: StepContext): Promise<StepResult | null> {
     await assertShellNodeOnline(doing)
     // The command may be on the page for hours. One that can break the cluster is withdrawn when its precondition no
     // longer holds.
-    const against = isRiskyAct(step.act) ? await step.guard?.(ports.pve) : null
+    const against = isGuardDue(doing) ? await step.guard?.(ports.pve) : null
     if (!against) return { kind: 'paused', pausedFor: 'person' }
     // The check takes a while, during which the command may have been run: then its precondition is no longer true.
     if (!(await isDone())) return failStep(doing, { says: against, words: null, doubtful: true })

@@ -76,6 +76,7 @@ test('a missing boot loader is found in the saved settings, which are renewed af
   expect((await waitForProblem(world, 'boot-mirror-incomplete')).repairs?.[0]).toMatchObject({ input })
   const { id } = await world.start('disk-make-bootable', input)
   await world.simulator.ask('/terminal', { node, line: await commandOf(id) })
+  await passTime(world, 120)
   await waitUntilGone('boot-mirror-incomplete')
 })
 
@@ -83,6 +84,7 @@ test('a command that overwrites a disk is withdrawn when a guest gets that disk'
   const { id } = await world.start('zfs-disk-replace', { node, pool: 'rpool', old: 'B', serial: 'D' })
   await commandOf(id)
   await world.simulator.event('guest-set', { vmid: 100, config: { scsi1: '/dev/disk/by-id/ata-D' } })
+  await passTime(world, 30)
   await eventually(async () => !(await world.read(id)).manual, 'the command to be withdrawn')
   expect((await world.read(id)).problem).toMatchObject({ key: 'disks.of-guest' })
 })
