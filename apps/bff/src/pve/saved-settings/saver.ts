@@ -93,7 +93,7 @@ export function createSettingsSaver({ clock, log, clusters, nodeFiles }: Deps): 
     const work = workOf(cluster)
     try {
       const { id: installation } = await identify(cluster, node)
-      await installations.update(node, { isOutdated: false })
+      await installations.update(node, { outdatedAt: undefined })
       const earlier = await installations.copies.newest(node, { installation })
       const pve = readerOf(cluster, () => work.requested.size === 0)
       const settings = await readSettings(node, {
@@ -118,7 +118,9 @@ export function createSettingsSaver({ clock, log, clusters, nodeFiles }: Deps): 
 
   function isSaveDue(known: NodeInstallation | null, poller: ClusterPoller): boolean {
     const age = ageMs(clock, (known?.savedAt ?? 0) * 1000)
-    if (!known || known.isOutdated || age >= dayMs) return true
+    if (!known || age >= dayMs) return true
+    // The report would hold up the user's next step, such as moving a disk to the new storage.
+    if (known.outdatedAt !== undefined) return ageMs(clock, known.outdatedAt * 1000) >= settleMs
     if (age < hourMs) return false
     const present = [...poller.clusterState().guests.values()].filter(({ node }) => node === known.node)
     const saved = new Set(known.guests)

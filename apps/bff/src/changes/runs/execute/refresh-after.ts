@@ -46,7 +46,9 @@ export async function refreshAfterRun(
   if (run.runbook === 'journal-access' || run.runbook === 'reading-access') cluster.wake()
   // Mounts and boot partitions are only known from the saved settings.
   if (findRunbook(run.runbook)?.changes?.includes('disks'))
-    await cluster.installations.update(Named.safeParse(run.input).data?.node ?? '', { isOutdated: true })
+    await cluster.installations.update(Named.safeParse(run.input).data?.node ?? '', {
+      outdatedAt: run.endedAt ?? run.startedAt,
+    })
   await confirmWebPage(run, cluster)
   if (run.parent !== null) return
   const children = await store.childrenOf(run.id)

@@ -31,8 +31,8 @@ export type NodeInstallation = {
   schedulesPausedFor?: number | undefined
   /** Hashes of the reading tokens that ended with former installations. */
   formerTokens?: readonly string[]
-  /** A run has changed its disks since the last save began. */
-  isOutdated?: boolean
+  /** When a run has changed its disks, if no save has begun since. */
+  outdatedAt?: number | undefined
   savedAt: number | null
   /** The VMIDs in the last copy. */
   guests: readonly number[]
