@@ -56,6 +56,17 @@ const uses: Row[] = [
     { ...inGroup(9), ...withStorage({ storage: 'old', type: 'lvm', vgname: 'old' }) },
     'disks.of-storage',
   ],
+  [
+    'it has failed to mount',
+    {
+      ...withDisks(diskRows('d', ['ext4'])),
+      'disks.report': reportOf(diskRows('d', ['ext4']), {
+        links: { 'by-uuid/1': 'sdd1' },
+        fstab: 'UUID="1" /mnt/x ext4',
+      }),
+    },
+    'disks.to-be-mounted',
+  ],
   ['it is mounted', withDisks(diskRows('d', ['ext4*'])), 'disks.in-use'],
   ['it may be part of a mounted Btrfs', withDisks(diskRows('d', ['btrfs']), diskRows('e', ['btrfs*'])), 'disks.in-use'],
   [

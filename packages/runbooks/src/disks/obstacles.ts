@@ -63,7 +63,9 @@ export function nodeUseOf(layout: DiskLayout, found: PhysicalDisk): Translatable
     layout.report?.boot?.partitions.map(({ uuid }) => layout.links[`/dev/disk/by-uuid/${uuid}`]?.disk) ?? []
   const isBootedFrom = bootDisks.includes(found.id) && !disksOf(layout.root).some((id) => bootDisks.includes(id))
   const isHeld = found.isCeph || hasContent(found, /^(?:Device Mapper|mpath_member|ceph_bluestore)$/)
-  return isMounted || isBootedFrom || isHeld ? say('disks.in-use', { disk }) : null
+  if (isMounted || isBootedFrom || isHeld) return say('disks.in-use', { disk })
+  const isExpected = layout.report?.fstabDisks.includes(found.id) || layout.mounts.some(isOnIt)
+  return isExpected && found.used !== null ? say('disks.to-be-mounted', { disk }) : null
 }
 
 const contentOfType: Readonly<Record<string, RegExp>> = {
@@ -75,7 +77,10 @@ const contentOfType: Readonly<Record<string, RegExp>> = {
 }
 
 /** A pool that is not imported or a file system that is not mounted looks like leftovers. */
-function possibleUseOf({ pools, storages }: DiskLayout, found: PhysicalDisk): TranslatableMessage | null {
+function possibleUseOf(layout: DiskLayout, found: PhysicalDisk): TranslatableMessage | null {
+  const { pools } = layout
+  // `local` is untraced whenever the root is, but does not wait for a disk.
+  const storages = layout.storages.filter(({ id }) => id !== 'local')
   const owner = [...pools.map(({ name, carrier }) => ({ id: name, type: 'zfspool', carrier })), ...storages].find(
     ({ type, carrier }) => {
       const content = contentOfType[type]

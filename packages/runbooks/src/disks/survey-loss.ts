@@ -57,6 +57,14 @@ export function lossOf(uses: DiskUses, disk: PhysicalDisk, others: readonly stri
       isIncomplete: guests.some(({ config }) => config === null),
     }
   const failed = [disk.id, ...others]
+  // Nor can it be lost with a disk that only holds pools that survive.
+  const isOnlyZfs = !isIncomplete && contentsOf(disk).every(({ used }) => used?.startsWith('ZFS'))
+  if (
+    isOnlyZfs &&
+    !uses.claims.some((claim) => claim.disk === disk.id) &&
+    layout.pools.every(({ carrier }) => fateOf(carrier, failed) === 'safe')
+  )
+    return { node: 'safe', guests: [], files: [], backups: [], isIncomplete }
   const loss = forecastLoss(layout, failed, guests)
   const visible = new Map(guests.flatMap(({ vmid, name, isHidden }) => (isHidden ? [] : [[vmid, name] as const])))
   const affected = loss.guests.flatMap(({ state, ...guest }) =>

@@ -24,6 +24,12 @@ test('says what is on each disk, and what its failure loses', async () => {
   ])
 })
 
+test('a mirror protects even what could not be traced', async () => {
+  const untraced = withGuest({ scsi0: 'gone:vm-101-disk-0' })
+  expect((await rowOf('A', untraced))?.loss.guests).toMatchObject([{ state: 'unknown' }])
+  expect((await rowOf('B', untraced))?.loss).toEqual(nothing)
+})
+
 test('a mirror whose other disk is failing protects nothing', async () => {
   const health = { disks: diskRows('c', [], { health: 'FAILED!' }), readAt: 1, histories: new Map() }
   const changes = [withGuest({ rootfs: 'fast:vm-101-disk-0', mp0: '/tank/photos,mp=/a' }), { 'disks.health': health }]

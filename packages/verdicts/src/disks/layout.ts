@@ -33,7 +33,7 @@ export type DiskLayout = {
   groups: { name: string; sizeBytes: number; freeBytes: number; carrier: Carrier }[]
   links: DeviceLinks
   mounts: MountPoint[]
-  report: Pick<DiskReport, 'boot' | 'efiDisks'> | null
+  report: Pick<DiskReport, 'boot' | 'efiDisks' | 'fstabDisks'> | null
   root: Carrier
   /** The storages of this node. */
   storages: { id: string; type: string; carrier: Carrier }[]

@@ -16,6 +16,8 @@ export type DiskReport = {
   mounts: (Mount & { device: Device | null })[] | null
   /** The mount points in /etc/fstab. */
   expectedMounts: string[]
+  /** The disks that /etc/fstab names, whether or not they are mounted. */
+  fstabDisks: string[]
   links: DeviceLinks
   boot: BootStatus | null
   /** The disks that had an EFI partition. About others, `boot` is out of date. */
@@ -25,6 +27,10 @@ export type DiskReport = {
 // A node can have hundreds of these, and none holds a storage or the source of a bind mount.
 const isIrrelevant = ({ path }: Mount): boolean =>
   /^\/(?:proc|sys|dev|run|var\/lib\/lxcfs)\/|\/(?:sub|base)vol-\d+-disk-\d+$/.test(path)
+
+/** `UUID=…`, `LABEL=…` and the like stand for links. */
+const pathOfSource = (source: string): string =>
+  source.replaceAll('"', '').replace(/^([A-Z]+)=/, (_, kind: string) => `/dev/disk/by-${kind.toLowerCase()}/`)
 
 /** `rows` is the list of disks and partitions from the time of the report. */
 export function diskReportOf(report: Pick<NodeReport, 'files' | 'outputs'>, rows: readonly NodeDisk[]): DiskReport {
@@ -39,6 +45,9 @@ export function diskReportOf(report: Pick<NodeReport, 'files' | 'outputs'>, rows
     mounts: mounts.length === 0 ? null : mounts.map((mount) => ({ ...mount, device: findDevice(disks, mount.source) })),
     expectedMounts: [...fstab.matchAll(/^[ \t]*[^#\s]\S*[ \t]+(\/\S+?)\/?\s/gm)].map(([, path = '']) =>
       path.replaceAll('\\040', ' '),
+    ),
+    fstabDisks: (fstab.match(/^[ \t]*[^#\s]\S*/gm) ?? []).flatMap(
+      (source) => findDevice(disks, pathOfSource(source.trim()), Object.fromEntries(links))?.disk ?? [],
     ),
     links: Object.fromEntries(links),
     boot: parseBootStatus(reportOutput(report, 'proxmox-boot-tool status') ?? ''),
