@@ -11,6 +11,7 @@ test.each([
   ['/c/lab/runs/12', undefined, 'history'],
   ['/c/lab/runs/ask', 'guest-config', 'guests'],
   ['/c/lab/runs/ask', 'template-create', 'templates'],
+  ['/c/lab/runs/new', 'zfs-scrub', 'nodes'],
   ['/c/lab/runs/new', 'node-power', 'nodes'],
   ['/c/lab/runs/new', 'node-update', 'updates'],
   ['/c/lab/runs/new', 'corosync-edit', 'cluster'],

@@ -28,7 +28,7 @@ const byRunbook: readonly (readonly [RegExp, NavItemKey])[] = [
   [/^(template-|guest-clones$)/, 'templates'],
   [/^(node-update|cluster-update|nodes-and-guests-update|guests?-update|packages-)/, 'updates'],
   [/^(backup-|replication-|restore-test)/, 'backups'],
-  [/^(node-|network-)/, 'nodes'],
+  [/^(node-|network-|zfs-|disk-(use|wipe|make-))/, 'nodes'],
   [/^(storage-|thin-pool-|free-space$)/, 'storage'],
   [/^(cluster-|corosync-|qdevice-|ha-|access-|settings-)/, 'cluster'],
   [/^pve-notifications$/, 'notifications'],

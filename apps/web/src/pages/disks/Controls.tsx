@@ -29,7 +29,7 @@ export function Controls({ name, actions, editor }: Props) {
   const others = items.filter((item) => item !== verb)
   const named = (label: string) => t('guestSettings:verbOf', { verb: label, label: name })
   return (
-    <div className="flex items-center justify-end gap-2 touch:gap-4">
+    <div className="flex min-h-6.5 items-center justify-end gap-2 touch:gap-4">
       {verb && (
         <button
           type="button"
@@ -44,6 +44,7 @@ export function Controls({ name, actions, editor }: Props) {
         </button>
       )}
       {others.length > 0 && <Menu size="small" label={named(t('more'))} groups={() => [{ items: others }]} />}
+      {others.length === 0 && <span className="w-6.5 shrink-0 max-lg:hidden" />}
     </div>
   )
 }

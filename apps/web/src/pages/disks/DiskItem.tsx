@@ -14,7 +14,7 @@ import { useSettingsNote } from './use-settings-note.ts'
 import { useDiskActions } from './use-disk-actions.tsx'
 
 export const columns =
-  'grid grid-cols-4 gap-x-4 lg:grid-cols-[minmax(0,20fr)_minmax(0,17fr)_2.75rem_2.75rem_minmax(0,20fr)_minmax(0,28fr)_9.25rem]'
+  'grid grid-cols-4 gap-x-4 lg:grid-cols-[minmax(0,20fr)_minmax(0,17fr)_2.75rem_2.75rem_minmax(0,20fr)_minmax(0,28fr)_9.5rem]'
 
 /** Wide windows have the labels above the list. */
 const Cell = ({ label, layout, children }: { label: string; layout: string; children: ReactNode }) => (
@@ -92,7 +92,7 @@ export function DiskItem({ line, context }: { line: DiskLine; context: TabContex
         <Cell label={t('disks:loss')} layout="col-span-4 sm:col-span-2 lg:col-span-1">
           <Statements list={loss} />
         </Cell>
-        <div className="max-lg:col-start-3 max-lg:col-end-5 max-lg:row-start-1">
+        <div className="-mt-0.75 max-lg:col-start-3 max-lg:col-end-5 max-lg:row-start-1">
           <Controls name={name} actions={actions} editor={editor} />
         </div>
       </div>

@@ -60,7 +60,10 @@ function otherStatements({ files, backups, guests }: DiskLoss, t: T): Statement[
 }
 
 /** “Nothing” is only said if everything on the disk is accounted for. */
-export function lossStatements({ loss, partners, failingPartners, isUnused }: DiskRow, context: Context): Statement[] {
+export function lossStatements(
+  { loss, partners, failingPartners, isUnused }: Pick<DiskRow, 'loss' | 'partners' | 'failingPartners' | 'isUnused'>,
+  context: Context,
+): Statement[] {
   const { t, node } = context
   const statements = [
     ...(loss.node === 'safe'

@@ -10,7 +10,7 @@ const clusterTabs = [
 
 /** The tab that shows the settings that a run has changed. */
 export function settingsTabOf(cluster: string, { runbook, subject }: Pick<RunReply, 'runbook' | 'subject'>) {
-  if (/^(disk|zfs)-/.test(runbook) && subject.kind === 'node')
+  if (/^(zfs-|disk-(use|wipe|make-))/.test(runbook) && subject.kind === 'node')
     return { tab: 'disks' as const, link: paths.node(cluster, subject.id, 'disks') }
   const tab = clusterTabs.find(([pattern]) => pattern.test(runbook))?.[1]
   if (!tab) return null
