@@ -47,8 +47,9 @@ function secretsToKeep({ files }: SavedSettings, storages: readonly StorageConfi
   ]
 }
 
-const locationOf = ({ settings: { type, server, export: directory, share, datastore, path } }: StorageConfigNow): string =>
-  [type, server, directory ?? share ?? datastore ?? path].filter(Boolean).join(' ')
+const locationOf = ({
+  settings: { type, server, export: directory, share, datastore, path },
+}: StorageConfigNow): string => [type, server, directory ?? share ?? datastore ?? path].filter(Boolean).join(' ')
 
 /** What the loss of all boot disks means for a node. `known` adds what is known about a guest now. */
 export async function describeRecovery(
@@ -57,7 +58,8 @@ export async function describeRecovery(
 ): Promise<Omit<RecoveryPlan, 'copy'>> {
   const layout = savedDiskLayout(saved)
   const boot = disksOf(layout.root)
-  const loss = forecastLoss(layout, boot, savedGuestData(saved).map((guest) => ({ ...guest, ...known(guest.vmid) })))
+  const guests = savedGuestData(saved).map((guest) => ({ ...guest, ...known(guest.vmid) }))
+  const loss = forecastLoss(layout, boot, guests)
   const storages = ((await readStorageConfigs(savedReader(saved)).catch(nullIfRefused)) ?? [])
     .filter(({ id }) => layout.storages.some((own) => own.id === id))
     .toSorted((a, b) => a.id.localeCompare(b.id))
@@ -83,7 +85,12 @@ export async function describeRecovery(
         id: storage.id,
         location: locationOf(storage),
         fate: (isKnown && loss.storages.find(({ id }) => id === storage.id)?.fate) || 'unknown',
-      })),
+      }))
+      // `local` accepts backups by default, but mostly has none.
+      .filter(
+        ({ id, fate }) =>
+          fate !== 'lost' || guests.some(({ backups }) => backups?.some(({ volid }) => volid.startsWith(`${id}:`))),
+      ),
     guests: loss.guests.map((guest) => ({
       vmid: guest.vmid,
       name: guest.name,

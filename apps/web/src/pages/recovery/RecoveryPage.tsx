@@ -69,13 +69,28 @@ export function RecoveryPage() {
         }
       />
       <FormError error={save.error} />
-      {failure && <Notice tone="warn">{t(`reinstalled:failure-${failure.reason}`, { detail: sanitizeInlineName(failure.detail, 200) })}</Notice>}
-      {status.data && !hasCopies && <Notice>{t(status.data.isPossible ? 'recovery:notYet' : 'recovery:needsToken')}</Notice>}
-      {!plan && error && <ErrorNotice error={toApiError(error)} onAgain={() => void invalidate('listSavedSettings', 'readRecoveryPlan')} />}
+      {failure && (
+        <Notice tone="warn">
+          {t(`reinstalled:failure-${failure.reason}`, { detail: sanitizeInlineName(failure.detail, 200) })}
+        </Notice>
+      )}
+      {status.data && !hasCopies && (
+        <Notice>{t(status.data.isPossible ? 'recovery:notYet' : 'recovery:needsToken')}</Notice>
+      )}
+      {!plan && error && (
+        <ErrorNotice
+          error={toApiError(error)}
+          onAgain={() => void invalidate('listSavedSettings', 'readRecoveryPlan')}
+        />
+      )}
       {(status.isLoading || query.isLoading) && <Loading rows={8} />}
       {plan && (
         <>
-          {isAtRisk(plan) && <Notice tone="warn">{t(`recovery:copy-${plan.copy.state}`)}</Notice>}
+          {isAtRisk(plan) && (
+            <div className="pb-4">
+              <Notice tone="warn">{t(`recovery:copy-${plan.copy.state}`)}</Notice>
+            </div>
+          )}
           {isAtRisk(plan) && backup}
           <div className="mt-3 grid grid-cols-1 gap-x-12 border-t-2 border-ink pt-2 md:grid-cols-2 print:grid-cols-2 print:gap-x-8">
             <RecoverySteps node={name} plan={plan} />

@@ -18,7 +18,10 @@ const Disks = ({ disks }: { disks: RecoveryPlan['bootDisks'] }) => (
   <ul className="text-ink">
     {disks.map(({ serial, model, sizeBytes, storages }, index) => (
       <li key={serial ?? index}>
-        {sanitizeInlineName([serial, model, `${Math.round(sizeBytes / 1e9)} GB`, storages.join(', ')].filter(Boolean).join(' · '), 300)}
+        {sanitizeInlineName(
+          [serial, model, `${Math.round(sizeBytes / 1e9)} GB`, storages.join(', ')].filter(Boolean).join(' · '),
+          300,
+        )}
       </li>
     ))}
   </ul>
@@ -41,10 +44,13 @@ export function RecoverySteps({ node, plan }: { node: string; plan: RecoveryPlan
             {answers.map((name) => (
               <div key={name} className="contents">
                 <dt>{t(`recovery:installer-${name}`)}</dt>
-                <dd className="font-mono text-ink">{sanitizeInlineName(installer[name] ?? t('recovery:notSet'), 253)}</dd>
+                <dd className="font-mono text-ink">
+                  {sanitizeInlineName(installer[name] ?? t('recovery:notSet'), 253)}
+                </dd>
               </div>
             ))}
           </dl>
+          <p>{t('recovery:ownServers')}</p>
           {uplink.length > 0 && <p>{t('recovery:uplink', { names: sanitizeInlineName(uplink.join(', ')) })}</p>}
           {otherDisks.length > 0 && <p>{t('recovery:plugIn')}</p>}
           <p>{t(clusterName === null ? 'recovery:leaveEmpty' : 'recovery:leaveAlone')}</p>

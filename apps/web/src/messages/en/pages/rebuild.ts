@@ -26,8 +26,8 @@ export const rebuild = {
   otherBackup: 'Choose a backup',
   backupFor: 'Backup of {{name}}',
   newestBackup: 'The newest good one',
-  starts: 'Running',
-  staysOff: 'Not started',
+  starts: 'Will run',
+  staysOff: 'Will not be started',
   skip: 'Leave out',
   storages: 'Storages',
   'storage-boot': 'Was on the boot disk, so its former content is lost',
@@ -87,4 +87,5 @@ export const rebuild = {
   jobsPausedWhy: 'Check the guests first: new backups prune older ones',
   jobsResumed: 'The jobs were resumed',
   refused: 'Not restored',
+  prepare: 'Print the new plan, and keep a new backup of Steward',
 } as const

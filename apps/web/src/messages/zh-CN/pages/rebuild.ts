@@ -28,8 +28,8 @@ export const rebuild = translationOf<typeof english>()({
   otherBackup: '选择备份',
   backupFor: '{{name}} 的备份',
   newestBackup: '最新的可用备份',
-  starts: '运行',
-  staysOff: '不启动',
+  starts: '将运行',
+  staysOff: '不会启动',
   skip: '排除',
   storages: '存储',
   'storage-boot': '位于引导磁盘上，原有内容已丢失',
@@ -85,4 +85,5 @@ export const rebuild = translationOf<typeof english>()({
   jobsPausedWhy: '请先检查客户机：新备份会清理旧备份',
   jobsResumed: '作业已恢复',
   refused: '未恢复的设置',
+  prepare: '打印新的恢复计划，并保存新的 Steward 备份',
 })

@@ -22,6 +22,7 @@ import {
   Crumbs,
   Disclosure,
   FoldedSection,
+  HeadlineClauses,
   Icon,
   Loading,
   Notice,
@@ -85,22 +86,27 @@ function Planner({ node }: { node: string }) {
     back: rebuild?.guests.filter(returns).length ?? 0,
     count: rebuild?.guests.filter(({ way }) => way !== 'elsewhere').length ?? 0,
   }
+  const title = t(counts.count > 0 ? 'rebuild:forecast' : 'rebuild:title', { node: name, ...counts })
   const asksForJoin =
     known?.joinAt && (!rebuild || plan?.checks.some(({ id, level }) => id === 'password' && level === 'block'))
   return (
     <>
       <PageHead
-        title={t(counts.count > 0 ? 'rebuild:forecast' : 'rebuild:title', { node: name, ...counts })}
+        title={title}
         size="headline"
         lead={known && t('rebuild:lead', { time: formatDateTime(known.savedAt, locale) })}
-      />
+      >
+        <HeadlineClauses text={title} />
+      </PageHead>
       {last && (
-        <Notice>
-          {t('rebuild:again')}{' '}
-          <Link {...paths.run(cluster, last.id)} className="link">
-            {runLabel(last.id)}
-          </Link>
-        </Notice>
+        <div className="pb-4">
+          <Notice>
+            {t('rebuild:again')}{' '}
+            <Link {...paths.run(cluster, last.id)} className="link">
+              {runLabel(last.id)}
+            </Link>
+          </Notice>
+        </div>
       )}
       {asksForJoin && known.joinAt && (
         <Section label={t('rebuild:join')} small={t('rebuild:joinSmall')} heavy>

@@ -89,6 +89,10 @@ function headlineOf(node: string, guests: readonly RebuildGuest[], t: T): { head
   }
 }
 
+/** The node has rolled the change back, so only a new plan can make it again. */
+const hasExpired = ({ problem }: RunReply): boolean =>
+  /^(?:network\.returned|firewall\.trial-over)$/.test(problem?.key ?? '')
+
 /** A new plan has only what is left, and can have other choices, such as an older backup. */
 function Actions({ run }: { run: RunReply }) {
   const t = useT()
@@ -102,7 +106,7 @@ function Actions({ run }: { run: RunReply }) {
   })
   return (
     <div className="flex flex-wrap content-start gap-2 sm:justify-end">
-      {run.may.retry && (
+      {run.may.retry && !hasExpired(run) && (
         <Button icon="restart" busy={decision.busy} onClick={() => decision.run('retry')}>
           {t('run:retry')}
         </Button>
@@ -164,6 +168,14 @@ function Result({ run, rebuild: { guests, todo } }: Props) {
       ? { mark: 'ok', text: t('rebuild:jobsResumed') }
       : { mark: 'warn', text: t('rebuild:jobsPaused'), small: t('rebuild:jobsPausedWhy'), action }
   })
+  const prepare: ResultLine = {
+    text: t('rebuild:prepare'),
+    action: (
+      <Link {...paths.nodeRecovery(cluster, run.subject.id)} className="link-action tap whitespace-nowrap">
+        {t('actions:node-recovery')}
+      </Link>
+    ),
+  }
   const refused = run.steps.flatMap(({ id, unanswered, title, problem, words }): ResultLine[] =>
     unanswered && problem && /^(?:system|storages)-/.test(id)
       ? [
@@ -180,7 +192,7 @@ function Result({ run, rebuild: { guests, todo } }: Props) {
       <GuestRows guests={guests} stateLabel={t('run:columnState')} cellsOf={cellsOf} />
       <div className="grid grid-cols-1 gap-x-10 pt-4 md:grid-cols-2">
         <div>
-          <ResultColumn label={t('rebuild:next')} lines={next} />
+          <ResultColumn label={t('rebuild:next')} lines={run.state === 'succeeded' ? [...next, prepare] : next} />
           <ResultColumn label={t('rebuild:refused')} lines={refused} />
           <RenewOwnAccess node={run.subject.id} />
         </div>
