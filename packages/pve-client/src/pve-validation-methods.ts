@@ -18,6 +18,9 @@ export const pveValidationMethods: Readonly<Record<string, string>> = {
   'POST /access/ticket': 'pve-access-control: src/PVE/API2/AccessControl.pm, create_ticket',
   'POST /cluster/config': 'pve-cluster: src/PVE/API2/ClusterConfig.pm, create',
   'POST /cluster/config/join': 'pve-cluster: src/PVE/API2/ClusterConfig.pm, join',
+  'POST /cluster/mapping/dir': 'pve-manager: PVE/API2/Cluster/Mapping/Dir.pm, create',
+  'POST /cluster/mapping/pci': 'pve-manager: PVE/API2/Cluster/Mapping/PCI.pm, create',
+  'POST /cluster/mapping/usb': 'pve-manager: PVE/API2/Cluster/Mapping/USB.pm, create',
   'POST /cluster/notifications/endpoints/webhook':
     'pve-manager: PVE/API2/Cluster/Notifications.pm, create_webhook_endpoint',
   'POST /cluster/notifications/matchers': 'pve-manager: PVE/API2/Cluster/Notifications.pm, create_matcher',

@@ -1,4 +1,5 @@
-import { certificateOfReinstalled, hasOwnAuthority, isReinstalled } from './cluster/reinstall.ts'
+import { certificateOfReinstalled, hasOwnAuthority } from './cluster/reinstall.ts'
+import { worldSeenBy } from './cluster/standalone.ts'
 import { FaultInjector } from './control/fault-injector.ts'
 import { RequestLog } from './control/request-log.ts'
 import { type SimulatorOptions } from './options.ts'
@@ -265,10 +266,8 @@ export class Simulator {
     if (world !== this.#world) return
     if (certificate.fingerprint !== listener.fingerprint) {
       // The cluster keeps the certificate of the old installation.
-      if (!isReinstalled(node)) {
-        world.fingerprints.set(node.name, certificate.fingerprint)
-        world.certificates.set(node.name, certificate.cert)
-      }
+      worldSeenBy(world, node).fingerprints.set(node.name, certificate.fingerprint)
+      worldSeenBy(world, node).certificates.set(node.name, certificate.cert)
       listener.renew(certificate)
     }
     await listener.follow(node)

@@ -9,11 +9,11 @@ import type { World } from '../world/world.ts'
 export const isDefaultStorage = ({ id }: Storage): boolean => /^local(-lvm|-zfs|-btrfs)?$/.test(id)
 
 /** Disks normally exist only as lines of their guest's configuration. */
-function keepDisksAsVolumes(world: World, guest: Guest): void {
+export function keepDisksAsVolumes(world: World, guest: Guest, isKept: (storage: Storage) => boolean): void {
   for (const drive of allocatedDrives(guest)) {
     const storage = world.storages.get(drive.storage ?? '')
     const name = drive.volid.slice(drive.volid.indexOf(':') + 1)
-    if (!storage || name.startsWith('iso/') || (storage.shared && world.cluster)) continue
+    if (!storage || name.startsWith('iso/') || !isKept(storage)) continue
     const volume: Volume = {
       name,
       content: guest.type === 'lxc' ? 'rootdir' : 'images',
@@ -36,7 +36,7 @@ export function eraseBootDisk(world: World, node: Node): void {
     pinBackupConfigs(world, guest.vmid)
     const isHit = allocatedDrives(guest).some(({ storage }) => lost.some(({ id }) => id === storage))
     if (guest.disksOn !== node.name || (world.cluster && !isHit)) continue
-    keepDisksAsVolumes(world, guest)
+    keepDisksAsVolumes(world, guest, ({ shared }) => !shared || !world.cluster)
     guest.disksOn = ''
   }
   const others = [...world.nodes.keys()].filter((name) => name !== node.name)

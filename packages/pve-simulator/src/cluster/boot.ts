@@ -8,7 +8,7 @@ import type { Node } from '../world/node.ts'
 import type { World } from '../world/world.ts'
 import { forgetAddresses } from './addresses.ts'
 import { scheduleMembershipUpdate } from './membership.ts'
-import { isReinstalled } from './reinstall.ts'
+import { isReinstalled } from './standalone.ts'
 
 export interface StartAllOptions {
   readonly force: boolean

@@ -2,6 +2,7 @@ import { logMembershipChange } from '../journal/events.ts'
 import { isUp, isServiceRunning, type Node } from '../world/node.ts'
 import type { World } from '../world/world.ts'
 import { learnAddresses } from './addresses.ts'
+import { isReinstalled } from './standalone.ts'
 
 /** Seconds until corosync detects a membership change: a token timeout and a round of messages. */
 const detection = 4.5
@@ -17,7 +18,7 @@ export function updateMembershipNow(world: World): void {
 
 function settleNode(world: World, node: Node): void {
   if (!isUp(node)) return
-  if (!world.cluster || !node.member) {
+  if (!world.cluster || !node.member || isReinstalled(node)) {
     // A removed node keeps waiting for its former peers.
     const alone = node.former === undefined
     node.members = new Set([node.name])

@@ -7,13 +7,7 @@ import { installDefaultNetwork } from '../world/network-cards.ts'
 import type { Node } from '../world/node.ts'
 import type { World } from '../world/world.ts'
 import { detachStorage, eraseBootDisk, isDefaultStorage } from './boot-disk.ts'
-
-/** Nodes with a new installation that has not joined. The cluster may still list the old one under the same name. */
-const reinstalled = new WeakSet<Node>()
-
-export const isReinstalled = (node: Node): boolean => reinstalled.has(node)
-
-export const markNodeJoined = (node: Node): void => void reinstalled.delete(node)
+import { beginStandalone, isReinstalled } from './standalone.ts'
 
 /** Whether the node still has the CA that its new installation has created. */
 export const hasOwnAuthority = (world: World, node: Node): boolean =>
@@ -45,7 +39,7 @@ export function reinstallNode(world: World, node: Node, { renamesCards = false }
   delete node.hostsFile
   node.sources.clear()
   for (const [path, text] of aptSourceFilesOf({ enterprise: true }, world.pve)) node.sources.set(path, text)
-  if (world.cluster) reinstalled.add(node)
+  if (world.cluster) beginStandalone(world, node)
   else eraseConfiguration(world, node)
   world.touch()
 }

@@ -1,4 +1,5 @@
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http'
+import { worldSeenBy } from '../cluster/standalone.ts'
 import { isSimulatedPveVersion } from '../options.ts'
 import { listen } from '../protocol/ports.ts'
 import { simulatedPrograms, type ProgramResult } from '../shell/programs.ts'
@@ -42,11 +43,10 @@ const routes: Readonly<Record<string, Route>> = {
   'GET /world': (simulator) => dumpWorld(simulator.world),
   'GET /truth': (simulator) => readTruth(simulator.world),
   'POST /world': changeWorld,
-  'POST /terminal': ({ world }, body) =>
-    runLine(
-      { world, node: world.node(stringField(body, 'node') ?? [...world.nodes.keys()][0] ?? '') },
-      stringField(body, 'line') ?? '',
-    ),
+  'POST /terminal': ({ world }, body) => {
+    const node = world.node(stringField(body, 'node') ?? [...world.nodes.keys()][0] ?? '')
+    return runLine({ world: worldSeenBy(world, node), node }, stringField(body, 'line') ?? '')
+  },
 }
 
 /** Runs a program on behalf of a simulated node's shell. */
@@ -90,6 +90,7 @@ async function changeWorld(simulator: Simulator, body: JsonFields): Promise<obje
     const more = {
       speed: numberField(body, 'speed'),
       pve: pve !== undefined && isSimulatedPveVersion(pve) ? pve : undefined,
+      quiet: body.quiet === true,
       description,
     }
     return simulator.change(stringField(body, 'name') ?? 'given', more)

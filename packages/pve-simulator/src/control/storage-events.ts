@@ -90,7 +90,11 @@ export const storageEvents: Readonly<Record<string, WorldEvent>> = {
   },
   // Damages all backups of a guest, so that their restore fails.
   'backups-damage': (world, body) => {
-    const isHit = ({ content, vmid }: Volume) => content === 'backup' && vmid === numberField(body, 'vmid')
+    const own = [...world.storages.values()]
+      .flatMap(({ volumes }) => volumes)
+      .filter(({ content, vmid }) => content === 'backup' && vmid === numberField(body, 'vmid'))
+    const hit = own.toSorted((a, b) => b.ctime - a.ctime).slice(0, numberField(body, 'newest'))
+    const isHit = (volume: Volume) => hit.includes(volume)
     for (const storage of world.storages.values())
       storage.volumes = storage.volumes.map((volume) => (isHit(volume) ? { ...volume, damaged: true } : volume))
   },

@@ -46,6 +46,13 @@ const printLinks = ({ hardware }: Node): string =>
   toText([
     '/dev/disk/by-id/:\ntotal 0',
     ...allDevices(hardware).flatMap(({ link, path }) => (link === path ? [] : linkLine(link, path))),
+    '\n/dev/disk/by-label/:\ntotal 0',
+    ...hardware.pools.flatMap(({ name, members }) =>
+      members
+        .flatMap((member) => findDevice(hardware, member.name) ?? [])
+        .slice(0, 1)
+        .map(({ path }) => linkLine(name, path)),
+    ),
     '\n/dev/disk/by-uuid/:\ntotal 0',
     ...allDevices(hardware).flatMap(({ device, path }) => (device.uuid ? linkLine(device.uuid, path) : [])),
   ])

@@ -20,7 +20,7 @@ export function pinBackupConfigs(world: World, vmid: number): void {
   for (const storage of world.storages.values())
     storage.volumes = storage.volumes.map((volume) =>
       volume.content === 'backup' && volume.vmid === vmid && hasTypeOf(guest, volume)
-        ? { archived: { ...guest.config }, ...volume }
+        ? { archived: { ...guest.config }, system: guest.system, ...volume }
         : volume,
     )
 }

@@ -99,7 +99,7 @@ export function nextVolumeName(
   guest: Pick<Guest, 'vmid' | 'config' | 'type'>,
   format?: string,
 ): string {
-  const used = Object.values(guest.config).map(String).join(' ')
+  const used = [...Object.values(guest.config), ...storage.volumes.map(({ name }) => name)].join(' ')
   for (let index = 0; ; index += 1) {
     const base = `vm-${guest.vmid}-disk-${index}`
     if (used.includes(`-${guest.vmid}-disk-${index}`)) continue

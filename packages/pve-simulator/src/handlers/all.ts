@@ -27,6 +27,7 @@ import { haResourceHandlers } from './ha-resources.ts'
 import { haRuleHandlers } from './ha-rules.ts'
 import { haStatusHandlers } from './ha-status.ts'
 import { journalHandlers } from './journal.ts'
+import { mappingHandlers } from './mappings.ts'
 import { nodeAdminHandlers } from './node-admin.ts'
 import { nodeSystemHandlers } from './node-system.ts'
 import { nodeDetailHandlers } from './node-details.ts'
@@ -75,6 +76,7 @@ export const handlers: Handlers = {
   ...haStatusHandlers,
   ...journalHandlers,
   ...lxcHandlers,
+  ...mappingHandlers,
   ...moveDiskHandlers,
   ...templateListHandlers,
   ...migrateHandlers,

@@ -4,7 +4,7 @@ import {
   updateMembershipNow,
   votesOf,
 } from '../cluster/membership.ts'
-import { isReinstalled, markNodeJoined } from '../cluster/reinstall.ts'
+import { endStandalone, isReinstalled } from '../cluster/standalone.ts'
 import type { ApiCall, Handlers } from '../protocol/context.ts'
 import { serverError, noQuorumError } from '../protocol/errors.ts'
 import type { TaskWorker } from '../tasks/task.ts'
@@ -108,7 +108,8 @@ function join(call: ApiCall): string {
 }
 
 async function joinBody(call: ApiCall, worker: TaskWorker): Promise<void> {
-  const { world, node } = call
+  const { node } = call
+  const world = call.world.outer
   refuseJoin(call, worker)
   const peer = [...world.nodes.values()].find(
     (candidate) => candidate.ip === call.text('hostname') || candidate.name === call.text('hostname'),
@@ -133,8 +134,17 @@ async function joinBody(call: ApiCall, worker: TaskWorker): Promise<void> {
   await worker.sleep(1.2)
   if (peer.power !== 'on') throw new Error(`500 Can't connect to ${call.needed('hostname')}:8006 (No route to host)`)
   if (!world.cluster || !peer.member) throw new Error('500 node is not in a cluster')
+  if (node.member) refuseListedNode(call, worker)
   worker.log('Join request OK, finishing setup locally')
   await becomeMember(call, worker, peer)
+}
+
+/** A name in corosync.conf can only be taken with `force`, and with its ID and votes (ClusterConfig.pm, addnode). */
+function refuseListedNode(call: ApiCall, worker: TaskWorker): void {
+  const { name, id, votes } = call.node
+  if (call.flag('force') && (call.number('nodeid') ?? id) === id && (call.number('votes') ?? votes) === votes) return
+  worker.log(`An error occurred on the cluster node: can't add existing node '${name}'`)
+  throw new Error('Cluster join aborted!')
 }
 
 function refuseJoin(call: ApiCall, worker: TaskWorker): void {
@@ -160,16 +170,19 @@ function refuseJoin(call: ApiCall, worker: TaskWorker): void {
  * seconds later.
  */
 async function becomeMember(call: ApiCall, worker: TaskWorker, peer: Node): Promise<void> {
-  const { world, node } = call
+  const { node } = call
+  const world = call.world.outer
   const { cluster } = world
   if (!cluster) return
   worker.log('stopping pve-cluster service')
   worker.log(`backup old database to '/var/lib/pve-cluster/backup/config-${world.seconds()}.sql.gz'`)
-  node.member = true
+  if (!node.member) {
+    node.member = true
+    node.id = call.number('nodeid') ?? Math.max(0, ...world.members().map((member) => member.id)) + 1
+    node.votes = call.number('votes') ?? 1
+  }
   node.former = undefined
-  markNodeJoined(node)
-  node.id = call.number('nodeid') ?? Math.max(0, ...world.members().map((member) => member.id)) + 1
-  node.votes = call.number('votes') ?? 1
+  endStandalone(node)
   cluster.version += 1
   node.keys = `joining ${node.name}`
   node.services.set('corosync', 'running')

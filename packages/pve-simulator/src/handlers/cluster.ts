@@ -1,5 +1,6 @@
 import { requireResolvableNode } from '../cluster/addresses.ts'
 import { linkKeyOf } from '../cluster/corosync-file.ts'
+import { isReinstalled } from '../cluster/standalone.ts'
 import type { ApiCall, Handlers } from '../protocol/context.ts'
 import { serverError, badParamsError, ApiError } from '../protocol/errors.ts'
 import { hash, seededHex, shuffled } from '../sim/random.ts'
@@ -37,7 +38,7 @@ function nodeStatus(viewer: Node, node: Node): Row {
     type: 'node',
     id: `node/${node.name}`,
     name: node.name,
-    nodeid: node.id,
+    nodeid: isReinstalled(viewer) ? 0 : node.id,
     level: '',
     online: online ? 1 : 0,
     local: node === viewer ? 1 : 0,
@@ -177,24 +178,6 @@ const index =
   () =>
     names.map((name) => ({ name }))
 
-/**
- * Lists the PCI mappings. With `check-node`, that node verifies the devices; a node described without devices has them
- * all.
- */
-function pciMappings(call: ApiCall): object[] {
-  const name = call.text('check-node')
-  const listed = name === undefined ? undefined : call.world.node(name).description.pci?.map(({ id }) => id)
-  if (listed === undefined) return [...call.world.mappings.pci]
-  return call.world.mappings.pci.map((mapping) => ({
-    ...mapping,
-    checks: mapping.map
-      .filter((entry) => entry.split(',').includes(`node=${name}`))
-      .map((entry) => /(?:^|,)path=([^,]+)/.exec(entry)?.[1])
-      .filter((path) => !listed.includes(path))
-      .map((path) => ({ severity: 'error', message: `Invalid configuration: pci device '${path}' not found` })),
-  }))
-}
-
 export const clusterHandlers: Handlers = {
   'GET /version': ({ world }) => versionOf(world),
   'GET /cluster/status': status,
@@ -209,9 +192,6 @@ export const clusterHandlers: Handlers = {
   'GET /cluster/options': options,
   'PUT /cluster/options': setOptions,
   'GET /cluster/bulk-action/guest': index('start', 'shutdown', 'suspend', 'migrate'),
-  'GET /cluster/mapping/usb': ({ world }) => world.mappings.usb,
-  'GET /cluster/mapping/pci': pciMappings,
-  'GET /cluster/mapping/dir': () => [],
 }
 
 export function versionOf(world: World): Row {

@@ -193,7 +193,7 @@ async function fetchFile(
 async function urlMetadata(call: ApiCall): Promise<Row> {
   const url = call.needed('url')
   const host = /^https?:\/\/([^/]+)/.exec(url)?.[1] ?? ''
-  const node = [...call.world.nodes.values()].find(
+  const node = [...call.world.outer.nodes.values()].find(
     (other) =>
       host === `${other.ip}:8006` || (host.endsWith(':8006') && hasLiveAddress(other, host.replace(':8006', ''))),
   )

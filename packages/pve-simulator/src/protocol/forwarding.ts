@@ -1,5 +1,5 @@
 import { hostLookupError, requireResolvableNode } from '../cluster/addresses.ts'
-import { isReinstalled } from '../cluster/reinstall.ts'
+import { isReinstalled } from '../cluster/standalone.ts'
 import { isUp, isServiceRunning, type Node } from '../world/node.ts'
 import type { World } from '../world/world.ts'
 import { ApiError } from './errors.ts'

@@ -4,6 +4,7 @@ import type { Socket } from 'node:net'
 import type { Duplex } from 'node:stream'
 import { gzipSync } from 'node:zlib'
 import { WebSocketServer } from 'ws'
+import { worldSeenBy } from '../cluster/standalone.ts'
 import type { FaultInjector } from '../control/fault-injector.ts'
 import type { RequestLog } from '../control/request-log.ts'
 import { serveVncScreen } from '../screen/rfb.ts'
@@ -124,9 +125,9 @@ export class NodeHttpsListener {
   async #upgrade(request: IncomingMessage, socket: Duplex, head: Buffer): Promise<void> {
     const node = this.#world.nodes.get(this.name)
     if (!node || node.hung || node.frozen.has('pveproxy')) return
-    const result = await handleRequest(this.#world, node, request)
+    const result = await handleRequest(worldSeenBy(this.#world, node), node, request)
     const port = new URL(request.url ?? '', 'https://node').searchParams.get('port')
-    const offer = result.status === 200 ? claimConsole(this.#world, Number(port)) : undefined
+    const offer = result.status === 200 ? claimConsole(worldSeenBy(this.#world, node), Number(port)) : undefined
     if (!offer) return void socket.end(`HTTP/1.1 ${result.status === 200 ? 500 : result.status} refused\r\n\r\n`)
     const { screen, ticket } = offer
     this.#consoles.handleUpgrade(request, socket, head, (console) =>
@@ -150,7 +151,7 @@ export class NodeHttpsListener {
     if (latencyMs > 0) await this.#world.scheduler.delay(latencyMs)
     if (this.#around.disturbances.spoil(this.name, path, response)) return
     if (/^\/(?:pve2|novnc|xtermjs)?\/?(?:\?.*)?$/.test(path)) return page(response)
-    const result = await handleRequest(this.#world, node, request)
+    const result = await handleRequest(worldSeenBy(this.#world, node), node, request)
     this.#around.log.add({
       at,
       node: this.name,

@@ -1,12 +1,15 @@
 import { posix } from 'node:path'
 import { renderCorosyncConf } from '../cluster/corosync-file.ts'
 import { worldEvents } from '../control/world-events.ts'
+import { keepGuestData, writeGuestConfig } from '../guests/config-by-hand.ts'
+import { configLines, renderGuestConfigFile } from '../guests/config-file.ts'
 import { hostsFileOf } from '../handlers/node-system.ts'
 import { authorizedKeysText } from '../shell/root-directory.ts'
 import type { Guest } from '../world/guest.ts'
-import { liveInterfaces, renderInterfacesFile } from '../world/interfaces.ts'
+import { renderInterfacesFile } from '../world/interfaces.ts'
 import type { Node } from '../world/node.ts'
 import { isFileBased, isOnNode, pathOf, type Storage, volumesOn } from '../world/storage.ts'
+import { interfacesPath, interfacesText } from './network-file.ts'
 import { type Session, toText } from './program.ts'
 
 const sharedCorosync = '/etc/pve/corosync.conf'
@@ -16,12 +19,16 @@ const vzdumpConf = '/etc/vzdump.conf'
 const guestUpdatesFlag = '/etc/ssh/steward_guest_updates'
 
 /** Files that mean nothing to the world, such as backup copies. */
-const plainFiles = new WeakMap<Node, Map<string, string>>()
+const plainFiles = new WeakMap<Node, Map<string, string>[]>()
 
 function plainFilesOf(node: Node): Map<string, string> {
-  const files = plainFiles.get(node) ?? new Map([['/root/notes.txt', 'This node is simulated.\n']])
-  plainFiles.set(node, files)
-  return files
+  const byInstallation = plainFiles.get(node) ?? []
+  plainFiles.set(node, byInstallation)
+  return (byInstallation[node.installations] ??= new Map([
+    ['/root/notes.txt', 'This node is simulated.\n'],
+    ['/etc/subuid', 'root:100000:65536\n'],
+    ['/etc/subgid', 'root:100000:65536\n'],
+  ]))
 }
 
 export const absolutePath = (path: string): string => posix.resolve('/root', path)
@@ -41,7 +48,8 @@ export function listFiles(session: Session): Map<string, string> {
   const files = new Map([
     ['/etc/fstab', node.hardware.fstab],
     ['/etc/hosts', hostsFileOf(world, node)],
-    ['/etc/network/interfaces', toText(renderInterfacesFile(liveInterfaces(node), node.networkByPve))],
+    [interfacesPath, interfacesText(node)],
+    ['/etc/pve/local/config', toText(configLines(node.config))],
     ['/var/log/apt/term.log', toText(node.upgrade?.log ?? [])],
     ['/sys/class/hwmon/hwmon0/name', 'coretemp\n'],
     ['/sys/class/hwmon/hwmon0/temp1_input', `${38_000 + Math.round(node.load * 100) * 400}\n`],
@@ -59,8 +67,7 @@ export function listFiles(session: Session): Map<string, string> {
   }
   for (const name of world.foldersOf(node)) {
     files.set(`/etc/pve/nodes/${name}/config`, '')
-    for (const guest of world.guestsOn(name))
-      files.set(configPath(guest, name), toText(Object.entries(guest.config).map(([key, value]) => `${key}: ${value}`)))
+    for (const guest of world.guestsOn(name)) files.set(configPath(guest, name), renderGuestConfigFile(guest))
   }
   for (const storage of fileStorages(session))
     for (const { name, content, text } of volumesOn(storage, node.name))
@@ -95,7 +102,10 @@ export async function writeFile(session: Session, given: string, text: string): 
   requireWritable(session, path)
   // After a repair without quorum, the cluster's file only catches up with the nodes' own.
   const corosyncEvent = world.cluster?.sharedVersion === undefined ? 'corosync-write' : 'corosync-write-alone'
-  if (path === sharedCorosync) await worldEvents[corosyncEvent]?.(world, { text })
+  const [, owner = '', folder, vmid] = /^\/etc\/pve\/nodes\/([^/]+)\/(qemu-server|lxc)\/(\d+)\.conf$/.exec(path) ?? []
+  if (world.foldersOf(node).has(owner))
+    writeGuestConfig(world, { vmid: Number(vmid), node: owner, type: folder === 'lxc' ? 'lxc' : 'qemu' }, text)
+  else if (path === sharedCorosync) await worldEvents[corosyncEvent]?.(world, { text })
   else if (path === localCorosync) node.corosyncFile = text === renderCorosyncConf(world) ? undefined : text
   else if (path === guestUpdatesFlag) node.guestUpdates = true
   else if (path === vzdumpConf)
@@ -144,6 +154,8 @@ export async function moveFile(session: Session, from: string, to: string): Prom
   const target = guest && [...world.foldersOf(node)].find((name) => configPath(guest, name) === to)
   if (!guest || target === undefined) {
     await writeFile(session, to, text)
+    requireWritable(session, from)
+    if (guest) keepGuestData(world, guest)
     return removeFile(session, from)
   }
   requireWritable(session, to)

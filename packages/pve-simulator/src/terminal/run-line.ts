@@ -1,25 +1,45 @@
 import type { ProgramResult } from '../shell/programs.ts'
 import { filePrograms } from './file-programs.ts'
 import { expandGlob, listFiles, writeFile } from './files.ts'
-import type { Session } from './program.ts'
+import type { Programs, Session } from './program.ts'
 import { pveTools } from './pve-tools.ts'
 import { storagePrograms } from './storage-programs.ts'
+import { parseLine, type Command, type CommandList } from './syntax.ts'
 import { systemPrograms } from './system-programs.ts'
 import { textPrograms } from './text-programs.ts'
 
+const launchers: Programs = {
+  'sh -c': ([line = ''], session) => runLine(session, line, session.input),
+  'systemd-run -p': ([_property, ...words], { world, node }) => {
+    // Nobody sees how a unit ends.
+    runProgram({ world, node }, words, '').catch(() => undefined)
+    return `Running as unit: run-u${world.seconds() % 1000}.service\n`
+  },
+}
+
 const programs = new Map(
-  Object.entries({ ...filePrograms, ...textPrograms, ...systemPrograms, ...storagePrograms, ...pveTools }),
+  Object.entries({
+    ...filePrograms,
+    ...textPrograms,
+    ...systemPrograms,
+    ...storagePrograms,
+    ...pveTools,
+    ...launchers,
+  }),
 )
 
 export const programNames: readonly string[] = [...new Set([...programs.keys()].map((name) => name.replace(/ .*/, '')))]
 
-const tokens = /&&|\|\||>>|[|;>]|(?:'[^']*'|"[^"]*"|\\.|[^\s'"\\&|;>])+|\S/g
+const maxLoopOutput = 65_536
 const wordParts = /'[^']*'|"[^"]*"|\\.|[^'"\\]+/g
 
 /** The shell has no network to download this script, and simulated nodes accept Steward's key without it. */
 const sshInstallation = /^\(cd .* && sh ssh-access\.sh( --guest-updates)?\)$/
 
-/** Runs a line with the syntax that Steward's commands use: quotes, `"$(…)"`, `*`, pipes, `&&`, `||`, `;`, `>` and `>>`. */
+/**
+ * Runs a line with the syntax that Steward's commands use: quotes, `"$(…)"`, `*`, pipes, `&&`, `||`, `;`, `>`, `>>`,
+ * `{ …; }`, `if` and `while`.
+ */
 export async function runLine(session: Session, line: string, input = ''): Promise<ProgramResult> {
   if (line.startsWith('#')) return { status: 0, output: '' }
   const installation = sshInstallation.exec(line)
@@ -27,15 +47,21 @@ export async function runLine(session: Session, line: string, input = ''): Promi
     session.node.guestUpdates ||= installation[1] !== undefined
     return { status: 0, output: "Simulated nodes already accept Steward's key. Now test the connection in Steward.\n" }
   }
-  const all = line.match(tokens) ?? []
-  const stray = all.find((token) => /^['"\\&]$/.test(token))
-  if (stray !== undefined) return { status: 2, output: `bash: syntax error near ${stray}\n` }
+  try {
+    return await runList(session, parseLine(line), input)
+  } catch (error) {
+    if (!(error instanceof SyntaxError)) throw error
+    return { status: 2, output: `bash: ${error.message}\n` }
+  }
+}
+
+async function runList(session: Session, list: CommandList, input: string): Promise<ProgramResult> {
   let status = 0
   let output = ''
-  for (const { after, part } of splitAt(all, ['&&', '||', ';'])) {
-    if (part.length === 0 || (after === '&&' && status !== 0) || (after === '||' && status === 0)) continue
+  for (const { after, pipeline } of list) {
+    if ((after === '&&' && status !== 0) || (after === '||' && status === 0)) continue
     let piped = input
-    for (const { part: command } of splitAt(part, ['|'])) {
+    for (const command of pipeline) {
       const result = await runCommand(session, command, piped)
       status = result.status
       // The output of a failed program stands for its standard error, which bypasses pipes.
@@ -56,7 +82,21 @@ function splitAt(all: readonly string[], operators: readonly string[]): { after:
   return parts
 }
 
-async function runCommand(session: Session, command: readonly string[], input: string): Promise<ProgramResult> {
+async function runCommand(session: Session, command: Command, input: string): Promise<ProgramResult> {
+  if (command.kind === 'simple') return runSimpleCommand(session, command.words, input)
+  if (command.kind === 'group') return runList(session, command.body, input)
+  let result = { status: 0, output: '' }
+  while ((await runList(session, command.condition, input)).status === 0) {
+    const { status, output } = await runList(session, command.body, input)
+    result = { status, output: (result.output + output).slice(-maxLoopOutput) }
+    if (command.kind === 'if') break
+    // A loop that never ends must not block the simulator.
+    await session.world.scheduler.sleep(0.1)
+  }
+  return result
+}
+
+async function runSimpleCommand(session: Session, command: readonly string[], input: string): Promise<ProgramResult> {
   const [call, redirection] = splitAt(command, ['>', '>>'])
   const expanded = await expand(session, call?.part ?? [])
   const words = expanded.slice(expanded.findIndex((word) => !/^\w+=/.test(word)))
@@ -87,6 +127,9 @@ async function expand(session: Session, raw: readonly string[]): Promise<string[
     let word = ''
     for (const part of token.match(wordParts) ?? []) {
       const inner = /^"\$\((.*)\)"$/.exec(part)?.[1]
+      const required = /^"\$\{(\w+):\?\}"$/.exec(part)?.[1]
+      // This shell has no variables.
+      if (required !== undefined) throw new SyntaxError(`${required}: parameter null or not set`)
       if (inner !== undefined) word += (await runLine(session, inner)).output.trimEnd()
       else word += /^['"]/.test(part) ? part.slice(1, -1) : part.replace(/^\\/, '')
     }

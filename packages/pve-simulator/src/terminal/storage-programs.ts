@@ -1,6 +1,7 @@
 import { diskPrograms, mountFileSystems } from '../disks/programs.ts'
 import { isOnNode, pathOf, type Storage, totalBytesOn, usedBytesOn, volumesOn } from '../world/storage.ts'
 import { asOverSsh, listing } from './api.ts'
+import { mountPrograms } from './mount-programs.ts'
 import { gigabytes, type Programs, type Session, table, toText, withoutEffect } from './program.ts'
 
 function mountAt(path: string, session: Session): string {
@@ -33,6 +34,7 @@ const shares = ['nfs', 'cifs']
 
 export const storagePrograms: Programs = {
   ...diskPrograms,
+  ...mountPrograms,
   df: (args, session) =>
     table([
       usageHead,

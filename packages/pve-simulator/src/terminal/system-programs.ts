@@ -8,6 +8,8 @@ import { installUpdates } from '../world/packages.ts'
 import { shrinkDirectory } from '../world/space.ts'
 import type { World } from '../world/world.ts'
 import { asOverSsh, callApi, listing, readRows, tool } from './api.ts'
+import { readFile, removeFile, writeFile } from './files.ts'
+import { applyInterfacesText, interfacesPath, interfacesText } from './network-file.ts'
 import {
   cellText,
   gigabytes,
@@ -15,6 +17,7 @@ import {
   type Program,
   type Programs,
   table,
+  toLines,
   toText,
   valueAfter,
   withoutEffect,
@@ -70,6 +73,37 @@ const ip: Program = (args, session) => {
   return args.includes('route')
     ? table(rows.filter(({ gateway }) => gateway).map(({ gateway, iface }) => ['default via', gateway, 'dev', iface]))
     : table(rows.map(({ iface, active, cidr }) => [iface, active ? 'UP' : 'DOWN', cidr ?? '']))
+}
+
+const ifreload: Program = async (args, session) => {
+  const text = readFile(session, interfacesPath)
+  if (text === interfacesText(session.node)) return ''
+  if (!applyInterfacesText(session, text)) return withoutEffect(args, session)
+  // From now on the file follows the node's interfaces again.
+  await removeFile(session, interfacesPath)
+  return ''
+}
+
+const usermod: Program = async (args, session) => {
+  const ranges = [...args.join(' ').matchAll(/--add-(sub[ug]id)s (\d+)-(\d+)/g)]
+  if (ranges.length === 0) return withoutEffect(args, session)
+  for (const [, file, first, last] of ranges) {
+    const lines = new Set(toLines(readFile(session, `/etc/${file}`)))
+    lines.add(`${args.at(-1)}:${first}:${Number(last) - Number(first) + 1}`)
+    await writeFile(session, `/etc/${file}`, toText([...lines]))
+  }
+  return ''
+}
+
+/** It ignores the world's speed, because Steward counts the same seconds. A script ends here if its node goes down. */
+const sleep: Program = ([seconds], { world: { scheduler }, node }) => {
+  if (!(Number(seconds) >= 0)) throw new Error(`invalid time interval '${seconds ?? ''}'`)
+  const { bootedAt } = node
+  return new Promise((resolve) => {
+    scheduler.after(Number(seconds) * scheduler.speed, () => {
+      if (node.power === 'on' && node.bootedAt === bootedAt) resolve('')
+    })
+  })
 }
 
 const reboot = tool('POST ~/status', [], { command: 'reboot' })
@@ -133,6 +167,10 @@ export const systemPrograms: Programs = {
     if (!liveInterfaces(node).some(({ iface }) => iface === name)) throw new Error('no device matches name')
     return ''
   },
+  ifreload,
+  usermod,
+  sleep,
+  true: () => '',
   ifup([name], { node }) {
     const row = liveInterfaces(node).find(({ iface }) => iface === name)
     if (!row) throw new Error(`cannot find interface ${name}`)
@@ -144,7 +182,6 @@ export const systemPrograms: Programs = {
   '/usr/local/sbin/steward-dispatch': () => ({ status: 1, output: 'In the simulation, this only runs over SSH.\n' }),
   'apt install': withoutEffect,
   'apt-mark': withoutEffect,
-  ifreload: withoutEffect,
   'ssh-copy-id': withoutEffect,
   'pve-network-interface-pinning': withoutEffect,
 }

@@ -1,6 +1,7 @@
 import { makeFirewallFile } from '../firewall/file.ts'
 import { updateMembershipNow, applyVoteChange } from '../cluster/membership.ts'
 import { privilegeRegistry } from '../protocol/formats.ts'
+import { Scheduler } from '../sim/scheduler.ts'
 import { publishNodeMetrics, publishTasks, startStatistics } from '../stats/publish.ts'
 import { demoAcl, demoUsers } from './accounts.ts'
 import { makeCeph } from './ceph.ts'
@@ -18,7 +19,7 @@ export interface WorldOptions {
 }
 
 export function buildWorld(description: WorldDescription, options: WorldOptions): World {
-  const world = new World(options.scenario, options.pve, options.speed, description.beginsAt)
+  const world = new World(options.scenario, options.pve, new Scheduler(options.speed, description.beginsAt))
   privilegeRegistry.isKnown = (name) => world.access.isPrivilege(name)
   addCluster(world, description)
   addStorages(world, description)

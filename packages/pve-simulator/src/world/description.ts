@@ -59,15 +59,8 @@ const Vnet = z.strictObject({
 })
 export type VnetDescription = ReadonlyInferred<typeof Vnet>
 
-const Mappings = z.record(
-  z.enum(['usb', 'pci']),
-  z.array(
-    z.strictObject({
-      id: z.string(),
-      map: z.array(z.string()),
-    }),
-  ),
-)
+const MappingList = z.array(z.strictObject({ id: z.string(), map: z.array(z.string()) }))
+const Mappings = z.strictObject({ usb: MappingList, pci: MappingList, dir: MappingList.exactOptional() })
 export type MappingsDescription = ReadonlyInferred<typeof Mappings>
 
 const Volume = z.strictObject({
@@ -400,7 +393,7 @@ export const World = z.strictObject({
   replications: z.array(Replication).exactOptional(),
   /** By `datacenter`, `node/NAME` or `guest/VMID`. */
   firewalls: z.record(z.string(), FirewallFile).exactOptional(),
-  /** Mappings of devices. */
+  /** Mappings of devices and directories. */
   mappings: Mappings.exactOptional(),
   /** The name of a reverse proxy in front of all nodes. */
   proxy: z.string().exactOptional(),

@@ -3,7 +3,7 @@ import { AccessStore } from '../access/store.ts'
 import type { FirewallFile } from '../firewall/file.ts'
 import type { Matcher, Webhook } from '../notifications/matcher.ts'
 import { serverError } from '../protocol/errors.ts'
-import { Scheduler } from '../sim/scheduler.ts'
+import type { Scheduler } from '../sim/scheduler.ts'
 import { TaskStore } from '../tasks/store.ts'
 import type { VendorFault } from '../vendors/faults.ts'
 import type { Ceph } from './ceph.ts'
@@ -90,6 +90,8 @@ export class World {
    * images.
    */
   older: string | undefined
+  /** The world with all nodes. It is another one only for a reinstalled member (cluster/standalone.ts). */
+  readonly outer: World
   readonly scheduler: Scheduler
   readonly access: AccessStore
   readonly permissions: Permissions
@@ -145,13 +147,18 @@ export class World {
   onNodeChange: (node: Node) => void = () => {}
   #byNode: { version: number; guests: Map<string, Guest[]> } = { version: -1, guests: new Map() }
 
-  constructor(scenario: string, pve: PveVersion, speed: number, beginsAt?: number) {
+  /** A world within another one shares its clock and its tasks. */
+  constructor(scenario: string, pve: PveVersion, within: Scheduler | World) {
     this.scenario = scenario
     this.pve = pve
-    this.scheduler = new Scheduler(speed, beginsAt)
+    this.outer = within instanceof World ? within : this
+    this.scheduler = within instanceof World ? within.scheduler : within
     this.access = new AccessStore(pve)
     this.permissions = new Permissions(this.access)
-    this.tasks = new TaskStore(this.scheduler, (name) => this.nodes.get(name)?.bootedAt ?? this.scheduler.now())
+    this.tasks =
+      within instanceof World
+        ? within.tasks
+        : new TaskStore(this.scheduler, (name) => this.nodes.get(name)?.bootedAt ?? this.scheduler.now())
   }
 
   now(): number {
