@@ -1,6 +1,7 @@
 import type { RunbookId } from '@steward/contracts'
 import { expect, test } from 'vitest'
 import { backedUp, label, saved, update, working } from './guest-update/testing/situations.ts'
+import { singleNode } from './rebuild/testing/situations.ts'
 import { savePointDescription, savePointNameAt } from './shared/save-point-name.ts'
 import {
   archive,
@@ -49,6 +50,13 @@ const planOf = (id: RunbookId, situation: Situation) => ({
       expect(declared).toEqual(expected)
     })
   },
+})
+
+planOf('node-rebuild', singleNode).declares({
+  confirm: node,
+  data: 'none',
+  needs: ['Sys.Modify /'],
+  effects: ['relies-on-backup null', 'starts-guest 101', 'takes-space alder/fast'],
 })
 
 planOf('guest-delete', { input: { vmid }, guest: stopped }).declares({

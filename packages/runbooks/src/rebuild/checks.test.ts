@@ -13,6 +13,7 @@ import {
   node,
   onNewNode,
   singleNode,
+  uplink,
   survivor,
   unplugged,
   withNetwork,
@@ -60,6 +61,18 @@ testChecks('node-rebuild', member, [
   ['a replica is newer than the backup', replicaOf(now - 60), 'rebuild.replica'],
   ['the user prefers the backup', { ...replicaOf(now - 60), input: { archives: [backup(18).volid] } }, null],
   ['a replica is older', replicaOf(backup(17).takenAt), null],
+])
+
+const withMtu = formerly({
+  answers: {
+    'GET /nodes/{node}/network': [
+      { iface: 'eno1', type: 'eth' },
+      { ...uplink, mtu: 1400 },
+    ],
+  },
+})
+testGuard('node-rebuild', 'network-save-vmbr0', combine(member, withMtu), [
+  ['it was joined by hand', { alder: { online: true } }, 'cluster.member'],
 ])
 
 testGuard('node-rebuild', 'cluster-join-alder', member, [

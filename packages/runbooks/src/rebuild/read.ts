@@ -18,7 +18,7 @@ import { readFirewallPlan, type FirewallPlan } from './settings/firewall.ts'
 import { readJobPlan, type JobPlan } from './settings/jobs.ts'
 import { readSystemPlan, type SystemPlan } from './settings/system.ts'
 import { readStoragePlans, type StoragePlan, type SurveyedStorage } from './storages/read.ts'
-import { nameOfSource, presenceOf, type Source } from './storages/sources.ts'
+import { nameOfSource, poolsIn, presenceOf, type Source } from './storages/sources.ts'
 
 /** The difference between the saved settings and the node, so a second rebuild does what the first has left. */
 export type Work = {
@@ -76,6 +76,10 @@ async function readWork(context: Context): Promise<{ work: Work; checks: StoredC
   const needed = [
     ...storages.plan.flatMap(({ source, isUsable }) => (isUsable ? source : [])),
     ...guests.flatMap(({ sources }) => sources),
+    // A pool without a storage may hold the node's own files, and no former file would remind the user of it.
+    ...poolsIn(saved).filter(
+      (pool) => !storages.plan.some(({ source }) => nameOfSource(source) === nameOfSource(pool)),
+    ),
   ]
   // A mount point may lie below another.
   const sources = [

@@ -47,7 +47,14 @@ function stepsOf(input: RebuildInput, { work, rejoin, saved }: Readings, known: 
   // An undo would remove restored guests, and with them the surviving volumes that they have been given.
   const undo = { notPossible: say('rebuild.no-undo') }
   return Object.entries(stages).flatMap(([stage, steps]) =>
-    steps.map((step) => ({ ...step, id: `${stage}-${step.id}`, ...(step.act && { undo }) })),
+    steps.map((step) => ({
+      ...step,
+      id: `${stage}-${step.id}`,
+      ...(step.act && { undo }),
+      ...(step.confirmation && {
+        confirmation: { ...step.confirmation, since: `${stage}-${step.confirmation.since}` },
+      }),
+    })),
   )
 }
 

@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest'
+import { assert, expect, test } from 'vitest'
 import { describeManualAct } from '../channel/manual-step.ts'
 import { firewallOf } from '../firewall/testing/situation.ts'
 import { disk, otherIdentity } from '../testing/samples.ts'
@@ -13,6 +13,7 @@ import {
   member,
   node,
   printCards,
+  printMounts,
   singleNode,
   summaryIn,
   survivor,
@@ -25,7 +26,9 @@ async function actsIn(stages: string, ...situations: Situation[]) {
   const steps = await plannedSteps('node-rebuild', combine(...situations))
   return steps.flatMap(({ id, act }) => {
     if (!act || !new RegExp(`^(${stages})`).test(id)) return []
-    return act.kind === 'pve' ? formatCall(act) : describeManualAct(act).commands.map((command) => command.line)
+    return act.kind === 'pve'
+      ? formatCall(act)
+      : describeManualAct(act).commands.flatMap((command) => (command.kind === 'node' ? command.line : command.lines))
   })
 }
 
@@ -44,6 +47,18 @@ test('mounts by UUID, imports pools, and guards a directory against a missing di
   ])
 })
 
+test('a pool without a storage is imported too', async () => {
+  const former = formerly({ outputs: { 'findmnt --ascii': printMounts('/tank tank zfs') } })
+  expect(await actsIn('storages-mount', singleNode, former)).toEqual([expect.stringContaining('zpool import -f tank')])
+})
+
+test('backups are searched for a guest that has lost one of its disks and has no known backup', async () => {
+  const former = formerly({ config: { scsi1: survivor }, guest: { backups: [] } })
+  expect((await plannedSteps('node-rebuild', combine(singleNode, former))).map(({ id }) => id)).toContain(
+    'backups-search-101',
+  )
+})
+
 test('a restore never gets a surviving volume or directory', async () => {
   const config = { rootfs: `${disk},size=8G`, mp0: `${survivor},mp=/data,size=4T`, mp1: '/mnt/data/films,mp=/films' }
   expect(await actsIn('backups', singleNode, formerly({ guest: { kind: 'lxc' }, config }))).toEqual([
@@ -57,7 +72,9 @@ test('a configuration is written with its snapshots and passwords, which the run
   const situation = combine(singleNode, formerly({ config, sections: '\n[before]\nonboot: 1\n' }))
   expect(JSON.stringify((await planIn('node-rebuild', situation)).plan)).not.toContain('ecret')
   const [line] = await actsIn('guests', situation)
-  const filled = withSavedConfigs(line, await readerFor(situation).node.savedSettings(node))
+  const saved = await readerFor(situation).node.savedSettings(node)
+  assert(line && saved)
+  const filled = withSavedConfigs(line, saved)
   expect(filled).toMatch(/^\{ test -e (\S+101.conf) \|\| printf %b '.*' > \1; \}/)
   expect(filled).toContain(String.raw`memory: 1024\ncipassword: it\0342\0200\0231s $ecret\n\n[before]\nonboot: 1\n'`)
 })
@@ -103,6 +120,19 @@ test('nothing refers to the VMID of a lost guest', async () => {
 const withRules = formerly({
   config: { onboot: '1' },
   answers: firewallOf('datacenter', { rules: 'IN ACCEPT -i eno1\nIN SMB(DROP)' }),
+})
+
+test.each([
+  [[node], undefined],
+  [[], 'firewall-trial'],
+])('the user confirms the firewall unless Steward can test it on %j', async (nodes, since) => {
+  const steps = await plannedSteps(
+    'node-rebuild',
+    combine(singleNode, withRules, { 'firewall.connectableNodes': nodes }),
+  )
+  expect(steps.filter(({ id }) => id === 'firewall-keep').map(({ confirmation }) => confirmation?.since)).toEqual([
+    since,
+  ])
 })
 
 test('guests start after the firewall’s trial, and a second rebuild adds only the missing rules', async () => {
@@ -187,13 +217,18 @@ test('the installer’s bridge releases its card for a bond, under the rollback 
   ])
 })
 
+test('a network that an earlier rebuild has applied still needs its confirmation', async () => {
+  const marked = { 'GET /nodes/{node}/config': { description: 'steward-network-unconfirmed\n' } }
+  expect(await actsIn('network-keep', singleNode, marked)).toEqual(['PUT /nodes/alder/config delete=description'])
+})
+
 test('new hardware keeps the card and the address from the installer', async () => {
   const present = combine(
     installed({ [ipAddress]: printCards({ nic0: 7 }) }),
     withNetwork(['nic0'], { cidr: '192.0.2.9/24' }),
   )
   expect(await actsIn('network', singleNode, present)).toEqual([])
-  expect((await summaryIn(singleNode, present)).todo[0].key).toBe('rebuild.todo-address')
+  expect((await summaryIn(singleNode, present)).todo[0]?.key).toBe('rebuild.todo-address')
 })
 
 test('former boot and mount files are compared, without what belongs to the former boot disk', async () => {

@@ -53,6 +53,8 @@ export type Candidate = SavedGuest & {
   /** A running guest on another node with its name, which may be a copy with new MAC addresses. */
   namesake: Listed | null
   isVmidTaken: boolean
+  /** A failed restore has left an empty VM under its VMID. */
+  hasRemnant: boolean
 }
 
 /** A cluster also has the guests that were created after the settings were saved. */
@@ -88,14 +90,20 @@ async function readFormerGuests(context: Context, listed: readonly Listed[]) {
 const rawLinesOf = (values: ConfigValues | null | undefined): ConfigValues =>
   Object.fromEntries(Object.entries(values ?? {}).filter(([key]) => key.startsWith('lxc.')))
 
+/** A VM that somebody has created has at least a UUID. */
+const isEmptyVm = ({ kind, values, isRunning }: Listed): boolean =>
+  kind === 'qemu' && !isRunning && values !== null && Object.keys(values).every((key) => key === 'memory')
+
 export async function readCandidates(context: Context): Promise<Candidate[]> {
   const { node, saved, pve, report, isMember, isJoining } = context
   const names = isMember ? saved.guests.map(({ name }) => name) : []
-  const listed = (await readListedGuests(pve, names)).map((guest) => {
+  const all = (await readListedGuests(pve, names)).map((guest) => {
     if (guest.node !== node || isJoining) return guest
     const file = report.files[guestConfigPath(guest)]
     return { ...guest, values: file === undefined ? null : parseConfig(file) }
   })
+  const remnants = all.filter((guest) => guest.node === node && isEmptyVm(guest))
+  const listed = all.filter((guest) => !remnants.includes(guest))
   const guests = await readFormerGuests(context, listed)
   const isSame = ({ former, kind }: (typeof guests)[number], { values, ...other }: Listed) =>
     kind === other.kind && former && values && isSameGuest(former, values)
@@ -111,6 +119,7 @@ export async function readCandidates(context: Context): Promise<Candidate[]> {
       own,
       copy: copies.find((other) => other !== own) ?? null,
       namesake: strangers.find((other) => other.name === guest.name && other.isRunning && other !== own) ?? null,
+      hasRemnant: remnants.some(({ vmid }) => vmid === guest.vmid),
       isVmidTaken: own === null && listed.some(({ vmid }) => vmid === guest.vmid),
     }
   })

@@ -19,13 +19,19 @@ const maxConfigsLength = 24_000
 const isWritten = ({ way, isListed }: GuestPlan): boolean => way === 'disks' && !isListed
 /** A restore over the guest would delete the volumes that it still has, so its VMID is freed instead. */
 const isSetAside = ({ restore, isListed }: GuestPlan): boolean => restore !== null && isListed
+const isMoved = (guest: GuestPlan): boolean => isSetAside(guest) || guest.replacesRemnant
 
 function commandsOf(node: string, guest: GuestPlan, savedAt: number): string[] {
   const file = guestConfigPath(guest).replace('/etc/pve/', `/etc/pve/nodes/${node}/`)
   const copy = `/var/backups/steward-${savedAt}-${guest.vmid}.conf`
-  if (isWritten(guest)) return [unless(['test', '-e', file], `${printSavedConfig(guest.formerVmid)} > ${file}`)]
+  const hasSettings = ['grep', '-qvE', '^(memory:|$)', file]
+  const clearing = guest.replacesRemnant
+    ? [unless(['test', '!', '-e', file], unless(hasSettings, `mv ${file} ${copy}.empty`))]
+    : []
+  if (isWritten(guest))
+    return [...clearing, unless(['test', '-e', file], `${printSavedConfig(guest.formerVmid)} > ${file}`)]
   // Once the copy exists, the file is that of the restored guest.
-  return isSetAside(guest) ? [unless(['test', '-e', copy], `mv ${file} ${copy}`)] : []
+  return isSetAside(guest) ? [unless(['test', '-e', copy], `mv ${file} ${copy}`)] : clearing
 }
 
 /** The plan of a joining node is made from its guests' last known configurations. */
@@ -59,7 +65,7 @@ function inGroups(guests: readonly GuestPlan[]): GuestPlan[][] {
 /** No API call creates a guest with its snapshots and raw lines, or a container on an existing volume. */
 export function configSteps(place: Place, all: readonly GuestPlan[], savedAt: number): Step[] {
   const { node } = place
-  const affected = all.filter((guest) => isWritten(guest) || isSetAside(guest) || guest.idRanges.length > 0)
+  const affected = all.filter((guest) => isWritten(guest) || isMoved(guest) || guest.idRanges.length > 0)
   return inGroups(affected).map((guests, index): Step => {
     const receipt = `rebuild-guests-${index + 1}`
     const ranges = [...new Set(guests.flatMap(({ idRanges }) => idRanges))]
@@ -68,7 +74,7 @@ export function configSteps(place: Place, all: readonly GuestPlan[], savedAt: nu
       ...guests.flatMap((guest) => commandsOf(node, guest, savedAt)),
       receiptCommand(receipt),
     ]
-    const says = guests.some(isSetAside) ? 'aside' : guests.some(isWritten) ? 'write' : 'ids'
+    const says = guests.some(isMoved) ? 'aside' : guests.some(isWritten) ? 'write' : 'ids'
     return {
       id: `configs-${index + 1}`,
       title: say('rebuild.step-configs', { names: listNames(guests.map(({ name }) => name)) }),

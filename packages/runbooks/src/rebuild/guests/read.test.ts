@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest'
+import { assert, expect, test } from 'vitest'
 import { firewallOf } from '../../firewall/testing/situation.ts'
 import { backup, disk, otherIdentity, password } from '../../testing/samples.ts'
 import { combine, type Situation } from '../../testing/situation.ts'
@@ -34,6 +34,7 @@ const withFirewall = formerly({
 
 async function fateIn(...situations: Situation[]) {
   const [guest] = (await summaryIn(...situations)).guests
+  assert(guest)
   const keys = [...guest.notes, ...guest.obstacles].map(({ key }) => key.replace('rebuild.', ''))
   return [guest.way, ...(guest.starts ? ['starts'] : []), ...keys].join(' ')
 }

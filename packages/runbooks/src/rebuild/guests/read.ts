@@ -36,6 +36,9 @@ export type GuestPlan = Outcome &
     identity: ConfigValues
     /** PVE has its configuration on this node, even if its volumes are gone. */
     isListed: boolean
+    replacesRemnant: boolean
+    /** No backup is known that would bring its lost disks back. */
+    lacksBackup: boolean
     configLength: number
     volumes: Record<keyof Volumes, string[]>
     /** CD drives whose images are gone. */
@@ -175,6 +178,8 @@ async function planGuest(context: Context, guest: Candidate, around: Surrounding
     name,
     identity: guestIdentitySettings(former),
     isListed: own?.node === node,
+    replacesRemnant: guest.hasRemnant && !own && returns(decided),
+    lacksBackup: decided.way === 'lost' || (decided.way === 'disks' && !volumes.lost.every(isExcludedFromBackup(kind))),
     configLength: saved.files[guestConfigPath(guest)]?.length ?? 0,
     volumes: { kept: volidsOf(volumes.kept), lost: volidsOf(volumes.lost), missing: volidsOf(volumes.missing) },
     ejects: ejected.map(({ key }) => key),

@@ -1,4 +1,4 @@
-import { isCloudInitVolume, ownerOfVolume, parseDisks } from '@steward/pve-format'
+import { isCloudInitVolume, isSameGuest, ownerOfVolume, parseDisks } from '@steward/pve-format'
 import { restoreStep } from '../../guest/backup/restore.ts'
 import type { PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
@@ -101,7 +101,9 @@ const searchStep = (place: Place, guest: GuestPlan): Step => ({
   act: null,
   async verify(pve) {
     const [backup] = (await searchBackups(pve, place, guest)).backups
-    return backup ? say('rebuild.note-backup-found', { volid: backup.volid }) : findOtherVolumes(pve, place, guest, [])
+    return backup
+      ? say('rebuild.note-backup-found', { volid: backup.volid })
+      : findOtherVolumes(pve, place, guest, guest.way === 'disks' ? guest.volumes.kept : [])
   },
   optional: true,
   waitSec: 0,
@@ -125,9 +127,16 @@ function finishSteps(place: Place, guest: GuestPlan): (Step | false)[] {
 export const survivorSteps = (place: Place, guest: GuestPlan): Step[] =>
   guest.way === 'disks' || guest.way === 'present' ? ofGuest(guest, finishSteps(place, guest)) : []
 
+/** The user may have restored it by hand, after this step had failed. */
+async function isRestored(pve: PveReader, place: Place, guest: GuestPlan): Promise<boolean> {
+  const values = await readOwnConfig(pve, place.node, guest)
+  if (!values || 'lock' in values || !isSameGuest(values, guest.identity)) return false
+  return dataVolumesOf(values).length > 0 && (await checkStep(place, guest).verify(pve, null)) === null
+}
+
 export function restoreSteps(place: Place, guest: GuestPlan): Step[] {
   const { restore, vmid, name } = guest
-  if (!restore) return ofGuest(guest, [guest.way === 'lost' && searchStep(place, guest)])
+  if (!restore) return ofGuest(guest, [guest.lacksBackup && searchStep(place, guest)])
   const archive = text`${output(`backups-choose-${vmid}`, 'volume', hasName(restore.backup) ? restore.backup.volid : undefined)}`
   const step = restoreStep(stoppedGuest(place.node, guest), archive, {
     contents: { ...restore, hasFolders: false, isForRoot: true },
@@ -135,7 +144,7 @@ export function restoreSteps(place: Place, guest: GuestPlan): Step[] {
   })
   return ofGuest(guest, [
     chooseStep(place, guest, restore),
-    { ...step, title: say('rebuild.step-restore', { name }) },
+    { ...step, title: say('rebuild.step-restore', { name }), isAlreadyDone: (pve) => isRestored(pve, place, guest) },
     ...finishSteps(place, guest),
   ])
 }

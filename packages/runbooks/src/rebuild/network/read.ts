@@ -15,6 +15,7 @@ import { listNames } from '../../shared/list-names.ts'
 import { connectionInterfaces, findInterface, type NetworkReadings } from '../../shared/node/network.ts'
 import { nullIfRefused, type Context, type Part } from '../context.ts'
 import { cardsIn, matchCards, renamed, type CardNames } from './cards.ts'
+import { marker } from './marker.ts'
 
 export type NetworkPlan = {
   present: NetworkReadings
@@ -126,6 +127,9 @@ export async function readNetworkPlan(context: Context): Promise<Part<NetworkPla
   const needed = isPossible ? withPortsReleased(changesTo(wanted, present)) : null
   const changes = (isRestored && needed) || []
   const hasPending = isRestored && present.changes !== null
+  const nodeNotes = (await installation.get('/nodes/{node}/config', { node })).description ?? ''
+  // The timer of an earlier rebuild may still be running, and would take the network back in the middle of this one.
+  const isUnsettled = hasPending || (isRestored && nodeNotes.includes(marker))
   const after = { interfaces: interfacesAfter({ present, changes }) }
   const isUsed = (card: string) => former.interfaces.some(({ ports, device }) => [...ports, device].includes(card))
   const gone = Object.keys(cards).filter((name) => cards[name] === null && isUsed(name))
@@ -135,14 +139,14 @@ export async function readNetworkPlan(context: Context): Promise<Part<NetworkPla
       present,
       cards,
       changes,
-      applies: changes.length > 0 || hasPending,
+      applies: changes.length > 0 || isUnsettled,
       needsTimer:
-        hasPending ||
+        isUnsettled ||
         changes.some(({ name, to }) => uplink.includes(name) || (to?.settings['cidr'] ?? to?.settings['cidr6'])),
       missingBridges: former.interfaces.flatMap(({ name, type }) =>
         /bridge/i.test(type) && !findInterface(name, after) ? name : [],
       ),
-      nodeNotes: (await installation.get('/nodes/{node}/config', { node })).description ?? '',
+      nodeNotes,
     },
     checks: listChecks(
       interfaceChangeChecks(node, changes, present).filter(({ level }) => level !== 'ok'),

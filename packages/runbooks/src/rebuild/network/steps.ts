@@ -9,13 +9,12 @@ import { findInterface, reloadNetwork } from '../../shared/node/network.ts'
 import { redirectStep } from '../../shared/redirect-step.ts'
 import { receiptCommand, shellLine } from '../../shell-words.ts'
 import type { Step } from '../../step.ts'
+import { marker } from './marker.ts'
 import { lastChanges, type NetworkPlan } from './read.ts'
 
 const file = '/etc/network/interfaces'
 const copy = `${file}.before-rebuild`
 const rollBack = [`cp ${copy} ${file}`, 'ifreload -a']
-/** A new installation has no SSH access, so the timer looks for a line in the node's notes, which the API can remove. */
-const marker = 'steward-network-unconfirmed'
 /** Leaves time for a confirmation in the last second to reach the node. */
 const timerSec = rollbackAfterSec + 15
 
@@ -78,7 +77,7 @@ function keepStep({ node, notes, isApplied }: Trial): Step {
     confirmation: {
       says: say('network.keep-ask', { node }),
       withinSec: rollbackAfterSec,
-      since: 'network-apply',
+      since: 'apply',
       unreachable: say('network.keep-unreachable', { node }),
       over: async (pve) => ((await isApplied(pve)) ? null : { says: returned, doubtful: false }),
     },
@@ -112,6 +111,22 @@ function applyStep({ node, isApplied }: Trial, { changes, needsTimer }: NetworkP
   }
 }
 
+/** A node that was joined by hand meanwhile has another certificate, so the run would wait for it forever. */
+function beforeJoin(node: string, step: Step): Step {
+  async function joinedCluster(pve: PveReader) {
+    const cluster = await pve.cluster.membership()
+    return cluster?.members.some(({ name, online }) => name === node && online) ? cluster.name : null
+  }
+  return {
+    ...step,
+    isAlreadyDone: async (pve) => (await joinedCluster(pve)) === null && ((await step.isAlreadyDone?.(pve)) ?? false),
+    async guard(pve) {
+      const cluster = await joinedCluster(pve)
+      return cluster === null ? ((await step.guard?.(pve)) ?? null) : say('cluster.member', { node, cluster })
+    },
+  }
+}
+
 export function networkSteps(node: string, plan: NetworkPlan, joining: UnconnectedPve | null): Step[] {
   if (!plan.applies) return []
   const last = lastChanges(plan.changes)
@@ -128,15 +143,15 @@ export function networkSteps(node: string, plan: NetworkPlan, joining: Unconnect
   async function isApplied(pve: PveReader) {
     const now = await pve.node.network(node)
     if (!(await isSaved(pve))) return false
-    // Changes that were already pending are among these.
+    // Changes that were already pending, or applied but not confirmed, are among these.
     const others = plan.present.interfaces.filter(({ name }) => !plan.changes.some((change) => change.name === name))
     const isSame = others.every(({ name, settings }) =>
       Object.entries(settings).every(([key, value]) => findInterface(name, now)?.settings[key] === value),
     )
-    return now.changes === null && (plan.present.changes === null || isSame)
+    return now.changes === null && (isSame || (plan.present.changes === null && plan.changes.length > 0))
   }
   const trial = { node, notes: plan.nodeNotes.replace(marker, '').trim(), isApplied }
   const apply = applyStep(trial, plan)
   const steps = [...saves, ...(plan.needsTimer ? [...timerSteps(trial, joining), apply, keepStep(trial)] : [apply])]
-  return joining ? steps.map((step) => redirectStep(step, { stranger: joining })) : steps
+  return joining ? steps.map((step) => beforeJoin(node, redirectStep(step, { stranger: joining }))) : steps
 }

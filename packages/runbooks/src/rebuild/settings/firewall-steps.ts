@@ -33,8 +33,9 @@ function scopeSteps({ target, config, done }: ScopePlan, isEnabled: boolean): St
   return ofGuest({ vmid: Number(vmid) }, [...steps, compare])
 }
 
-function enableSteps(node: string, { enables }: FirewallPlan): Step[] {
+function enableSteps(node: string, { enables, canTestAccess }: FirewallPlan): Step[] {
   if (enables !== 'trial') return enables ? writeSteps(datacenterTarget, [enabling]) : []
+  if (!canTestAccess) return trialSteps({ online: [node], connectable: [] })
   // After hours of restores the user may be away. These rules have worked before, and Steward tests its own access.
   return trialSteps({ online: [node], connectable: [node] }).map(({ confirmation: _, ...step }) => step)
 }

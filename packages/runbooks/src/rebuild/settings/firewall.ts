@@ -22,6 +22,8 @@ export type ScopePlan = { target: FirewallTarget; config: FirewallConfig; done: 
 export type FirewallPlan = {
   scopes: ScopePlan[]
   enables: 'trial' | 'at-once' | null
+  /** Steward cannot test its access through an address that it knows under no node's name. */
+  canTestAccess: boolean
   isEnabled: boolean
   /** Guests that had a firewall, and would run without it. */
   unprotected: number[]
@@ -131,6 +133,7 @@ export async function readFirewallPlan(
     plan: {
       scopes: [...own, ...scopes],
       enables: enables ? (supportsTrial(model) ? 'trial' : 'at-once') : null,
+      canTestAccess: enables && (await pve.firewall.connectableNodes()).includes(node),
       isEnabled,
       unprotected: wasOn ? [...unread, ...lacking.map(({ target }) => Number(target.values['vmid']))] : [],
     },

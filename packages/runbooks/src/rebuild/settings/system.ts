@@ -6,6 +6,7 @@ import { say } from '../../say.ts'
 import type { Step } from '../../step.ts'
 import { settingsStep } from '../../system/settings-step.ts'
 import { nullIfRefused, type Context, type Part } from '../context.ts'
+import { withoutMarker } from '../network/marker.ts'
 import { additions, listStep, readMissing, type ListChange } from './lists.ts'
 
 type Reader = Pick<PveReader, 'get'>
@@ -19,7 +20,7 @@ const groups = {
   // Certificates need their ACME account first.
   node: {
     read: async (pve: Reader, node: string) =>
-      storableSettingsOf(await pve.get('/nodes/{node}/config', { node }), /^digest$|^acme/),
+      withoutMarker(storableSettingsOf(await pve.get('/nodes/{node}/config', { node }), /^digest$|^acme/)),
     write: (parameters: StoredSettings, node: string) =>
       pveshAct('PUT /nodes/{node}/config', { path: { node }, parameters }),
   },

@@ -33,6 +33,9 @@ function containerSource(saved: Report, kind: 'pool' | 'group', name: string): S
   return name === ofRoot ? { kind: 'boot' } : { kind, name }
 }
 
+export const poolsIn = (saved: Report): Source[] =>
+  mountsIn(saved).flatMap(({ type, source }) => (type === 'zfs' ? containerSource(saved, 'pool', poolOf(source)) : []))
+
 const fstabOf = ({ files }: Report) =>
   (files['/etc/fstab'] ?? '').split('\n').flatMap((line) => {
     const [source = '', path = '', type = '', options = 'defaults'] = line
