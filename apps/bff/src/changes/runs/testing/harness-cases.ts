@@ -10,6 +10,7 @@ import { hardwareCases } from './harness-cases/hardware.ts'
 import { newGuestCases } from './harness-cases/new-guests.ts'
 import { nodeCases } from './harness-cases/nodes.ts'
 import { haCases } from './harness-cases/ha.ts'
+import { rebuildCases } from './harness-cases/rebuild.ts'
 import { remedyCases } from './harness-cases/remedies.ts'
 import { restoreTestCases } from './harness-cases/restore-tests.ts'
 import { settingCases } from './harness-cases/settings.ts'
@@ -32,6 +33,7 @@ export const cases: readonly HarnessCase[] = [
   ...newGuestCases,
   ...nodeCases,
   ...clusterCases,
+  ...rebuildCases,
   ...haCases,
   ...remedyCases,
 ]

@@ -3,11 +3,13 @@ import {
   type RawCall,
   createApi,
   createTransport,
+  readPath,
   signIn,
   type PveApi,
   type PveAuth,
   type PveTransport,
 } from '@steward/pve-client'
+import type { SavedSettings } from '@steward/pve-format'
 import {
   reportSpace,
   commandInput,
@@ -23,7 +25,8 @@ import { createWebClient } from '../../../runtime/web-client.ts'
 import { createUserAccess } from '../../../pve/clusters/user-access.ts'
 import type { ReadingsSource } from '../../../pve/readers/cluster-poller.ts'
 import { readClusterOnce } from '../../../pve/readers/read-once.ts'
-import { systemClock, type Clock } from '../../../runtime/clock.ts'
+import { readSettings } from '../../../pve/saved-settings/read-settings.ts'
+import { systemClock, unixSeconds, type Clock } from '../../../runtime/clock.ts'
 import type { PermissionMap } from '../../../pve/permissions/visibility.ts'
 import { makeKeyPair } from '../../channel/keys.ts'
 import { fetchHostKey, runOverSsh, type SshResult } from '../../channel/ssh.ts'
@@ -43,6 +46,10 @@ export const findTestedRunbook = (id: string): Runbook | null => testedRunbooks.
 export type HarnessCase = {
   runbook: string
   scenario: string
+  /** The description of a world, which `scenario` then only names. */
+  world?: object
+  /** This node's settings are saved, and then PVE is installed on it again. */
+  reinstalls?: string
   /** The simulated release of PVE; by default the newest. */
   pve?: string
   input: Json
@@ -57,7 +64,7 @@ export type HarnessCase = {
   withBackup?: { node: string; storage: string; of?: number }
   /** Adds the proposals for freeing space whose IDs match to the input. */
   withProposals?: RegExp
-  /** Adds this node's address and certificate to the input. It joins a cluster that consists of the first node. */
+  /** Adds this node's address and certificate to the input. A new node joins the first one. */
   joins?: string
   /** The check that blocks the plan on the oldest release, which lacks the feature. */
   blockedOnOldest?: string
@@ -84,6 +91,7 @@ export type HarnessRig = {
   own: PveConnection
   clock: Clock
   worldBefore: string
+  saved: SavedSettings | null
   /** Whether a command that changes something was run by SSH. */
   hasRun: boolean
 }
@@ -122,8 +130,32 @@ async function connectTo(simulator: Simulator, world: string, nodes: SimulatedNo
   return connection
 }
 
+const savedSettings = new Map<string, SavedSettings>()
+
+async function saveSettings(simulator: Simulator, world: string, node: string): Promise<SavedSettings> {
+  const { transport, auth, clock } = await connectTo(simulator, world, (await simulator.ask<Simulator>('/state')).nodes)
+  const api = createApi(transport, auth)
+  const settings = await readSettings(node, {
+    pve: { get: (path, ...[args]) => readPath(api, path, args) },
+    poller: await readClusterOnce({ api, transport, clock, guests: 50 }),
+    earlier: null,
+    nodeFiles: async () => null,
+  })
+  return { ...settings, installation: 'former', savedAt: unixSeconds(clock) }
+}
+
+async function reinstall(simulator: Simulator, { scenario, pve }: HarnessCase, node: string): Promise<SavedSettings> {
+  const world = JSON.stringify([scenario, pve])
+  const saved = savedSettings.get(world) ?? (await saveSettings(simulator, world, node))
+  savedSettings.set(world, saved)
+  await simulator.event('node-reinstall', { node, renameCards: true })
+  await simulator.advance(1)
+  return saved
+}
+
 export async function openRig(simulator: Simulator, testCase: HarnessCase): Promise<HarnessRig> {
-  await simulator.ask('/scenario', {
+  await simulator.ask(testCase.world ? '/world' : '/scenario', {
+    world: testCase.world,
     name: testCase.scenario,
     pve: testCase.pve ?? '9.2',
     speed: testCase.ssh ? 2 : 200,
@@ -132,8 +164,10 @@ export async function openRig(simulator: Simulator, testCase: HarnessCase): Prom
   for (const { type, ...values } of testCase.prepare ?? []) await simulator.event(type, values)
   // The other nodes notice the event within seconds.
   if (testCase.prepare) await simulator.advance(5)
+  const saved = testCase.reinstalls === undefined ? null : await reinstall(simulator, testCase, testCase.reinstalls)
   const { nodes: all } = await simulator.ask<Simulator>('/state')
-  const nodes = testCase.joins === undefined ? all : all.slice(0, 1)
+  const nodes =
+    testCase.joins === undefined || saved ? all.filter(({ name }) => name !== testCase.joins) : all.slice(0, 1)
   const clock = simulatorDrivenClock(simulator, testCase.waitsForNodeClock && 5000)
   const connection = await connectTo(simulator, JSON.stringify([testCase.scenario, testCase.pve, nodes]), nodes)
   connection.clock = clock
@@ -152,7 +186,7 @@ export async function openRig(simulator: Simulator, testCase: HarnessCase): Prom
   begins.set(entered, reading)
   const { source, rights: permissions, text: worldBefore } = await reading
   const own = connectionFor({ user: 'root@pam', api, nodes, clock, source, rights: permissions })
-  return { simulator, transport, api, own, clock, worldBefore, hasRun: false }
+  return { simulator, transport, api, own, clock, worldBefore, saved, hasRun: false }
 }
 
 /** Resets a world that was changed, so that its problems do not affect the next trial. */
@@ -240,6 +274,7 @@ export async function openCase(rig: HarnessRig, testCase: HarnessCase) {
   })
   // The rig has no stored connection. Every simulated world has this token.
   pve.cluster.readingToken = async () => 'steward@pve!reading'
+  pve.node.savedSettings = async () => rig.saved
   return { book, input, secrets, reach, pve }
 }
 
@@ -259,7 +294,9 @@ async function inputOf(
   if (joins !== undefined) {
     const { nodes } = await simulator.ask<Simulator>('/state')
     const { host = '', port = 0, fingerprint = '' } = nodes.find(({ name }) => name === joins) ?? {}
-    return { ...Object(input), address: host, port, fingerprint }
+    const at = { address: host, port, fingerprint }
+    const { join } = Object(input)
+    return { ...Object(input), ...(join ? { join: { ...join, ...at } } : at) }
   }
   if (withBackup) {
     const { of = Object(input).vmid, ...place } = withBackup

@@ -2,6 +2,7 @@ import type { RunbookId } from '@steward/contracts'
 import {
   transition,
   advanceRun,
+  describeRebuild,
   hasRunEnded,
   makePlan,
   findRunbook,
@@ -57,7 +58,7 @@ class Killed extends RunReplaced {}
 export async function tryRun(simulator: Simulator, testCase: HarnessCase, trial: Trial = {}): Promise<Outcome> {
   const rig = await openRig(simulator, testCase)
   const outcome = await playTrial(rig, testCase, trial)
-  if (testCase.prepare) await leaveRig(rig)
+  if (testCase.prepare || rig.saved) await leaveRig(rig)
   return outcome
 }
 
@@ -74,7 +75,7 @@ export async function planAgain(
     await rig.clock.sleep(seconds * 1000)
     plans.push(await makePlan(book, input, pve))
   }
-  if (testCase.prepare) await leaveRig(rig)
+  if (testCase.prepare || rig.saved) await leaveRig(rig)
   return plans.map(({ identity }) => identity)
 }
 
@@ -95,7 +96,7 @@ export async function playTrial(rig: HarnessRig, testCase: HarnessCase, trial: T
     if (run.pausedFor === 'person' && testCase.byHand) {
       const { type, ...values } = testCase.byHand
       await rig.simulator.event(type, values)
-    } else await runManualCommands(rig.simulator, run)
+    } else await runManualCommands(rig, run)
     // A command's line in the journal shows in the next second.
     if (run.pausedFor === 'person') await rig.simulator.advance(1)
     // Memory may be lost, so the run is read from the store.
@@ -228,7 +229,12 @@ function bySsh(
   }
 }
 
-async function runManualCommands(simulator: Simulator, run: RunRecord): Promise<void> {
-  for (const command of waitingManualStep([run]).manual?.commands ?? [])
+async function runManualCommands({ simulator, saved }: HarnessRig, run: RunRecord): Promise<void> {
+  const waiting = waitingManualStep([run])
+  const { manual = waiting.manual } = await describeRebuild({ ...run, ...waiting }, async () => saved)
+  for (const command of manual?.commands ?? []) {
     if (command.kind === 'node') await simulator.ask('/terminal', { node: command.node, line: command.line })
+    // Until a reinstalled member has joined, the user opens its shell.
+    else if (saved) await simulator.ask('/terminal', { node: saved.node, line: command.lines.join(' && ') })
+  }
 }

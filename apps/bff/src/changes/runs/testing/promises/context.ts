@@ -45,7 +45,7 @@ export async function signInToWorld(simulator: Simulator, user: string): Promise
       const seen = <Row, Shown>(rows: Iterable<Row>, show: (row: Row) => Shown | null) =>
         [...rows].flatMap((row) => show(row) ?? [])
       return {
-        rig: { simulator, ...signedIn, own, clock, worldBefore, hasRun: false },
+        rig: { simulator, ...signedIn, own, clock, worldBefore, saved: null, hasRun: false },
         user,
         source,
         rows: {
