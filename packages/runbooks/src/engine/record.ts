@@ -225,8 +225,12 @@ export const hasChangesToUndo = (run: RunRecord): boolean =>
   run.steps.some((step) => mayHaveChanged(step) && step.state !== 'undone' && step.state !== 'kept')
 
 /** The step whose confirmation the run is waiting for. */
-export const stepAwaitingConfirmation = ({ pausedFor, steps }: RunRecord): StepRecord | null =>
-  pausedFor === 'confirmation' ? (steps.find((step) => !isStepFinished(step)) ?? null) : null
+export function stepAwaitingConfirmation({ pausedFor, steps }: RunRecord): StepRecord | null {
+  if (pausedFor !== 'confirmation') return null
+  const first = steps.find((step) => !isStepFinished(step))
+  // The run has gone past a failed branch, whose remaining steps still wait.
+  return (first?.state === 'failed' ? steps[steps.findLastIndex(isStepFinished) + 1] : first) ?? null
+}
 
 const outputIn = <Name extends OutputName>(run: Pick<RunRecord, 'steps'>, of: string, name: Name) =>
   run.steps.find((step) => step.id === of)?.outputs[name]
