@@ -134,6 +134,11 @@ test.each<[string, Situation[], string]>([
     [listed({ node: 'beech', status: 'running' }), { guest: { node: 'beech' } }],
     'elsewhere note-elsewhere',
   ],
+  [
+    'got its first backup after the settings were saved',
+    [formerly({ guest: { backups: [] } }), { 'backup.files': [backup(18)] }],
+    'backup starts',
+  ],
   ['was restored on another node', [withCopy], 'elsewhere note-elsewhere'],
   ['was restored there, and has its disk too', [onData, withCopy], 'disks hold-copy'],
   ['may have been restored there with new addresses', [withCopy, { config: otherIdentity }], 'backup hold-copy'],

@@ -66,7 +66,7 @@ const isOn = ({ volid }: Backup, { id }: SurveyedStorage): boolean => volid.star
 
 /** Until a storage is back, the list of the day of the saved settings stands in for it. */
 async function findBackups(
-  { node, pve }: Context,
+  { node, pve, isJoining }: Context,
   guest: Candidate,
   all: readonly SurveyedStorage[],
 ): Promise<Backup[]> {
@@ -74,7 +74,13 @@ async function findBackups(
   const open = storages.flatMap(({ id, volumes }) => (volumes ? id : []))
   const { backups } = await readBackups(pve, { ...guest, node, identity: guest.former ?? {} }, open)
   const expected = guest.backups.filter((backup) => storages.some((on) => on.state === 'found' && isOn(backup, on)))
-  return newestFirst([...backups, ...expected])
+  if (!isJoining || expected.length > 0) return newestFirst([...backups, ...expected])
+  // Before a guest is called lost, another member looks into the shares.
+  const peer = (await pve.cluster.membership())?.members.find(({ online }) => online)
+  const shares = storages.flatMap(({ id, source }) => (source.kind === 'remote' ? id : []))
+  return peer
+    ? (await readBackups(pve, { ...guest, node: peer.name, identity: guest.former ?? {} }, shares)).backups
+    : []
 }
 
 async function chooseRestore(
