@@ -1,5 +1,6 @@
 /** The changes that users notice, newest version first. Each version of `package.json` has an entry. */
 export const releaseNotes = [
+  { version: '0.13.0', keys: ['newDisks', 'newRecoveryPlan', 'newRebuild'] },
   {
     version: '0.12.1',
     keys: ['newHaCause', 'newSaferShares', 'newUnknownAddress', 'newRefusedUndo', 'newLostPermissions'],

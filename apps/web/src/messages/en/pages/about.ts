@@ -188,4 +188,10 @@ export const about = {
   newApiDefaults: 'The API document says what leaving out each optional field means.',
   newUndoFixes:
     'Undoing the removal of a disk or network card restores the boot order. A container’s pending settings can be undone, and steward follow waits for the end of an undo.',
+  newDisks:
+    'The Disks tab says what each disk’s failure would lose. Use a new disk, wipe one, scrub a pool, or replace one of its disks there.',
+  newRecoveryPlan:
+    'Steward saves each node’s settings daily, and prints a recovery plan. With SSH access, install its script again to save the node’s own files too.',
+  newRebuild:
+    'A reinstalled node gets its network, storages, guests, users, jobs and firewall back in one change. A new Steward can begin from a backup file.',
 } as const
