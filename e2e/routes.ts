@@ -24,6 +24,7 @@ export const routes = [
   '/c/{cluster}/nodes/{node}/log',
   '/c/{cluster}/nodes/{node}/activity',
   '/c/{cluster}/nodes/{node}/shell',
+  '/c/{cluster}/nodes/{node}/rebuild',
   '/c/{cluster}/health',
   '/c/{cluster}/backups',
   '/c/{cluster}/backups/removed',

@@ -45,6 +45,7 @@ const omittedFields: Partial<Record<RunbookId, Omissions>> = {
   'node-address': { unchanged: ['gateway'] },
   'node-hosts': { none: ['digest'] },
   'node-power': { off: ['empty'] },
+  'node-rebuild': { none: ['passwords', 'keys', 'join'] },
   'save-point': { none: ['keepHours'] },
   'save-point-remove': { off: ['evenIfKept'] },
   'storage-add': {

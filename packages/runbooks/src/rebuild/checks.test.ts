@@ -72,6 +72,7 @@ const withMtu = formerly({
   },
 })
 testGuard('node-rebuild', 'network-save-vmbr0', combine(member, withMtu), [
+  ['its bridge is edited', onNewNode(withNetwork(['eno1'], { mtu: 9000 })), 'network.changed'],
   ['it was joined by hand', { alder: { online: true } }, 'cluster.member'],
 ])
 
@@ -83,6 +84,7 @@ testGuard('node-rebuild', 'cluster-join-alder', member, [
 ])
 
 testGuard('node-rebuild', 'cluster-ha-vm:101', { ...member, 'GET /cluster/ha/resources': [{ sid: 'vm:101' }] }, [
+  ['its state is changed', { 'GET /cluster/ha/resources': [{ sid: 'vm:101', state: 'stopped' }] }, 'put-back.changed'],
   ['HA recovers the guest', { guest: { node: 'beech' } }, 'rebuild.guest-changed'],
 ])
 
@@ -122,6 +124,10 @@ testGuard('node-rebuild', 'start-guest-101', beforeStart, [
 ])
 testGuard('node-rebuild', 'start-onboot-101', beforeStart, [
   ['another guest has its VMID', { config: otherIdentity }, 'rebuild.guest-changed'],
+])
+const wasOff = formerly({ config: { onboot: '1' }, guest: { wasRunning: false } })
+testGuard('node-rebuild', 'start-onboot-101', { ...singleNode, ...wasOff, atStep: isBack }, [
+  ['a copy of a guest that was off runs', { ...copy, other: {} }, 'rebuild.hold-copy'],
 ])
 
 testVerify('node-rebuild', 'backups-choose-101', singleNode, [

@@ -20,9 +20,7 @@ export const RebuildInput = z
       .max(5000)
       .default([])
       .describe('Backups to restore instead of the newest ones of their guests.'),
-    storage: StorageId.optional().describe(
-      'Takes the disks whose own storage is gone. By default, the first that can.',
-    ),
+    storage: StorageId.optional().describe('Takes the disks whose own storage is gone. Default: the first that can.'),
     network: z.boolean().default(true).describe('Whether to restore the network settings.'),
     firewall: z.boolean().default(true).describe('Whether to enable the firewall, if it was enabled.'),
     passwords: z.record(StorageId, secret()).default({}).describe('Of SMB shares and Backup Servers, by storage.'),

@@ -4,7 +4,7 @@ export const rebuild = {
   'rebuild.impact':
     'No disk is formatted, and no existing volume or guest is overwritten. A restored guest lacks the changes since its backup.',
   'rebuild.declare': 'The former installation of {{node}} is not running, and the data on its boot disk is lost',
-  'rebuild.no-undo': 'A rebuild has no undo',
+  'rebuild.no-undo': 'Removing the guests again would delete their surviving disks',
   'rebuild.needs-root': 'Sign in as root@pam: PVE lets no other user restore all settings of a guest',
   'rebuild.not-saved': 'Steward has no saved settings from a former installation of {{node}}',
   'rebuild.other-name': 'The new installation is named {{name}}. Install PVE with the host name {{node}}.',

@@ -8,7 +8,7 @@ import { cluster, openWorldOf, params, type RunWorld } from '../testing/world.ts
 
 const node = 'attic'
 const password = 'steward-demo'
-const consent = { confirm: node, declared: true }
+const consent = { confirm: node }
 
 const shell = async ({ simulator }: RunWorld, line: string) =>
   (await simulator.ask<{ output: string }>('/terminal', { node, line })).output
