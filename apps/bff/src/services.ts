@@ -266,6 +266,7 @@ export async function createServices(deps: AppDeps) {
           database,
           runs,
           channel,
+          settingsSaver,
           forgetPast: async (id) => void (await Promise.all([runs.forget(id), backupHistory.forget(id)])),
           saveVersions: () => versionKeeper.round(),
         })

@@ -1,4 +1,11 @@
-export const demoTroubles = ['fill-storage', 'hang-shutdown', 'unplug-node', 'break-guest', 'fail-disk'] as const
+export const demoTroubles = [
+  'fill-storage',
+  'hang-shutdown',
+  'unplug-node',
+  'break-guest',
+  'fail-disk',
+  'lose-boot-disk',
+] as const
 export type DemoTrouble = (typeof demoTroubles)[number]
 
 /** The response of an OpenID provider, with the provider's parameter names. */

@@ -9,6 +9,7 @@ import type { Database } from '../data/store/database.ts'
 import type { StoredConnection } from '../data/store/tables/connections.ts'
 import { AppError } from '../runtime/app-error.ts'
 import type { ClusterRegistry } from '../pve/clusters/registry.ts'
+import type { SettingsSaver } from '../pve/saved-settings/saver.ts'
 import { unixSeconds, type Clock } from '../runtime/clock.ts'
 import { refreshUserAccess } from '../users/access/permission-refresher.ts'
 import type { Sessions } from '../users/sessions/sessions.ts'
@@ -77,6 +78,8 @@ const troubles: Readonly<Record<DemoTrouble, readonly object[]>> = {
     },
   ],
   'fail-disk': [{ type: 'disk-unplug', node: 'cedar', serial: 'WD-WX32D81C9PD4' }],
+  // A visitor could not start the network's rollback timer, which needs a shell on a node outside the cluster.
+  'lose-boot-disk': [{ type: 'node-reinstall', node: 'cedar', keepNetwork: true }],
   'unplug-node': [{ type: 'node-power-off', node: 'cedar' }],
   'break-guest': [
     { type: 'directory-remove', node: 'cedar', path: '/dev/dri/card1' },
@@ -96,6 +99,7 @@ type Deps = {
   database: Database
   runs: Runs
   channel: SshAccessService
+  settingsSaver: Pick<SettingsSaver, 'saveNow'>
   /** Removes the runs and the backup history of a lab that has been reset. */
   forgetPast: (cluster: string) => Promise<void>
   /** Stores the settings that have been read so far, to which the demo's past is attached. */
@@ -104,7 +108,7 @@ type Deps = {
 
 export function createDemo(
   controlUrl: string,
-  { registry, sessions, clock, database, runs, channel, forgetPast, saveVersions }: Deps,
+  { registry, sessions, clock, database, runs, channel, settingsSaver, forgetPast, saveVersions }: Deps,
 ): Demo {
   let world: World | null = null
   const hasPast = () => world?.scenario === homeLab && world.withPast
@@ -229,6 +233,8 @@ export function createDemo(
     start: async () => enter(await ask('/state')),
     async cause(trouble) {
       if (world?.scenario !== homeLab) throw new AppError('scenario-unknown', 'Only the home lab has this trouble.')
+      // The demo may be too young for its first daily save.
+      if (trouble === 'lose-boot-disk') await settingsSaver.saveNow(registry.get(homeLab), 'cedar')
       for (const event of [...troubles[trouble], { type: 'status-refresh' }]) await send('/event', event)
       registry.find(homeLab)?.wake()
     },

@@ -93,6 +93,7 @@ export function DemoControls({ demo, onDone }: Props) {
         <FormError error={cause.error ?? breakUpdate.error ?? choose.error} />
         {demo.hasTroubles && <DemoBoardLink />}
       </aside>
+      {!onDone && <DemoPassword demo={demo} />}
       {caused !== null &&
         createPortal(
           <p
@@ -107,12 +108,27 @@ export function DemoControls({ demo, onDone }: Props) {
   )
 }
 
+/** A rebuild asks for root's password, which a visitor has never had to type. */
+function DemoPassword({ demo }: Pick<Props, 'demo'>) {
+  const t = useT()
+  const isAsked = useLocation({ select: ({ pathname }) => /\/nodes\/[^/]+\/rebuild$/.test(pathname) })
+  if (!isAsked) return null
+  return (
+    <p data-demo role="note" className="border-b border-line px-gutter py-1.5 text-sm text-ink-2">
+      {t('shell:demoPassword')}{' '}
+      <code className="whitespace-nowrap text-ink select-all">
+        {demo.accounts.find(({ username }) => username === 'root@pam')?.password}
+      </code>
+    </p>
+  )
+}
+
 /** In narrow windows: one line above the overview, which unfolds the controls. Other pages need the room. */
 export function DemoLine({ demo }: Pick<Props, 'demo'>) {
   const t = useT()
   const [isOpen, setOpen] = useState(false)
   const isOverview = useLocation({ select: ({ pathname }) => /\/c\/[^/]+\/?$/.test(pathname) })
-  if (!isOverview) return null
+  if (!isOverview) return <DemoPassword demo={demo} />
   return (
     <section data-demo aria-label={t('shell:demoSimulated')}>
       <button

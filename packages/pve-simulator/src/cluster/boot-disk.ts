@@ -1,5 +1,6 @@
 import { forgetDataDisks, isOnBootDisk, poolOfStorage } from '../disks/storages.ts'
 import { pinBackupConfigs } from '../guests/backup-config.ts'
+import { eraseJournal } from '../journal/events.ts'
 import { allocatedDrives, type Guest } from '../world/guest.ts'
 import type { Node } from '../world/node.ts'
 import { isOnNode, type Storage, type Volume } from '../world/storage.ts'
@@ -47,6 +48,8 @@ export function eraseBootDisk(world: World, node: Node): void {
     storage.used.set(node.name, storage.type === 'dir' ? 3 * 1024 ** 3 : 0)
   }
   for (const pool of node.space.thinPools) if (pool.vg === 'pve') Object.assign(pool, { used: 0, fault: null })
+  eraseJournal(world, node)
+  world.tasks.byNode.delete(node.name)
   forgetDataDisks(node)
   for (const storage of world.storages.values())
     if (

@@ -66,7 +66,9 @@ export const worldEvents: Readonly<Record<string, WorldEvent>> = {
     const node = nodeOf(world, body)
     node.powerCuts += 1
     powerOff(world, node)
+    const { network } = node
     reinstallNode(world, node, { renamesCards: body.renameCards === true })
+    if (body.keepNetwork === true) node.network = network
     powerOn(world, node)
   },
   'directory-remove': (world, body) => markHostPathMissing(nodeOf(world, body), stringField(body, 'path') ?? ''),

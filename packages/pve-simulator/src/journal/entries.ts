@@ -7,6 +7,7 @@ import {
   type JournalEntry,
   loggedEventsOf,
   firstBootOf,
+  journalErasedAt,
   linkDownMessage,
   serviceEntries,
 } from './events.ts'
@@ -111,7 +112,7 @@ export function journalOf(world: World, node: Node): JournalEntry[] {
     ...loggedEventsOf(node),
     ...hangingEntries(world, node),
   ]
-    .filter(({ time }) => time < world.seconds())
+    .filter(({ time }) => time > journalErasedAt(node) && time < world.seconds())
     .toSorted((a, b) => a.time - b.time)
 }
 

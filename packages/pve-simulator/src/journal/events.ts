@@ -75,6 +75,11 @@ export function logBoot(world: World, node: Node): void {
   if (!firstBoots.has(node)) firstBoots.set(node, firstBootOf(node))
 }
 
+const erasures = new WeakMap<Node, number>()
+export const eraseJournal = (world: World, node: Node): void => void erasures.set(node, world.seconds())
+/** Nothing up to this second is left. */
+export const journalErasedAt = (node: Node): number => erasures.get(node) ?? 0
+
 const downtimes = new WeakMap<Node, { from: number; to: number }[]>()
 export const downtimesOf = (node: Node) => downtimes.get(node) ?? []
 

@@ -1,5 +1,5 @@
 import { nextRun } from '../../sim/calendar.ts'
-import type { TaskDescription, WorldDescription } from '../../world/description.ts'
+import type { DiskDescription, NodeDescription, TaskDescription, WorldDescription } from '../../world/description.ts'
 import { backupNights } from './backup-nights.ts'
 import { backupVolume, day, describeContainer, hour, minute } from './common.ts'
 
@@ -34,6 +34,41 @@ const usableTemplate = {
   ),
 }
 
+const recordingsDisk: DiskDescription = {
+  devpath: '/dev/sde',
+  size: 2_000_398_934_016,
+  model: 'WDC WD23PURZ-85C',
+  serial: 'WD-WX22A82N5KLE',
+  type: 'hdd',
+  health: 'PASSED',
+  mount: '/mnt/recordings',
+}
+
+const addressed = (address: string) => ({
+  active: 1,
+  autostart: 1,
+  method: 'static',
+  address,
+  netmask: '24',
+  cidr: `${address}/24`,
+})
+
+const withTwoLinks = (host: number): Pick<NodeDescription, 'secondIp' | 'network'> => ({
+  secondIp: `10.10.10.${host}`,
+  network: [
+    { iface: 'enp2s0', type: 'eth', exists: 1, priority: 3, active: 1, method: 'manual' },
+    { iface: 'enp4s0', type: 'eth', exists: 1, priority: 4, ...addressed(`10.10.10.${host}`) },
+    {
+      iface: 'vmbr0',
+      type: 'bridge',
+      bridge_ports: 'enp2s0',
+      priority: 5,
+      gateway: '192.168.1.1',
+      ...addressed(`192.168.1.${host}`),
+    },
+  ],
+})
+
 /**
  * Adds the history that the demo shows to the home lab. Its backups depend on the time of day, so tests use the plain
  * lab.
@@ -65,7 +100,11 @@ export function withDemoHistory(lab: WorldDescription, now: number): WorldDescri
   return {
     ...lab,
     // HA with a single corosync link would be a problem.
-    nodes: lab.nodes.map((node, at) => ({ ...node, secondIp: `10.10.10.${11 + at}` })),
+    nodes: lab.nodes.map((node, at) => ({
+      ...node,
+      ...withTwoLinks(11 + at),
+      ...(node.name === 'cedar' && { disks: [...(node.disks ?? []), recordingsDisk] }),
+    })),
     ha: {
       resources: [{ sid: 'vm:105' }, { sid: 'vm:108' }],
       rules: [{ rule: 'family-on-cedar', type: 'node-affinity', resources: 'vm:105,vm:108', nodes: 'cedar' }],

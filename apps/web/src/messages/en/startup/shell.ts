@@ -152,6 +152,9 @@ export const shell = {
   'caused-unplug-node': 'cedar has lost power. Steward will notice in a moment.',
   'trouble-fail-disk': 'Fail a disk',
   'caused-fail-disk': 'A disk of cedar’s mirror has failed. A spare is plugged in.',
+  'trouble-lose-boot-disk': 'The boot disk died',
+  'caused-lose-boot-disk': 'cedar has a new boot disk with an empty PVE, and is booting',
+  demoPassword: 'In the demo, each certificate is the right one. Root’s password:',
   'trouble-break-guest': 'Break a guest',
   'caused-break-guest': 'frigate no longer starts. Steward will find out why in a moment.',
 } as const

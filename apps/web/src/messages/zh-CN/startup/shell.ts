@@ -149,6 +149,9 @@ export const shell = translationOf<typeof english>()({
   'caused-unplug-node': 'cedar 已断电，Steward 很快就会发现。',
   'trouble-fail-disk': '让磁盘损坏',
   'caused-fail-disk': 'cedar 的镜像中有一块磁盘损坏。已接入一块备用磁盘。',
+  'trouble-lose-boot-disk': '引导磁盘坏了',
+  'caused-lose-boot-disk': 'cedar 已换上新的引导磁盘并装好空白的 PVE，正在启动',
+  demoPassword: '演示中的证书都是正确的。root 的密码：',
   'trouble-break-guest': '让客户机出故障',
   'caused-break-guest': 'frigate 无法启动了，Steward 很快就会查明原因。',
 })

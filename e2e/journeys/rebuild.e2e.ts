@@ -1,0 +1,43 @@
+import { headline, pressCounter, runCommand } from '../locators.ts'
+import { accessibilityViolations } from '../page-checks.ts'
+import { expect, test } from '../world.ts'
+
+test.use({ withPast: true })
+
+const soon = { timeout: 90_000 }
+
+test('the demo leads from a dead boot disk to running guests within ten presses', async ({
+  page,
+  signIn,
+  simulator,
+}) => {
+  const presses = pressCounter()
+  await signIn(page)
+  await page.getByRole('button', { name: 'The boot disk died' }).click()
+  await expect(headline(page)).toContainText('cedar was reinstalled', soon)
+  // HA takes two of the four guests to other nodes.
+  const guestsOnCedar = async () =>
+    (await simulator.ask<{ guests: { node: string }[] }>('/world')).guests.filter(({ node }) => node === 'cedar')
+  await expect.poll(guestsOnCedar, soon).toHaveLength(2)
+
+  await presses.on(page.getByRole('link', { name: /^Rebuild/ }).first())
+  await presses.on(page.getByRole('group', { name: 'New certificate' }).getByRole('button'))
+  await presses.on(page.getByRole('group', { name: 'New certificate' }).getByRole('checkbox'))
+  const password = await page.getByRole('note').locator('code').innerText()
+  await page.getByLabel('Root password of the new cedar').fill(password)
+  await page.getByLabel('Root password of the other nodes').fill(password)
+  await presses.on(page.getByRole('button', { name: 'Show plan' }))
+  await expect(headline(page)).toHaveText('Rebuild cedar: 2 of 2 guests can come back', soon)
+  expect(await accessibilityViolations(page)).toEqual([])
+  await page.getByLabel('Type cedar to confirm').fill('cedar')
+  await presses.on(page.getByRole('button', { name: 'Rebuild cedar' }))
+
+  for (const command of ['zpool import -f media', 'mv /etc/pve/nodes/cedar/lxc/106.conf']) {
+    await expect(page.getByText(command).filter({ visible: true }).first()).toBeVisible(soon)
+    await presses.on(runCommand(page))
+  }
+  await expect(headline(page)).toHaveText('cedar is rebuilt, with 2 of 2 guests', soon)
+  await presses.on(page.getByRole('link', { name: 'Overview', exact: true }))
+  await expect(headline(page)).toHaveText('No problems', soon)
+  expect(presses.count).toBeLessThanOrEqual(10)
+})
