@@ -67,6 +67,16 @@ const uses: Row[] = [
     },
     'disks.to-be-mounted',
   ],
+  [
+    'it has the only boot loader',
+    {
+      'disks.report': reportOf(diskRows('d', ['EFI']), {
+        links: { 'by-uuid/0000-0001': 'sdd1' },
+        boot: 'System currently booted with uefi\n0000-0001 is configured with: uefi',
+      }),
+    },
+    'disks.boots',
+  ],
   ['it is mounted', withDisks(diskRows('d', ['ext4*'])), 'disks.in-use'],
   ['it may be part of a mounted Btrfs', withDisks(diskRows('d', ['btrfs']), diskRows('e', ['btrfs*'])), 'disks.in-use'],
   [

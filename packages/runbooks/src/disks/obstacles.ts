@@ -63,7 +63,8 @@ export function nodeUseOf(layout: DiskLayout, found: PhysicalDisk): Translatable
     layout.report?.boot?.partitions.map(({ uuid }) => layout.links[`/dev/disk/by-uuid/${uuid}`]?.disk) ?? []
   const isBootedFrom = bootDisks.includes(found.id) && !disksOf(layout.root).some((id) => bootDisks.includes(id))
   const isHeld = found.isCeph || hasContent(found, /^(?:Device Mapper|mpath_member|ceph_bluestore)$/)
-  if (isMounted || isBootedFrom || isHeld) return say('disks.in-use', { disk })
+  if (isBootedFrom) return say('disks.boots', { disk })
+  if (isMounted || isHeld) return say('disks.in-use', { disk })
   const isExpected = layout.report?.fstabDisks.includes(found.id) || layout.mounts.some(isOnIt)
   return isExpected && found.used !== null ? say('disks.to-be-mounted', { disk }) : null
 }

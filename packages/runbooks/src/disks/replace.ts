@@ -1,8 +1,8 @@
 import type { RunCheck } from '@steward/contracts'
-import { formatDisplaySize } from '@steward/pve-format'
 import { receiptPermission } from '../channel/receipt.ts'
 import { block, defineRunbook, listChecks, noImpact, ok, warn } from '../define-runbook.ts'
 import { say } from '../say.ts'
+import { roundedSize } from './describe.ts'
 import { readReplacement, ReplaceInput, type ReplaceReadings } from './replace-readings.ts'
 import { replacementSteps } from './replace-steps.ts'
 import { diskLocks, diskPermissions, targetChecks } from './target.ts'
@@ -25,7 +25,7 @@ export const zfsDiskReplace = defineRunbook<ReplaceInput, ReplaceReadings>({
 function sizeCheck(sizeBytes: number, neededBytes: number | null): RunCheck {
   if (neededBytes === null) return warn('size', say('zfs-replace.size-unknown'))
   return sizeBytes < neededBytes
-    ? block('size', say('zfs-replace.too-small', { missing: formatDisplaySize(neededBytes - sizeBytes) }))
+    ? block('size', say('zfs-replace.too-small', { missing: roundedSize(neededBytes - sizeBytes) }))
     : ok('size', say('zfs-replace.fits'))
 }
 

@@ -1,5 +1,5 @@
 import type { ComparisonRow, RunCheck, TranslatableMessage } from '@steward/contracts'
-import { formatDisplaySize, type StoredSettings } from '@steward/pve-format'
+import { type StoredSettings } from '@steward/pve-format'
 import type { DiskLayout, PhysicalDisk } from '@steward/verdicts/disks'
 import * as z from 'zod'
 import { pveshAct, type PveAct } from '../acts.ts'
@@ -13,7 +13,7 @@ import { quorateCheck } from '../shared/quorum.ts'
 import type { Step } from '../step.ts'
 import { accessCheckStep, nodeListOf } from '../storage/config/node-checks.ts'
 import { findStorageConfig, storageResource } from '../storage/config/resource.ts'
-import { describeDisk, Serial, shortName, storageNamePattern } from './describe.ts'
+import { describeDisk, roundedSize, Serial, shortName, storageNamePattern } from './describe.ts'
 import { moveDiskHere, storageNameChecks } from './new-storage.ts'
 import { readDiskUses } from './obstacles.ts'
 import { readDisks } from './read-layout.ts'
@@ -169,8 +169,8 @@ function comparisonOf({ type, mirror }: Input, readings: Readings): ComparisonRo
     { label: say('disk-use.local'), before: value(count), after: value(count + 1) },
     {
       label: say(`disk-use.free-${purpose}`),
-      before: value(formatDisplaySize(freeBytes)),
-      after: value(formatDisplaySize(freeBytes + Math.max(0, usableBytes(type, disk.sizeBytes)))),
+      before: value(roundedSize(freeBytes)),
+      after: value(roundedSize(freeBytes + Math.max(0, usableBytes(type, disk.sizeBytes)))),
     },
     {
       label: say('disk-use.if-fails', { disk: shortName(disk) }),

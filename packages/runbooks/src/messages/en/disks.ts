@@ -24,6 +24,7 @@ export const disks = {
   'disks.in-use': '{{disk}} is mounted or otherwise in use on the node',
   'disks.to-be-mounted':
     '{{disk}} is in /etc/fstab or in a mount unit. If you have removed it there, save the node’s settings.',
+  'disks.boots': 'The node may boot from {{disk}}',
   'disks.extends': '{{storage}} exists on {{nodes}}, and is extended to {{node}}',
   'disks.move-here': 'Move a disk here',
   'disks.no-export': 'A script cannot check that the device is still the same disk. Use a script that calls Steward.',

@@ -21,6 +21,7 @@ export const disks = {
   'disks.maybe-of-storage': '{{disk}} 可能属于 {{storage}}，其所在磁盘未知',
   'disks.in-use': '{{disk}} 已挂载，或正被节点以其他方式使用',
   'disks.to-be-mounted': '{{disk}} 列在 /etc/fstab 或挂载单元中。如果已从中移除，请保存节点设置。',
+  'disks.boots': '节点可能从 {{disk}} 引导',
   'disks.extends': '{{nodes}} 上已有 {{storage}}，将扩展到 {{node}}',
   'disks.move-here': '将磁盘移到此处',
   'disks.no-export': '脚本无法确认该设备仍是同一块磁盘。请使用调用 Steward 的脚本。',
