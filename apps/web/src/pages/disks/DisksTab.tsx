@@ -3,7 +3,7 @@ import { diskMaySpinDown } from '@steward/pve-format'
 import { useQuery, useQueryClient } from '@tanstack/react-query'
 import { useEffect, useEffectEvent, useRef } from 'react'
 import { PveLinks } from '../../actions/index.ts'
-import { api, apiQuery, useSubmit } from '../../api/index.ts'
+import { api, apiQuery, toApiError, useSubmit } from '../../api/index.ts'
 import {
   clusterAuditPermission,
   FormError,
@@ -21,7 +21,7 @@ import { groupDisks } from './groups.ts'
 import { PoolHead } from './PoolHead.tsx'
 import { replacementKey } from './use-disk-actions.tsx'
 
-const whileScanningMs = 30_000
+const refreshMs = 30_000
 
 /** A node's disks under their pools: their health, what is on them, and what their failure would lose. */
 export function DisksTab({ node }: { node: string }) {
@@ -31,8 +31,11 @@ export function DisksTab({ node }: { node: string }) {
     staleTime: Infinity,
     gcTime: 0,
     retry: false,
-    refetchInterval: ({ state }) =>
-      !state.error && state.data?.pools.some(({ scan }) => scan?.state === 'running') ? whileScanningMs : false,
+    refetchInterval({ state }) {
+      // While requests to the node are paused, asking costs it nothing.
+      if (state.error) return toApiError(state.error).code === 'pve-resting' && refreshMs
+      return state.data?.pools.some(({ scan }) => scan?.state === 'running') ? refreshMs : false
+    },
   })
   const refresh = () => void refetch()
   useAfterChanges(['disks', 'disk-pools', 'storage', 'backups'], refresh)

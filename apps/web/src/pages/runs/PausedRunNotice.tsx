@@ -48,6 +48,8 @@ function YourTurn({ run }: { run: RunReply }) {
   const t = useT()
   const { manual, onRunning } = useManualStep(run)
   if (!manual) return null
+  // SSH access must never be able to overwrite a disk or a pool.
+  const staysManual = manual.says !== null && run.changes?.some((topic) => topic === 'disks' || topic === 'disk-pools')
   const [command] = manual.commands
   return (
     <Section label={t('run:yourTurn')} small={t('run:yourTurnSmall')} heavy>
@@ -61,7 +63,9 @@ function YourTurn({ run }: { run: RunReply }) {
             {t('run:watching')}
           </StatusLabel>
         </div>
-        {run.user === 'root@pam' && command?.kind === 'node' && <BySsh node={manual.says ? null : command.node} />}
+        {run.user === 'root@pam' && command?.kind === 'node' && !staysManual && (
+          <BySsh node={manual.says ? null : command.node} />
+        )}
       </div>
     </Section>
   )
