@@ -70,7 +70,7 @@ export function makeHardware(node: NodeDescription, now: number): Hardware {
     fstab: installedFstab(root),
     loaders: new Map(),
   }
-  const bootDisk = disks.find(({ used, group }) => used === 'LVM' && group === undefined)
+  const bootDisk = disks.find(({ used, group }) => (used === 'LVM' || used === 'BIOS boot') && group === undefined)
   if (root === 'lvm' && bootDisk)
     hardware.mounts.push({ path: '/boot/efi', type: 'vfat', uuid: install(bootDisk, { used: 'LVM', group: 'pve' }) })
   hardware.pools = (node.zfs ?? []).map((pool) => makePool(hardware, pool, node, now))

@@ -1,6 +1,6 @@
 import type { GuestRow, NodeRow, StorageRow } from '@steward/contracts'
 import { isServiceDown, type NetworkInterface, type NodeNetwork, type Repositories } from '@steward/diagnostics'
-import { addressesInHostsFile } from '@steward/pve-format'
+import { addressesInHostsFile, parseZfsScan } from '@steward/pve-format'
 import type { ReadingsSource } from '../readers/cluster-poller.ts'
 import type { Anonymizer } from './anonymizer.ts'
 import { withoutEmptyValues, type WorldEntry } from './guests.ts'
@@ -80,12 +80,13 @@ export function anonymizeNode(row: NodeRow, context: Context): WorldEntry {
         wearout: typeof wearout === 'number' ? wearout : null,
       }),
     ),
-    zfs: pools?.map(({ name: pool, health, size = 0, alloc = 0, frag, errors, devices }) =>
+    zfs: pools?.map(({ name: pool, health, size = 0, alloc = 0, frag, errors, scan, devices }) =>
       withoutEmptyValues({
         name: names.name('zfs-pool', pool),
         size,
         alloc,
         frag,
+        scrubAge: scrubAgeOf(scan, now),
         health: keepIfKnown(health, zfsStates),
         errors: /^\d+ data errors?/.exec(errors ?? '')?.[0],
         children: devices?.map(({ state, errors: cksum }, at) => ({
@@ -262,3 +263,8 @@ const isKnownFlag = (flag: string) => flags.has(flag)
 export const keepIfKnown = (text: string | undefined, known: readonly string[]) =>
   known.find((name) => name === text) ?? null
 const round = (value: number) => Math.round(value * 100) / 100
+
+function scrubAgeOf(text: string | undefined, now: number): number | null {
+  const scan = parseZfsScan(text)
+  return scan !== 'never' && scan?.at ? Math.max(0, now - scan.at) : null
+}

@@ -44,7 +44,7 @@ export function withAnonymizedNames(lines: readonly string[], names: ReadonlyMap
     .map((line) =>
       line
         .replaceAll(/(?<=[ /:])[^\s:/]+/g, (token) => byOld.get(token) ?? token)
-        .replace(/(?<=\/zfs-)(.+?)(?=(-frag)? )/, pool),
+        .replace(/(?<=\/zfs-)(.+?)(?=(-frag|-scrub)? )/, pool),
     )
     .toSorted()
 }
