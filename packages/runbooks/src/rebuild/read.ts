@@ -46,7 +46,7 @@ export type Readings = {
 }
 
 /** An open storage that lacks a volume can be declared lost too: it may be a new disk under the old name. */
-function toStoragePlan({ volumes: _, ...storage }: SurveyedStorage, guests: readonly GuestPlan[]): StoragePlan {
+function toStoragePlan({ volumes: _volumes, ...storage }: SurveyedStorage, guests: readonly GuestPlan[]): StoragePlan {
   const lacksVolumes = guests.some(
     ({ way, volumes }) =>
       way === 'waiting' && volumes.missing.some((volid) => parseVolume(volid)?.storage === storage.id),

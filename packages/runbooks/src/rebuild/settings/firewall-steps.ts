@@ -37,7 +37,7 @@ function enableSteps(node: string, { enables, canTestAccess }: FirewallPlan): St
   if (enables !== 'trial') return enables ? writeSteps(datacenterTarget, [enabling]) : []
   if (!canTestAccess) return trialSteps({ online: [node], connectable: [] })
   // After hours of restores the user may be away. These rules have worked before, and Steward tests its own access.
-  return trialSteps({ online: [node], connectable: [node] }).map(({ confirmation: _, ...step }) => step)
+  return trialSteps({ online: [node], connectable: [node] }).map(({ confirmation: _confirmation, ...step }) => step)
 }
 
 const serviceStep = (node: string): Step => ({
