@@ -51,6 +51,7 @@ const replacing = vdev('replacing-1', member('C'), member('D'))
 const unfit: Row[] = [
   ...busy,
   ['the new disk is gone', withDisks(), 'disks.missing'],
+  ['the new disk is mounted', withDisks(diskRows('d', ['vfat*'])), 'disks.in-use'],
   ['a VM has the new disk', withGuest({ scsi1: linkOf('D') }), 'disks.of-guest'],
   ['the old disk has left the pool', tank({}, member('E')), 'zfs-replace.no-member'],
 ]
