@@ -164,7 +164,7 @@ export const about = translationOf<typeof english>()({
   newJobChanges: '编辑备份作业时，会显示每项更改前后的值。',
   newApiDefaults: 'API 文档说明了省略每个可选字段的含义。',
   newUndoFixes: '撤销移除磁盘或网卡时会恢复引导顺序。容器待生效的设置可以撤销，steward follow 会等待撤销结束。',
-  newDisks: '“磁盘”页会说明每块磁盘损坏时的损失，还可以启用新磁盘、擦除磁盘、清理 ZFS 池或更换其中的磁盘。',
+  newDisks: '“磁盘”页会说明每块磁盘损坏时的损失，还可以启用新磁盘、擦除磁盘、校验 ZFS 池或更换其中的磁盘。',
   newRecoveryPlan:
     'Steward 每天保存各节点的设置，并可打印恢复计划。如已设置 SSH 访问，请重新安装其脚本，以便同时保存节点自己的文件。',
   newRebuild: '重装的节点可通过一次变更恢复网络、存储、客户机、用户、作业和防火墙。新的 Steward 可以从备份文件开始。',
