@@ -37,6 +37,8 @@ testWarnings('node-rebuild', singleNode, [
   ['a disk is unplugged', installed(unplugged), 'rebuild.storage-missing'],
   ['the former boot disk is still there', installed({ pvs: '/dev/sdd3 pve-OLD-1A2B lvm2' }), 'rebuild.old-root'],
   ['a guest has no backup', formerly({ guest: { backups: [] } }), 'rebuild.lost'],
+  ['the restores may not fit', installed({ 'pvesm status': 'fast lvmthin active 9000 0 9000 0%' }), 'rebuild.space'],
+  ['the settings are a week old', { elapsedSec: 7 * 86_400 }, 'rebuild.old'],
   ['the release is another', { alder: { version: '8.4.1' } }, 'rebuild.release'],
   ['network changes are pending', withNetwork(['eno1'], {}, '+auto vmbr7'), 'rebuild.network-pending'],
 ])
@@ -143,4 +145,29 @@ testVerify('node-rebuild', 'backups-check-101', singleNode, [
 
 testChecks('jobs-resume', { input: { backups: ['nightly'] }, jobs: { nightly: { enabled: '0' } } }, [
   ['the job is enabled', { jobs: { nightly: {} } }, 'jobs-resume.none'],
+])
+
+const onLun = formerly({
+  answers: { 'GET /storage': [{ storage: 'san', type: 'lvm', vgname: 'guests', base: 'lun:0.0.1.a' }] },
+})
+testGuard(
+  'node-rebuild',
+  'storages-create-san',
+  { ...singleNode, ...onLun, 'GET /nodes/{node}/scan/lvm': [{ vg: 'guests' }] },
+  [
+    [
+      'the LUN has no volume group, so that PVE would format it',
+      { 'GET /nodes/{node}/scan/lvm': [] },
+      'rebuild.no-group',
+    ],
+  ],
+)
+
+const withBackup = (vmid: number, ctime: number): Situation => ({
+  'GET /nodes/{node}/storage/{storage}/content': [{ vmid, ctime, content: 'backup' }],
+})
+testVerify('node-rebuild', 'storages-others', singleNode, [
+  ['a guest that was never saved has a new backup', withBackup(140, now), 'fails'],
+  ['a removed guest has an old one', withBackup(140, 1), 'succeeds'],
+  ['a known guest has a new one', withBackup(101, now), 'succeeds'],
 ])

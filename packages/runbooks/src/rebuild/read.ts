@@ -8,6 +8,7 @@ import { say } from '../say.ts'
 import { listNames } from '../shared/list-names.ts'
 import { nullIfRefused, savedReader, type Context, type StoredCheck } from './context.ts'
 import { readHaPlans, readNewerReplicas, type HaPlan, type Replica } from './guests/cluster.ts'
+import { spaceChecks } from './guests/placement.ts'
 import { readGuestPlans, unusedArchives, type GuestPlan } from './guests/read.ts'
 import type { RebuildInput } from './input.ts'
 import { compareFiles, readLeftovers, type FileDifference } from './leftovers.ts'
@@ -109,8 +110,12 @@ async function readWork(context: Context): Promise<{ work: Work; checks: StoredC
   return { work, checks: parts.flatMap((part) => part.checks ?? []) }
 }
 
-async function generalChecks({ node, saved, installation, input }: Context, { guests }: Work): Promise<StoredCheck[]> {
+async function generalChecks(
+  { node, saved, installation, input }: Context,
+  { guests, storages }: Work,
+): Promise<StoredCheck[]> {
   const version = (await installation.node.version(node)) ?? saved.version
+  const days = Math.floor((installation.now() - saved.savedAt) / 86_400)
   const releaseOf = (text: string) => text.split('.').slice(0, 2).join('.')
   const lost = guests.flatMap(({ way, name }) => (way === 'lost' ? name : []))
   return listChecks(
@@ -119,6 +124,11 @@ async function generalChecks({ node, saved, installation, input }: Context, { gu
     ),
     releaseOf(version) !== releaseOf(saved.version) &&
       warn('release', say('rebuild.release', { version, former: saved.version })),
+    spaceChecks(
+      guests.flatMap(({ restore }) => restore ?? []),
+      storages,
+    ),
+    days > 2 && warn('age', say('rebuild.old', { days })),
     saved.unread.length > 0 && warn('unread', say('rebuild.unread', { names: listNames(saved.unread) })),
     lost.length > 0 && warn('lost', say('rebuild.lost', { names: listNames(lost) })),
   )

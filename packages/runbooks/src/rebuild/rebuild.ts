@@ -8,7 +8,7 @@ import type { OutputLookup } from '../text.ts'
 import { pauseHaSteps, replicaCheck, resumeHaSteps } from './guests/cluster.ts'
 import { configSteps } from './guests/config-steps.ts'
 import { returns } from './guests/read.ts'
-import { restoreSteps, survivorSteps } from './guests/restore-steps.ts'
+import { newerGuestsStep, restoreSteps, survivorSteps } from './guests/restore-steps.ts'
 import { holdSteps, startSteps } from './guests/start-steps.ts'
 import { RebuildInput } from './input.ts'
 import { networkSteps } from './network/steps.ts'
@@ -33,7 +33,11 @@ function stepsOf(input: RebuildInput, { work, rejoin, saved }: Readings, known: 
       ...(join && rejoin ? [...rejoinSteps(node, join, rejoin, known), ...holdSteps(node, guests)] : []),
     ],
     system: systemSteps(node, work.system),
-    storages: [...storageSteps(input, storages, work.mounts), ...mappingSteps(work.system)],
+    storages: [
+      ...storageSteps(input, storages, work.mounts),
+      ...mappingSteps(work.system),
+      ...(join ? [] : [newerGuestsStep({ node, storages }, guests, saved.savedAt)]),
+    ],
     guests: [
       ...configSteps({ node, storages }, guests, saved.savedAt),
       ...guests.flatMap((guest) => survivorSteps({ node, storages }, guest)),

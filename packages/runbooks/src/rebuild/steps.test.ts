@@ -42,8 +42,8 @@ test('mounts by UUID, imports pools, and guards a directory against a missing di
   expect(command).toContain('{ zpool list tank || zpool import -f tank; }')
   expect(command).toContain(String.raw`'\nUUID=d4ta /mnt/data ext4 noatime,nofail 0 0\n' >> /etc/fstab`)
   expect(calls).toEqual([
-    'POST /storage storage=data type=dir path=/mnt/data content=images,rootdir is_mountpoint=/mnt/data',
-    'POST /storage storage=tank type=zfspool pool=tank/guests content=images',
+    'POST /storage storage=data content=images,rootdir path=/mnt/data type=dir is_mountpoint=/mnt/data',
+    'POST /storage storage=tank content=images pool=tank/guests type=zfspool',
   ])
 })
 
@@ -60,15 +60,28 @@ test('backups are searched for a guest that has lost one of its disks and has no
 })
 
 test('a restore never gets a surviving volume or directory', async () => {
-  const config = { rootfs: `${disk},size=8G`, mp0: `${survivor},mp=/data,size=4T`, mp1: '/mnt/data/films,mp=/films' }
+  const config = {
+    rootfs: `${disk},size=8G`,
+    mp0: `${survivor},mp=/data,size=4T`,
+    mp1: '/mnt/data/films,mp=/films',
+    protection: '1',
+  }
   expect(await actsIn('backups', singleNode, formerly({ guest: { kind: 'lxc' }, config }))).toEqual([
-    'POST /nodes/alder/lxc vmid=101 ostemplate=<volume> restore=1 rootfs=fast:8 onboot=0',
+    'POST /nodes/alder/lxc vmid=101 ostemplate=<volume> restore=1 rootfs=fast:8 protection=0 onboot=0',
     `PUT /nodes/alder/lxc/101/config mp0=${config.mp0} mp1=${config.mp1}`,
+    'PUT /nodes/alder/lxc/101/config protection=1',
   ])
 })
 
 test('a configuration is written with its snapshots and passwords, which the run does not store', async () => {
-  const config = { scsi0: survivor, onboot: '1', lock: 'backup', cipassword: 'it’s $ecret' }
+  const config = {
+    scsi0: survivor,
+    onboot: '1',
+    lock: 'suspended',
+    vmstate: 'fast:vm-101-state',
+    runningcpu: 'host',
+    cipassword: 'it’s $ecret',
+  }
   const situation = combine(singleNode, formerly({ config, sections: '\n[before]\nonboot: 1\n' }))
   expect(JSON.stringify((await planIn('node-rebuild', situation)).plan)).not.toContain('ecret')
   const [line] = await actsIn('guests', situation)
@@ -175,7 +188,7 @@ test('a member pauses HA and its own jobs, and joins with force', async () => {
     'PUT /cluster/backup/own enabled=0',
     'PUT /cluster/replication/105-0 disable=1',
     'POST /cluster/config/join hostname=192.0.2.2 fingerprint=AA password=<secret> link0=192.0.2.1 force=1',
-    'POST /nodes/alder/qemu vmid=101 archive=<volume> onboot=0',
+    'POST /nodes/alder/qemu vmid=101 archive=<volume> storage=fast onboot=0',
     'POST /nodes/alder/qemu/101/status/start',
     'PUT /cluster/ha/resources/vm:101 state=started',
   ])
@@ -239,5 +252,64 @@ test('former boot and mount files are compared, without what belongs to the form
   expect((await summaryIn(singleNode, formerly({ files }))).files.flatMap(({ lines }) => lines)).toEqual([
     'UUID=05b /mnt/usb ext4',
     'iommu=pt',
+  ])
+})
+
+const bond = { iface: 'bond0', type: 'bond', slaves: 'eno1 eno2' }
+const routed = { cidr: '192.0.2.1/24', gateway: '192.0.2.254' }
+
+test.each([
+  [
+    'a VLAN on its bridge',
+    [bond, { iface: 'vmbr0', type: 'bridge', bridge_ports: 'bond0' }, { iface: 'vmbr0.5', type: 'vlan', ...routed }],
+    'vmbr0 bond0 vmbr0 vmbr0.5',
+  ],
+  [
+    'a bond',
+    [
+      { ...bond, ...routed },
+      { iface: 'vmbr0', type: 'bridge', bridge_ports: 'bond0.7' },
+    ],
+    'vmbr0 bond0 vmbr0',
+  ],
+])('address and gateway move to %s', async (_, interfaces, order) => {
+  const calls = await actsIn(
+    'network-(save|release)',
+    singleNode,
+    twoCards(...interfaces),
+    withNetwork(['eno2', 'eno1'], routed),
+  )
+  expect(calls.map((call) => /(?:network\/|iface=)(\S+)/.exec(call)?.[1]).join(' ')).toBe(order)
+})
+
+test.each([
+  ['each disk stays on its storage', { scsi1: survivor, scsi2: '/dev/disk/by-id/a,backup=0' }, ''],
+  [
+    'none goes beside a surviving cloud-init drive',
+    { scsi1: survivor, ide2: 'data:101/vm-101-cloudinit.qcow2' },
+    'storage=fast ',
+  ],
+])('in a VM’s restore, %s', async (_, config, place) => {
+  expect(await actsIn('backups-restore', singleNode, formerly({ config }), { input: { storage: 'data' } })).toEqual([
+    `POST /nodes/alder/qemu vmid=101 archive=<volume> ${place}onboot=0`,
+  ])
+})
+
+test('settings are sent in the form that PVE accepts today', async () => {
+  const answers: Situation = {
+    'GET /cluster/options': { 'registered-tags': ['b', 'a'] },
+    'GET /storage': [
+      { ...localStorages[0], bwlimit: 'restore=9', maxfiles: 2 },
+      { storage: 'old', type: 'dir', path: '/old', is_mountpoint: 1 },
+    ],
+    'GET /pools': [{ poolid: '01-prod' }],
+    'GET /cluster/backup': [{ id: 'nightly', all: 1, 'notification-policy': 'always' }],
+  }
+  const former = formerly({ answers, replies: { '/pools?poolid=01-prod': [] } })
+  expect(await actsIn('system|storages|users|jobs', singleNode, former)).toEqual([
+    'PUT /cluster/options registered-tags=a;b',
+    'PUT /storage/local bwlimit=restore=9 prune-backups=keep-last=2',
+    'POST /storage storage=old path=/old type=dir',
+    'POST /cluster/backup id=nightly all=1 enabled=0',
   ])
 })

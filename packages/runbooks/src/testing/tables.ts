@@ -90,6 +90,7 @@ const onlyKnownLate = {
   'guest-discard delete.changed': 'the guest can only start once the run has moved it',
   'node-rebuild rebuild.guest-changed': 'the guest can only be read once the run has brought it or its node back',
   'node-rebuild rebuild.hold-copy': 'a copy that was off at the plan may start during the restores',
+  'node-rebuild rebuild.no-group': 'the run itself connects the iSCSI target',
   'node-rebuild rebuild.not-mounted': 'the run itself mounts it',
   'node-rebuild storage-config.inactive': 'the run itself adds the storage',
   'node-update node-power.came': 'the run itself moves the guests that run at its start',

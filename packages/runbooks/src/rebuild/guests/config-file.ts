@@ -15,10 +15,13 @@ export function parseConfig(file: string): ConfigValues {
   return { ...parseGuestConfigFile(file), ...groupRawLxcSettings(raw) }
 }
 
-/** The guest must not start at a reboot before its storages are proven, and the task behind a lock is gone. */
+/**
+ * The guest must not start at a reboot before its storages are proven. The task behind a lock is gone, and so may be the
+ * memory of a hibernated VM.
+ */
 function configToWrite(file: string): string {
   const main = mainSection(file)
-  return main.replaceAll(/^(?:onboot:.*|lock: *(?!suspended)\w.*)\n/gm, '') + file.slice(main.length)
+  return main.replaceAll(/^(?:onboot|lock|vmstate|running[\w-]+):.*\n/gm, '') + file.slice(main.length)
 }
 
 /**

@@ -67,7 +67,16 @@ test.each<[string, Situation[], string]>([
     [onData, restored, installed(mounted), { input: { lost: ['data'] } }],
     'disks starts',
   ],
-  ['has one of two disks left', [mixed], 'backup starts note-mixed'],
+  ['has one of two disks left', [mixed], 'backup starts note-mixed note-copies'],
+  [
+    'is not listed on a storage that is only for containers',
+    [
+      container({}),
+      installed(mounted),
+      { 'GET /storage': localStorages.map((storage) => ({ ...storage, content: 'rootdir' })) },
+    ],
+    'disks starts',
+  ],
   [
     'has lost a disk that backups exclude',
     [formerly({ config: { scsi1: 'fast:vm-101-disk-1,backup=0' } })],

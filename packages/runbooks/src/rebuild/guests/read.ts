@@ -19,7 +19,8 @@ import { newestFirst, readBackups, type Backup } from './backups.ts'
 import { readCandidates, type Candidate } from './candidates.ts'
 import { idRangesOf } from './config-file.ts'
 import { isFileGone, needsOf, type Needs, type Surroundings } from './needs.ts'
-import { dataVolumesOf, placeRestore, sortVolumes, type Placement, type Volumes } from './volumes.ts'
+import { placeRestore, type Placement } from './placement.ts'
+import { dataVolumesOf, sortVolumes, type Volumes } from './volumes.ts'
 
 type Outcome = Pick<RebuildGuest, 'way'> & {
   notes: TranslatableMessage[]
@@ -107,6 +108,7 @@ async function chooseRestore(
   const moved = placement.storages.filter((id) => ![...kept, ...lost].some(({ storage }) => storage === id))
   const notes = [
     kept.length > 0 && say('rebuild.note-mixed', namesOf(kept)),
+    !kept.every(isExcludedFromBackup(guest.kind)) && say('rebuild.note-copies'),
     moved.length > 0 && say('rebuild.note-moved', { storage: moved.join(', ') }),
     guest.hadSnapshots && say('rebuild.note-snapshots'),
   ].filter((note) => note !== false)
@@ -175,7 +177,11 @@ async function planGuest(context: Context, guest: Candidate, around: Surrounding
   return {
     ...decided,
     ...needs,
-    notes: [...decided.notes, ...ejected.map(({ volume }) => say('rebuild.note-image', { file: volume }))],
+    notes: [
+      ...decided.notes,
+      ...(decided.way === 'disks' && !own && 'vmstate' in former ? [say('rebuild.note-hibernated')] : []),
+      ...ejected.map(({ volume }) => say('rebuild.note-image', { file: volume })),
+    ],
     obstacles:
       returns(decided) && !(own?.isRunning && !context.isJoining) ? obstacles.filter((says) => says !== false) : [],
     formerVmid: guest.vmid,

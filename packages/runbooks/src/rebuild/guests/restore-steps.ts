@@ -110,6 +110,27 @@ const searchStep = (place: Place, guest: GuestPlan): Step => ({
   undo: 'nothing-to-undo',
 })
 
+/** A guest that was created after the settings were saved is in no plan. */
+export const newerGuestsStep = ({ node, storages }: Place, guests: readonly GuestPlan[], savedAt: number): Step => ({
+  id: 'others',
+  title: say('rebuild.step-others'),
+  act: null,
+  async verify(pve) {
+    const listed = await pve.get('/cluster/resources', { type: 'vm' })
+    const known = new Set([...guests.map(({ formerVmid }) => formerVmid), ...listed.map(({ vmid }) => vmid)])
+    const found = new Set<string>()
+    for (const { id: storage } of storages.filter(({ isUsable, state }) => isUsable && state !== 'boot'))
+      for (const { vmid, content, ctime = 0 } of (await pve
+        .get('/nodes/{node}/storage/{storage}/content', { node, storage })
+        .catch(nullIfRefused)) ?? [])
+        if (vmid && !known.has(vmid) && (content !== 'backup' || ctime > savedAt)) found.add(`${vmid} (${storage})`)
+    return found.size === 0 ? null : say('rebuild.others', { names: listNames([...found]) })
+  },
+  optional: true,
+  waitSec: 0,
+  undo: 'nothing-to-undo',
+})
+
 function finishSteps(place: Place, guest: GuestPlan): (Step | false)[] {
   const { node } = place
   const { name, restore, ejects } = guest
@@ -118,6 +139,12 @@ function finishSteps(place: Place, guest: GuestPlan): (Step | false)[] {
   return [
     Object.keys(attach).length > 0 &&
       editStep(node, guest, { id: 'attach', title: say('rebuild.step-attach', { name }), lines: attach }),
+    restore?.protectsAfter === true &&
+      editStep(node, guest, {
+        id: 'protect',
+        title: say('rebuild.step-protect', { name }),
+        lines: { protection: '1' },
+      }),
     ejects.length > 0 &&
       editStep(node, guest, { id: 'eject', title: say('rebuild.step-eject', { name }), lines: empty }),
     checkStep(place, guest),

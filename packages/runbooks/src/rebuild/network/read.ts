@@ -16,6 +16,7 @@ import { connectionInterfaces, findInterface, type NetworkReadings } from '../..
 import { nullIfRefused, type Context, type Part } from '../context.ts'
 import { cardsIn, matchCards, renamed, type CardNames } from './cards.ts'
 import { marker } from './marker.ts'
+import { inAcceptedOrder } from './order.ts'
 
 export type NetworkPlan = {
   present: NetworkReadings
@@ -65,20 +66,6 @@ function withAddressOf(uplink: NodeInterface | null, address: string | null, ifa
   return { ...iface, settings: withEdits(iface.settings, edits) }
 }
 
-/** A bridge cannot get a new bond before that exists, and the bond cannot get a card that the bridge still has. */
-function withPortsReleased(changes: readonly InterfaceEdit[]): InterfaceEdit[] {
-  const releases: InterfaceEdit[] = []
-  const rest = changes.map((change, index) => {
-    const { name, from } = change
-    const isInTheWay = changes.slice(0, index).some(({ to }) => to?.ports.some((port) => from?.ports.includes(port)))
-    if (from?.type !== 'bridge' || !isInTheWay) return change
-    const to = { ...from, ports: [], settings: withEdits(from.settings, { bridge_ports: null }) }
-    releases.push({ name, from, to })
-    return { ...change, from: to }
-  })
-  return [...releases, ...rest]
-}
-
 function changesTo(wanted: readonly NodeInterface[], present: NetworkReadings): InterfaceEdit[] {
   const lines = wanted.flatMap(({ name, type, settings }) => [
     [`${name}.type`, type],
@@ -124,7 +111,7 @@ export async function readNetworkPlan(context: Context): Promise<Part<NetworkPla
   const isPossible = holder && formerUplink.length > 0 && !wanted.some(({ type }) => type.startsWith('OVS'))
   // A member that has joined may be reset by HA if its network fails, which only the Network tab guards against.
   const isRestored = Boolean(isPossible) && input.network && context.isMember === context.isJoining
-  const needed = isPossible ? withPortsReleased(changesTo(wanted, present)) : null
+  const needed = isPossible ? inAcceptedOrder(changesTo(wanted, present)) : null
   const changes = (isRestored && needed) || []
   const hasPending = isRestored && present.changes !== null
   const nodeNotes = (await installation.get('/nodes/{node}/config', { node })).description ?? ''

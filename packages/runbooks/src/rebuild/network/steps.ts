@@ -68,7 +68,7 @@ function timerSteps({ node, notes, isApplied }: Trial, joining: UnconnectedPve |
 }
 
 function keepStep({ node, notes, isApplied }: Trial): Step {
-  const returned = say('network.returned', { node })
+  const returned = say('rebuild.network-returned', { node })
   const isKept = async (pve: PveReader) => !(await isMarked(node, pve)) && isApplied(pve)
   return {
     id: 'keep',
@@ -105,7 +105,8 @@ function applyStep({ node, isApplied }: Trial, { changes, needsTimer }: NetworkP
         ? null
         : say('network.not-active', { node, names: down.map(({ name }) => name).join(', ') })
     },
-    abortReason: async (pve) => (needsTimer && !(await isApplied(pve)) ? say('network.returned', { node }) : null),
+    abortReason: async (pve) =>
+      needsTimer && !(await isApplied(pve)) ? say('rebuild.network-returned', { node }) : null,
     waitSec: needsTimer ? rollbackDoneSec : 60,
     undo: 'nothing-to-undo',
   }

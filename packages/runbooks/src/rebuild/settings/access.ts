@@ -102,7 +102,10 @@ export async function readAccessPlan(
   const holders = (['role', 'group', 'user'] as const).flatMap((kind) =>
     additions(kind, created[kind]).map((change) => ({ ...change, kind })),
   )
-  const pools = (await readMissing(context, 'pool')).filter(({ id }) => id !== testPool)
+  const missingPools = (await readMissing(context, 'pool')).filter(({ id }) => id !== testPool)
+  // Earlier releases accepted names that do not begin with a letter.
+  const refused = missingPools.flatMap(({ id }) => (/(?:^|\/)[^a-z]/i.test(id) ? id : []))
+  const pools = missingPools.filter(({ id }) => !refused.includes(id))
   const permissions = missingPermissions(former, withChanges(present, holders), guests)
   const tokens = [...former['api-token'].keys()].filter(
     (id) => isToken(id) && !isOwnHolder(id) && !hasHolder(present, id),
@@ -111,11 +114,12 @@ export async function readAccessPlan(
   return {
     plan: {
       entries: [...holders, ...additions('pool', pools), ...additions('permission', permissions)],
-      members: missingMembers(former, present, guests, storages),
+      members: missingMembers(former, present, guests, storages).filter(({ to }) => !refused.includes(to ?? '')),
     },
     todo: [
       ofRealm('pve') !== '' && say('rebuild.todo-passwords', { names: ofRealm('pve') }),
       linux,
+      refused.length > 0 && say('rebuild.todo-pools', { names: listNames(refused) }),
       tokens.length > 0 && say('rebuild.todo-tokens', { names: listNames(tokens.toSorted()) }),
       lostRealms.length > 0 && say('rebuild.todo-realms', { names: listNames(lostRealms) }),
     ],

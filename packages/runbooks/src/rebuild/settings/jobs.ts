@@ -7,6 +7,7 @@ import { listNames } from '../../shared/list-names.ts'
 import type { Context, Part } from '../context.ts'
 import type { GuestPlan } from '../guests/read.ts'
 import type { StoragePlan } from '../storages/read.ts'
+import { retentionEdits } from '../storages/settings.ts'
 import { additions, edited, readList, type ListChange } from './lists.ts'
 
 export type JobPlan = {
@@ -65,6 +66,10 @@ export async function readJobPlan(
   const saved = (await readList(context.former, 'job')).map(({ id, settings }) => ({
     id: acceptedJobId(id),
     settings: withEdits(settings, {
+      ...retentionEdits(settings),
+      // PVE 8 ignores these two, and PVE 9 refuses them.
+      'notification-policy': null,
+      'notification-target': null,
       vmid: presentVmids(settings['vmid'], guests),
       exclude: presentVmids(settings['exclude'], guests),
     }),

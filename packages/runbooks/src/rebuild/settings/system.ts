@@ -11,6 +11,14 @@ import { additions, listStep, readMissing, type ListChange } from './lists.ts'
 
 type Reader = Pick<PveReader, 'get'>
 
+/** PVE lists tags as arrays, and takes them as `a;b`. */
+const withTagLists = (options: object): Record<string, unknown> =>
+  JSON.parse(
+    JSON.stringify(options, (_, value: unknown) =>
+      Array.isArray(value) ? value.map(String).toSorted().join(';') : value,
+    ),
+  )
+
 const groups = {
   zone: {
     read: async (pve: Reader, node: string) => ({ timezone: (await pve.get('/nodes/{node}/time', { node })).timezone }),
@@ -25,7 +33,7 @@ const groups = {
       pveshAct('PUT /nodes/{node}/config', { path: { node }, parameters }),
   },
   datacenter: {
-    read: async (pve: Reader) => datacenterLinesOf(await pve.get('/cluster/options')),
+    read: async (pve: Reader) => datacenterLinesOf(withTagLists(await pve.get('/cluster/options'))),
     write: (parameters: StoredSettings) => pveshAct('PUT /cluster/options', { parameters }),
   },
 }

@@ -1,13 +1,14 @@
 import type { RebuildStorage } from '@steward/contracts'
-import { getOwnProperty, isPveTrue, maskedValue, type StoredSettings } from '@steward/pve-format'
+import { getOwnProperty, isPveTrue, reportOutput, type NodeReport, type StoredSettings } from '@steward/pve-format'
 import { disksOf, savedDiskLayout } from '@steward/verdicts/disks'
 import { splitList } from '../../access/model/config.ts'
 import { block, listChecks, warn } from '../../define-runbook.ts'
 import type { PveReader, StorageConfigNow } from '../../pve-reader.ts'
-import { withEdits, type EntryChange } from '../../resource/entries.ts'
+import type { EntryChange } from '../../resource/entries.ts'
 import { say } from '../../say.ts'
 import { readStorageConfigs } from '../../storage/config/resource.ts'
 import { nullIfRefused, type Context, type Part } from '../context.ts'
+import { editOf, hasMountGuard, settingsToAdd, unsavedKeysOf } from './settings.ts'
 import { findRenamedRoot, nameOfSource, presenceOf, sourceOfStorage, type Source } from './sources.ts'
 
 export type StoragePlan = RebuildStorage & {
@@ -16,6 +17,7 @@ export type StoragePlan = RebuildStorage & {
   /** PVE only activates it while its file system is mounted. */
   provesMount: boolean
   content: string[]
+  freeBytes: number | null
   /** Whether the node will have it. One of the boot disk is empty then. */
   isUsable: boolean
   write: EntryChange | null
@@ -38,26 +40,10 @@ export function secretsOf({ settings: { type = '', username }, key }: StorageCon
   return hasPassword ? (key ? ['password', 'key'] : ['password']) : []
 }
 
-const hasMountGuard = ({ is_mountpoint: option = '' }: StoredSettings): boolean =>
-  isPveTrue(option) || option.startsWith('/')
-
-function settingsToAdd(settings: StoredSettings, source: Source): StoredSettings {
-  return withEdits(settings, {
-    // PVE lists this for types that are always shared, and refuses it for them.
-    ...(!['dir', 'btrfs', 'lvm'].includes(settings['type'] ?? '') && { shared: null }),
-    // Without its disk, the storage would fill the boot disk.
-    ...(source.kind === 'mount' && !hasMountGuard(settings) && { is_mountpoint: source.path }),
-    ...(settings['options'] === maskedValue && { options: null }),
-    'master-pubkey': null,
-  })
-}
-
-/** The installer's storages get back their content types and retention. */
-function editOf({ id, settings }: StorageConfigNow, from: StoredSettings): EntryChange | null {
-  const content = [...new Set([from, settings].flatMap((side) => splitList(side['content'])))].toSorted().join()
-  const retention = from['prune-backups'] ?? settings['prune-backups']
-  if (content === from['content'] && retention === from['prune-backups']) return null
-  return { id, from, to: withEdits(from, { content, 'prune-backups': retention }) }
+function freeBytesIn(report: Pick<NodeReport, 'outputs'>, id: string): number | null {
+  const rows = (reportOutput(report, 'pvesm status') ?? '').split('\n').map((line) => line.split(/\s+/))
+  const kib = Number(rows.find(([name, , status]) => name === id && status === 'active')?.[5])
+  return Number.isNaN(kib) ? null : kib * 1024
 }
 
 /** `defined`: in the list that the node will use. `installed`: in that of the new installation. */
@@ -104,6 +90,7 @@ async function survey(
     provesMount: source.kind === 'mount' && hasMountGuard(after),
     content: splitList(after['content']),
     isUsable,
+    freeBytes: freeBytesIn(report, id) ?? (isBoot ? null : freeBytesIn(saved, id)),
     write,
     volumes,
   }
@@ -140,6 +127,14 @@ export async function readStoragePlans(context: Context): Promise<Part<SurveyedS
         !plan.some(({ id, isUsable }) => id === input.storage && isUsable) &&
         block('target', say('rebuild.no-target', { storage: input.storage })),
     ),
-    todo: [...absent, ...excluded].map(({ id }) => say('rebuild.todo-storage', { storage: id, node })),
+    todo: [
+      ...[...absent, ...excluded].map(({ id }) => say('rebuild.todo-storage', { storage: id, node })),
+      ...plan.map(
+        ({ id, state, isUsable }) => state === 'boot' && !isUsable && say('rebuild.todo-boot-storage', { storage: id }),
+      ),
+      ...own.flatMap(({ id, settings }) =>
+        isMember ? [] : unsavedKeysOf(settings).map((key) => say('rebuild.todo-option', { storage: id, key })),
+      ),
+    ],
   }
 }

@@ -65,7 +65,7 @@ function mountSteps(node: string, sources: readonly Source[]): Step[] {
   ]
 }
 
-function writeSteps({ passwords, keys }: RebuildInput, { id, write, needs }: StoragePlan): Step[] {
+function writeSteps({ node, passwords, keys }: RebuildInput, { id, write, needs }: StoragePlan): Step[] {
   if (!write) return []
   if (write.from)
     return [entryStep(storageResource, write, { title: say('rebuild.step-storage-edit', { storage: id }) })]
@@ -75,7 +75,18 @@ function writeSteps({ passwords, keys }: RebuildInput, { id, write, needs }: Sto
     ...(key && needs.includes('key') && { 'encryption-key': text`${key}` }),
   }
   const compared = ['type', 'server', 'export', 'share', 'datastore', 'pool', 'vgname', 'thinpool']
-  return [entryStep(storageResource, write, { title: say('storage-add.title', { storage: id }), parameters, compared })]
+  const step = entryStep(storageResource, write, {
+    title: say('storage-add.title', { storage: id }),
+    parameters,
+    compared,
+  })
+  const { base, vgname = '' } = write.to ?? {}
+  // With `base`, PVE formats a LUN on which it finds no volume group (pve-storage: LVMPlugin.pm, on_add_hook).
+  const guard: Step['guard'] = async (pve) =>
+    base && !(await pve.get('/nodes/{node}/scan/lvm', { node })).some(({ vg }) => vg === vgname)
+      ? say('rebuild.no-group', { name: vgname })
+      : ((await step.guard?.(pve)) ?? null)
+  return [{ ...step, guard }]
 }
 
 /** A storage that fails holds back only the guests that need it. */

@@ -121,7 +121,7 @@ test('the node takes back a network that nobody confirms, and a second rebuild f
   await passTime(world, 120)
   expect(await hasMtu()).toBe(false)
   const stopped = await world.settled(first.id)
-  expect(stopped.problem?.key).toBe('network.returned')
+  expect(stopped.problem?.key).toBe('rebuild.network-returned')
   if (stopped.may.giveUp) await decide(world, stopped, 'give-up')
   await expectSecondToFinish()
 })

@@ -93,18 +93,22 @@ export const ownData = {
   keyCode: 'Code from the terminal',
   keyCodeHint: 'printed in Steward’s log at the start: journalctl -u steward, or docker compose logs',
   keyCreate: 'Create new key',
-  'share': 'Nightly backups on a share',
-  'shareSmall': 'stay current without downloads',
-  'shareOnNode': 'Add a share of another host as a storage. The node mounts it at /mnt/pve, under the storage’s name. An SMB share needs the mount option noperm.',
-  'shareOnHost': 'Mount a share of another host where Steward runs, for example with the line “nas:/export /mnt/nas nfs nofail 0 0” in /etc/fstab',
-  'sharePath': 'Mount point of the share',
-  'sharePathRule': 'Enter a path that begins with / and has only letters, digits, dots, hyphens and underscores',
-  'share-lxc': 'Run these commands in the node’s shell. They reboot Steward’s container.',
+  share: 'Nightly backups on a share',
+  shareSmall: 'stay current without downloads',
+  shareOnNode:
+    'Add a share of another host as a storage. The node mounts it at /mnt/pve, under the storage’s name. For SMB, run “pvesm set NAME --options noperm”, and unmount it once.',
+  shareOnHost:
+    'Mount a share of another host where Steward runs, for example with the line “nas:/export /mnt/nas nfs nofail 0 0” in /etc/fstab',
+  sharePath: 'Mount point of the share',
+  sharePathRule: 'Enter a path that begins with / and has only letters, digits, dots, hyphens and underscores',
+  'share-lxc':
+    'Run these commands in the node’s shell. They reboot Steward’s container. Reboot it again whenever it has started before the share was available.',
   'share-service': 'Run this command there as root. Steward then restarts.',
-  'share-docker': 'Run this command beside the compose file. If you already have an override file, add the volume and the variable to that.',
+  'share-docker':
+    'Run this command beside the compose file. If you already have an override file, add the volume and the variable to that.',
   'share-shell': 'Set this variable, and start Steward again',
   'share-none': 'Include this app in Home Assistant’s own backups, and keep those on another host',
-  'shareNot': 'No nightly backup is on a share yet',
-  'shareUsed': 'The nightly backups are on:',
-  'shareEnable': 'Set a password for the nightly backup',
+  shareNot: 'No nightly backup is on a share yet',
+  shareUsed: 'The nightly backups are on:',
+  shareEnable: 'Set a password for the nightly backup',
 } as const

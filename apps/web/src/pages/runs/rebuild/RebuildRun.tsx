@@ -91,7 +91,7 @@ function headlineOf(node: string, guests: readonly RebuildGuest[], t: T): { head
 
 /** The node has rolled the change back, so only a new plan can make it again. */
 const hasExpired = ({ problem }: RunReply): boolean =>
-  /^(?:network\.returned|firewall\.trial-over)$/.test(problem?.key ?? '')
+  /^(?:rebuild\.network-returned|firewall\.trial-over)$/.test(problem?.key ?? '')
 
 /** A new plan has only what is left, and can have other choices, such as an older backup. */
 function Actions({ run }: { run: RunReply }) {
