@@ -88,7 +88,14 @@ function possibleUseOf(layout: DiskLayout, found: PhysicalDisk): TranslatableMes
       return carrier.isUnknown && content && hasContent(found, content)
     },
   )
-  return owner ? say('disks.maybe-of-storage', { disk: shortName(found), storage: owner.id }) : null
+  // PVE does not list the disks below a RAID array or an encrypted volume as mounted.
+  const stacked = layout.report?.mounts?.find(
+    ({ path, source }) =>
+      /^\/dev\/(?:md|mapper\/)/.test(source) &&
+      layout.mounts.findLast((mount) => mount.path === path)?.carrier.isUnknown,
+  )
+  const user = owner?.id ?? (hasContent(found, /^(?:linux_raid_member|crypto_LUKS)$/) ? stacked?.path : undefined)
+  return user === undefined ? null : say('disks.maybe-of-storage', { disk: shortName(found), storage: user })
 }
 
 /** Why a disk may not be overwritten, or null. The page, the plans and the guards all ask here. */

@@ -48,7 +48,9 @@ export async function readDiskSources(
   for (const pool of (await listPools(pve, node).catch(orNull)) ?? [])
     pools.push({
       ...pool,
-      ...(await pve.get('/nodes/{node}/disks/zfs/{name}', { node, name: pool.name }).catch(orNull)),
+      // PVE refuses a name that is not a valid storage ID.
+      ...(/^[a-z][\w.-]*[a-z\d]$/i.test(pool.name) &&
+        (await pve.get('/nodes/{node}/disks/zfs/{name}', { node, name: pool.name }).catch(orNull))),
     })
   return {
     node,

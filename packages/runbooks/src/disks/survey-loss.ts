@@ -15,13 +15,18 @@ import {
 import type { DiskUses } from './obstacles.ts'
 
 /** The topmost mount points that belong neither to the system nor to a storage. Their files are the owner's own. */
-export function ownMounts({ mounts, root, storages }: DiskLayout): DiskLayout['mounts'] {
+export function ownMounts({ mounts, root, storages, report }: DiskLayout): DiskLayout['mounts'] {
+  // All datasets of a pool have the same carrier.
+  function isOwnDataset(path: string): boolean {
+    const dataset = report?.mounts?.find((mount) => mount.path === path && mount.type === 'zfs')?.source ?? ''
+    const isInstalled = /^[^/]*$|^rpool\/(?:ROOT\b|data$|var-lib-vz$)/.test(dataset)
+    return !isInstalled && !storages.some((storage) => `${storage.dataset}/`.startsWith(`${dataset}/`))
+  }
   const own = mounts.filter(
     ({ path, carrier }) =>
       disksOf(carrier).length > 0 &&
-      carrier !== root &&
       !/^\/boot\b/.test(path) &&
-      !storages.some((storage) => storage.carrier === carrier),
+      (isOwnDataset(path) || (carrier !== root && !storages.some((storage) => storage.carrier === carrier))),
   )
   return own.filter(
     ({ path, carrier }) => !own.some((other) => other.carrier === carrier && path.startsWith(`${other.path}/`)),

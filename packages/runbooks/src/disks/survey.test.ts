@@ -1,9 +1,18 @@
-import { diskRows, linkOf, mirroredNode } from '@steward/verdicts/disks/testing'
+import {
+  diskRows,
+  linkOf,
+  member,
+  mirroredNode,
+  reportOf,
+  rootMounts,
+  usualNode,
+  zfsPool,
+} from '@steward/verdicts/disks/testing'
 import { expect, test } from 'vitest'
 import { ReadRefused } from '../reader/errors.ts'
 import { combine, readerFor, type Situation } from '../testing/situation.ts'
 import { surveyDisks } from './survey.ts'
-import { nodeWith, withDisks, withGuest } from './testing/situations.ts'
+import { nodeWith, withDisks, withGuest, withPools, withStorage } from './testing/situations.ts'
 
 const survey = (...changes: Situation[]) => surveyDisks(readerFor(combine(nodeWith({}), ...changes)), 'alder')
 const rowOf = async (id: string, ...changes: Situation[]) =>
@@ -68,4 +77,38 @@ test('a user who may not list pools sees their disks, but not as unused', async 
   expect(await rowOf('B', { 'GET /nodes/{node}/disks/zfs': refuse, 'GET /storage': [] })).toMatchObject({
     isUnused: false,
   })
+})
+
+const withMounts = (...mounts: string[]): Situation => ({
+  'disks.report': reportOf(usualNode.disks, { mounts: [...rootMounts, ...mounts] }),
+})
+
+test.each([
+  ['192.0.2.1', 'unknown'],
+  ['alder.lan', 'unknown'],
+  ['192.0.2.40', 'backup'],
+])('a Backup Server at %s leaves a guest of the node at 192.0.2.1: %s', async (server, state) => {
+  const guest = withGuest({ scsi0: 'fast:vm-101-disk-0' }, { backups: [{ volid: 'vault:backup/a', takenAt: 1 }] })
+  const report = { ...reportOf(usualNode.disks, { mounts: rootMounts }), addresses: ['192.0.2.1'] }
+  const row = await rowOf('A', guest, withStorage({ storage: 'vault', type: 'pbs', server }), {
+    'disks.report': report,
+  })
+  expect(row?.loss.guests).toMatchObject([{ state }])
+})
+
+test('a pool that is a storage also loses the owner’s datasets, and detached disks', async () => {
+  const guest = withGuest({ scsi0: 'fast:vm-101-disk-0', unused0: 'tank:vm-101-disk-1' })
+  const row = await rowOf(
+    'B',
+    guest,
+    withPools(zfsPool('tank', [member('B')])),
+    withMounts('/tank/photos tank/photos zfs'),
+  )
+  expect(row?.loss.files.map(({ source }) => source)).toEqual(['tank:vm-101-disk-1', '/tank/photos'])
+})
+
+test('a member of a RAID array is not offered while such an array is mounted', async () => {
+  const raid = withDisks(diskRows('d', ['linux_raid_member']))
+  expect((await rowOf('D', raid))?.obstacle).toBeNull()
+  expect((await rowOf('D', raid, withMounts('/srv /dev/md0 ext4')))?.obstacle?.key).toBe('disks.maybe-of-storage')
 })

@@ -33,10 +33,10 @@ export type DiskLayout = {
   groups: { name: string; sizeBytes: number; freeBytes: number; carrier: Carrier }[]
   links: DeviceLinks
   mounts: MountPoint[]
-  report: Pick<DiskReport, 'boot' | 'efiDisks' | 'fstabDisks'> | null
+  report: Pick<DiskReport, 'boot' | 'efiDisks' | 'fstabDisks' | 'mounts' | 'addresses'> | null
   root: Carrier
   /** The storages of this node. */
-  storages: { id: string; type: string; carrier: Carrier }[]
+  storages: { id: string; type: string; carrier: Carrier; dataset?: string }[]
 }
 
 export function storageSetting(storage: StorageConfig, key: string): string {
@@ -65,8 +65,9 @@ function carrierOfStorage(
   node: string,
 ): Carrier {
   const setting = (key: string) => storageSetting(storage, key)
+  const own = ['localhost', '127.0.0.1', '::1', ...(layout.report?.addresses ?? [])]
   if (remoteTypes.has(storage.type))
-    return ['localhost', '127.0.0.1', '::1', node].includes(setting('server')) ? unknownCarrier : elsewhere
+    return own.includes(setting('server')) || setting('server').split('.')[0] === node ? unknownCarrier : elsewhere
   if (storage.type === 'zfspool') return carrierNamed(layout.pools, setting('pool'))
   if (storage.type === 'lvm' && isPveTrue(setting('shared'))) return elsewhere
   if (setting('vgname')) return carrierNamed(layout.groups, setting('vgname'))
@@ -99,6 +100,7 @@ export function diskLayoutOf(sources: DiskSources): DiskLayout {
       .map((storage) => ({
         id: storage.storage,
         type: storage.type,
+        ...(storage.type === 'zfspool' && { dataset: storageSetting(storage, 'pool') }),
         carrier: carrierOfStorage(layout, storage, node),
       })),
   }

@@ -47,6 +47,9 @@ export function dataSourcesOf(config: ConfigValues): { saved: string[]; unsaved:
   return { saved: disks.map(({ volume }) => volume).filter((volume) => !unsaved.includes(volume)), unsaved }
 }
 
+const detachedVolumesOf = (config: ConfigValues): string[] =>
+  parseDisks(config).flatMap(({ role, volume }) => (role === 'unused' ? volume : []))
+
 /** Of a volume or a path. */
 export const carrierOfSource = (layout: DiskLayout, source: string): Carrier =>
   source.startsWith('/')
@@ -101,8 +104,8 @@ export function forecastLoss(layout: DiskLayout, failed: readonly string[], gues
   const fateAt = (source: string): Fate =>
     storages.find(({ id }) => source.startsWith(`${id}:`))?.fate ?? fateOf(carrierOfSource(layout, source), failed)
   const unsaved = guests.flatMap((guest) =>
-    dataSourcesOf(guest.config ?? {})
-      .unsaved.filter((source) => fateAt(source) !== 'safe' && !isReplicated(guest, source))
+    [...dataSourcesOf(guest.config ?? {}).unsaved, ...detachedVolumesOf(guest.config ?? {})]
+      .filter((source) => fateAt(source) !== 'safe' && !isReplicated(guest, source))
       .map((source) => ({ source, vmid: guest.vmid })),
   )
   return {

@@ -22,6 +22,8 @@ export type DiskReport = {
   boot: BootStatus | null
   /** The disks that had an EFI partition. About others, `boot` is out of date. */
   efiDisks: string[]
+  /** A share or a Backup Server at one of these is on the node itself. */
+  addresses: string[]
 }
 
 // A node can have hundreds of these, and none holds a storage or the source of a bind mount.
@@ -51,6 +53,7 @@ export function diskReportOf(report: Pick<NodeReport, 'files' | 'outputs'>, rows
     ),
     links: Object.fromEntries(links),
     boot: parseBootStatus(reportOutput(report, 'proxmox-boot-tool status') ?? ''),
+    addresses: reportOutput(report, 'ip -details -statistics address')?.match(/(?<=\binet6? )[^/\s]+/g) ?? [],
     efiDisks: disks.filter(({ partitions }) => partitions.some(({ used }) => used === 'EFI')).map(({ id }) => id),
   }
 }

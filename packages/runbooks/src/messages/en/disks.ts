@@ -65,7 +65,8 @@ export const disks = {
   'add-existing.import': 'Import ZFS pool {{source}}',
   'add-existing.import-says':
     'PVE cannot import the pool of another installation. If the name is not found, “zpool import” lists the pools.',
-  'add-existing.import-risk': 'The pool is destroyed if another host uses it at the same time',
+  'add-existing.import-risk':
+    'The pool is destroyed if another host uses it at the same time. The pool of another operating system may also mount its datasets over directories of the node, such as /boot.',
   'add-existing.import-undo': 'To release the pool, run “zpool export {{source}}” on the node',
 
   'zfs.missing': 'ZFS pool {{pool}} not found on {{node}}',

@@ -61,7 +61,8 @@ export const disks = {
   'add-existing.missing': '在 {{node}} 上未找到 {{source}}，或其已是存储，或不能用作存储',
   'add-existing.import': '导入 ZFS 池 {{source}}',
   'add-existing.import-says': 'PVE 无法导入其他系统的池。如果找不到该名称，可用“zpool import”列出各池。',
-  'add-existing.import-risk': '如果另一台主机同时使用该池，池将被损坏',
+  'add-existing.import-risk':
+    '如果另一台主机同时使用该池，池将被损坏。其他操作系统的池还可能把数据集挂载到节点的目录（如 /boot）上。',
   'add-existing.import-undo': '要释放该池，请在节点上运行“zpool export {{source}}”',
 
   'zfs.missing': '在 {{node}} 上未找到 ZFS 池 {{pool}}',
