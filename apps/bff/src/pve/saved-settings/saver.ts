@@ -95,6 +95,8 @@ export function createSettingsSaver({ clock, log, clusters, nodeFiles }: Deps): 
       const { id: installation } = await identify(cluster, node)
       await installations.update(node, { outdatedAt: undefined })
       const earlier = await installations.copies.newest(node, { installation })
+      // Backups can only be listed while a user is signed in, which may be for the first time.
+      if (work.requested.size > 0) await poller.readNow([{ round: 'newestBackups', withinMs: 3_600_000 }])
       const pve = readerOf(cluster, () => work.requested.size === 0)
       const settings = await readSettings(node, {
         pve,

@@ -20,3 +20,10 @@ test('ignores nodes that are off, or that the others still see', () => {
   expect(subjectsOf(nodeHangs, facts('offline', 'offline'))).toEqual([])
   expect(subjectsOf(nodeHangs, facts('silent', 'online'))).toEqual([])
 })
+
+test('ignores a node that was reinstalled', () => {
+  const installations = testReading([
+    { node: 'alder', isMember: true, isReadable: false, reinstalledAt: 1, failure: null },
+  ])
+  expect(subjectsOf(nodeHangs, { ...facts('silent', 'offline'), installations })).toEqual([])
+})

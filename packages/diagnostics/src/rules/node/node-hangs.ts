@@ -1,6 +1,7 @@
 import { repairNode, startNamedService } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
+import { isMissingInput } from '../../engine/rule-input.ts'
 import { nodeMetricSubjects, guestSubjectsOnNode, nodeSubject, storageSubjectsOnNode } from '../../helpers/nodes.ts'
 
 /**
@@ -12,6 +13,7 @@ export const nodeHangs = defineRule({
   area: 'node',
   severity: 'critical',
   needs: ['quorum', 'nodes', 'guests', 'storages'],
+  wants: ['installations'],
   atOnce: true,
   // A node that is off looks the same until a connection attempt has failed.
   confirmSec: 2,
@@ -19,10 +21,16 @@ export const nodeHangs = defineRule({
   fix: 'repair-service',
   repairs: [repairNode, startNamedService],
   onlyInTests: 'reading once beside a node that hangs waits for minutes',
-  check: ({ quorum, nodes, guests, storages }) =>
+  check: ({ quorum, nodes, guests, storages, installations }) =>
     quorum.value.views.flatMap(({ node, notAsked }) => {
       const row = nodes.value.find(({ name }) => name === node)
       if (notAsked !== 'silent' || row?.state !== 'offline') return []
+      // A new installation answers, but with a certificate that Steward does not trust.
+      if (
+        !isMissingInput(installations) &&
+        installations.value.some((known) => known.node === node && !known.isReadable)
+      )
+        return []
       return [
         {
           subject: nodeSubject(node),

@@ -186,6 +186,7 @@ export const findings = {
   'part-restoreTests': 'Restore tests',
   'part-plannedChanges': 'Planned changes',
   'part-ownData': 'Steward’s own data',
+  'part-settingsCopy': 'Steward’s own backups',
   'part-overload': 'Steward’s limits',
   'part-installations': 'saved settings',
   'part-tilePages': 'web pages on household boards',

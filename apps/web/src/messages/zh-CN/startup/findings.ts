@@ -181,6 +181,7 @@ export const findings = translationOf<typeof english>()({
   'part-restoreTests': '还原测试',
   'part-plannedChanges': '计划的操作',
   'part-ownData': 'Steward 自身的数据',
+  'part-settingsCopy': 'Steward 自身的备份',
   'part-overload': 'Steward 的上限',
   'part-installations': '已保存的设置',
   'part-tilePages': '家庭看板上的网页',
