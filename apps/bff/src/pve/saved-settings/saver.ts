@@ -71,7 +71,8 @@ export function createSettingsSaver({ clock, log, clusters, nodeFiles }: Deps): 
 
   const readerOf = (cluster: Cluster, isPaced: () => boolean): Reader => ({
     async get(path, ...[args]) {
-      while (isPaced() && cluster.room() < neededRoom && !signal.aborted) await clock.sleep(idleIntervalMs, signal)
+      // There is never that much room while a page or a board is open, so each call waits only once.
+      if (isPaced() && cluster.room() < neededRoom) await clock.sleep(idleIntervalMs, signal)
       const api = cluster.reader()
       if (!api) throw new AppError('pve-away', 'The cluster is no longer read.')
       return readPath(api, path, args, { signal })
@@ -129,25 +130,26 @@ export function createSettingsSaver({ clock, log, clusters, nodeFiles }: Deps): 
     return present.length !== saved.size || present.some(({ vmid }) => !saved.has(vmid))
   }
 
-  function dueWork(
-    cluster: Cluster,
-    poller: ClusterPoller,
-    { name, startedAt }: NodeRow,
-  ): (() => Promise<void>) | null {
-    const { boots, retryAtMs, sinceMs } = workOf(cluster)
+  const mayTry = ({ retryAtMs }: Work, key: string): boolean => clock.monotonic() >= (retryAtMs.get(key) ?? 0)
+  const logFailure = (error: unknown) => log.info({ err: error }, 'the settings of a node were not read')
+
+  /** Not in the queue: a node that has rejoined counts as reinstalled until then, and a save can take minutes. */
+  async function identifyIfDue(cluster: Cluster, { name, startedAt }: NodeRow): Promise<void> {
+    const work = workOf(cluster)
     const known = cluster.installations.of(name)
-    const mayTry = (kind: string) => clock.monotonic() >= (retryAtMs.get(`${kind} ${name}`) ?? 0)
     // The time of the boot is derived from the uptime, and so varies by some seconds.
-    const hasBooted = (startedAt ?? 0) > (boots.get(name) ?? known?.savedAt ?? 0) + 20
-    if (known && (hasBooted || known.sightedAt !== null) && mayTry('identify'))
-      return async () => {
-        retryAtMs.set(`identify ${name}`, clock.monotonic() + identifyRetryMs)
-        await identify(cluster, name)
-        boots.set(name, startedAt)
-      }
+    const hasBooted = (startedAt ?? 0) > (work.boots.get(name) ?? known?.savedAt ?? 0) + 20
+    if (!known || !(hasBooted || known.sightedAt !== null) || !mayTry(work, `identify ${name}`)) return
+    work.retryAtMs.set(`identify ${name}`, clock.monotonic() + identifyRetryMs)
+    await identify(cluster, name)
+    work.boots.set(name, startedAt)
+  }
+
+  function mayBeSaved(cluster: Cluster, poller: ClusterPoller, { name, startedAt }: NodeRow): boolean {
+    const work = workOf(cluster)
     const isSettled =
-      clock.monotonic() - sinceMs >= settleMs && unixSeconds(clock) - (startedAt ?? 0) >= settleMs / 1000
-    return isSettled && mayTry('save') && isSaveDue(known, poller) ? () => save(cluster, poller, name) : null
+      clock.monotonic() - work.sinceMs >= settleMs && unixSeconds(clock) - (startedAt ?? 0) >= settleMs / 1000
+    return isSettled && mayTry(work, `save ${name}`) && isSaveDue(cluster.installations.of(name), poller)
   }
 
   return {
@@ -157,11 +159,11 @@ export function createSettingsSaver({ clock, log, clusters, nodeFiles }: Deps): 
         const status = poller?.status()
         if (!poller || status?.connection.state !== 'connected') continue
         const { queue } = workOf(cluster)
-        if (status.firstLook || queue.pending > 0) continue
+        if (status.firstLook) continue
         const online = [...poller.clusterState().nodes.values()].filter(({ state }) => state === 'online')
-        const [due] = online.flatMap((row) => dueWork(cluster, poller, row) ?? [])
-        if (due)
-          queue.add(due).catch((error: unknown) => log.info({ err: error }, 'the settings of a node were not read'))
+        for (const row of online) identifyIfDue(cluster, row).catch(logFailure)
+        const due = queue.pending === 0 && online.find((row) => mayBeSaved(cluster, poller, row))
+        if (due) queue.add(() => save(cluster, poller, due.name)).catch(logFailure)
       }
     },
     async saveNow(cluster, node) {

@@ -21,7 +21,10 @@ import { toEngineError } from './errors.ts'
 
 /** A user's connection to a cluster. Each call uses their newest ticket there. */
 export function userConnection(cluster: Cluster, user: string, api: () => PveApi): PveConnection {
-  const entry = cluster.record.endpoints.find(({ fingerprint, removedAt }) => fingerprint && removedAt === undefined)
+  const entry = cluster.record.endpoints.find(
+    ({ node, fingerprint, removedAt }) =>
+      fingerprint && removedAt === undefined && node !== cluster.installations.sighted()?.node,
+  )
   return {
     cluster,
     user,
