@@ -24,6 +24,7 @@ import { notificationStore } from './data/store/tables/notifications.ts'
 import { pushKeyStore } from './data/store/tables/push-keys.ts'
 import { pveMessageStore } from './data/store/tables/pve-messages.ts'
 import { runSignInStore } from './data/store/tables/run-sign-ins.ts'
+import { savedSettingsStore } from './data/store/tables/saved-settings.ts'
 import { secretStore } from './data/store/tables/secrets.ts'
 import { sshAccessStore } from './data/store/tables/ssh-access.ts'
 import { createTestData, createTestDirectory } from './data/store/testing/data.ts'
@@ -58,6 +59,7 @@ async function dataWithSecrets(env: Record<string, string> = {}) {
     origin: null,
   })
   await pveMessageStore(database, seal).saveKey('home', 'secret')
+  await savedSettingsStore(database, seal, 'home').add(Object({ node: 'ash', installation: 'first', savedAt: 1 }))
   await pushKeyStore(database, seal).save({ publicKey: 'public', privateKey: 'secret' })
   await secretStore(database, seal).keep(owner, 'secret', 0)
   await actorTokenStore(database, seal).save({ ...owner, token: 'secret' })

@@ -28,6 +28,7 @@ export async function installSetupBackupRoute(
 
   function assertInSetup(request: FastifyRequest): Restart {
     requestAuth.requireSettings(request, null)
+    if (!door.needed()) requestAuth.requireAllSettings(request)
     if (!door.needed() || isRestarting || !restart)
       throw new AppError('setup-done', 'Steward is already set up. Restore the backup with "steward restore".')
     return restart

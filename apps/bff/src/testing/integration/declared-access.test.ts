@@ -109,10 +109,16 @@ async function openTo(cookie: string, access: readonly string[], include?: Filte
 const isOfCluster = (_: string, path: string) => path.includes('{cluster}')
 const isClusterWrite = (method: string, path: string) => method !== 'get' && isOfCluster(method, path)
 
-test('the code from the log only allows reading, and confirming a certificate', async () => {
+test('the code from the log only allows reading, and confirming a certificate or a new installation', async () => {
   const browser = world.steward.browser()
   await browser.call('useTerminalCode', { body: { code: world.steward.terminal.current() } })
-  expect(await openTo(browser.cookie(), ['admin'])).toEqual(['listConnections', 'listPveSources', 'repinEndpoint'])
+  expect(await openTo(browser.cookie(), ['admin'])).toEqual([
+    'listConnections',
+    'listPveSources',
+    'readReinstallation',
+    'reconnectNode',
+    'repinEndpoint',
+  ])
   expect(await openTo(browser.cookie(), ['session', 'token'], isClusterWrite)).toEqual([])
 })
 

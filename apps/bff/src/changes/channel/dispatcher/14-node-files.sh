@@ -12,7 +12,7 @@ show_node_files() {
       case $file in *[!A-Za-z0-9/._@:+\\-]*) continue ;; esac
       [ ! -L "$file" ] && [ -f "$file" ] && [ "$(realpath "$file")" = "${PWD%/}/$file" ] || continue
       printf '/%s\n' "$file"
-      if [ "$(wc -c <"$file")" -gt 16384 ] || grep -q 'PRIVATE KEY' "$file"; then continue; fi
+      if [ "$(wc -c <"$file")" -gt 16384 ] || grep -q 'PRIVATE.KEY' "$file"; then continue; fi
       sed -E -e "s/\\b(pass(word2?|wd|phrase)?|secret|token)=(\"[^\"]*\"|'[^']*'|(,,|[^,])+)/\\1=********/gI" \
         -e 's/\b(user(name)?=[^ ,%]*%)[^,]+/\1********/g' -e 's|(://[^/ :@]*:)[^/ ]*@|\1********@|g' \
         -e 's/^/|/' "$file" && printf '\n.\n'
