@@ -128,7 +128,7 @@ async function generalChecks(
       guests.flatMap(({ restore }) => restore ?? []),
       storages,
     ),
-    days > 2 && warn('age', say('rebuild.old', { days })),
+    days > 2 && warn('age', say('rebuild.old', { count: days })),
     saved.unread.length > 0 && warn('unread', say('rebuild.unread', { names: listNames(saved.unread) })),
     lost.length > 0 && warn('lost', say('rebuild.lost', { names: listNames(lost) })),
   )

@@ -1,10 +1,17 @@
-import { entriesOf, isSwitchOn, optionsOf, toVersionSettings, type FirewallConfig } from '@steward/verdicts/firewall'
+import {
+  entriesOf,
+  isSwitchOn,
+  optionsOf,
+  toVersionSettings,
+  type FirewallConfig,
+  type FirewallEntry,
+} from '@steward/verdicts/firewall'
 import { listChecks, warn } from '../../define-runbook.ts'
 import { writesBetween } from '../../firewall/difference.ts'
 import { unwritableOptions } from '../../firewall/revert.ts'
 import { checkWrites } from '../../firewall/steps.ts'
 import { supportsTrial } from '../../firewall/switch-checks.ts'
-import { applyWrite, withoutKeys, type FirewallWrite } from '../../firewall/writes.ts'
+import { applyWrite, keyOf, withoutKeys, type FirewallWrite } from '../../firewall/writes.ts'
 import { say } from '../../say.ts'
 import {
   datacenterTarget,
@@ -56,11 +63,21 @@ export function writesFromEmpty(config: FirewallConfig): FirewallWrite[] {
 const textOf = (config: FirewallConfig): string =>
   JSON.stringify(Object.entries(toVersionSettings(config)).toSorted(([a], [b]) => a.localeCompare(b)))
 
+/** PVE lists the addresses of a set in another order than they were added in. */
+const inFixedOrder = (section: string, entries: readonly FirewallEntry[]): readonly FirewallEntry[] =>
+  isRuleList(section) ? entries : entries.toSorted((a, b) => keyOf(a).localeCompare(keyOf(b)))
+
 /** Without invalid entries, which PVE skips and refuses, and without the datacenter's switch, which is set last. */
 export function writablePart({ scope }: FirewallTarget, config: FirewallConfig): FirewallConfig {
   const unwritable =
     scope === 'datacenter' ? /^enable$/ : unwritableOptions[scope.startsWith('node/') ? 'node' : 'guest']
-  const valid = Object.entries(config).map(([section, entries]) => [section, entries.filter(({ error }) => !error)])
+  const valid = Object.entries(config).map(([section, entries]) => [
+    section,
+    inFixedOrder(
+      section,
+      entries.filter(({ error }) => !error),
+    ),
+  ])
   const options = Object.entries(optionsOf(config)).filter(([key]) => !unwritable.test(key))
   return { ...Object.fromEntries(valid), options: [Object.fromEntries(options)] }
 }
