@@ -53,7 +53,9 @@ export const RecoveryPlan = z.object({
     z.object({
       vmid: z.number(),
       name: z.string(),
-      state: z.enum(['safe', 'backup', 'replica', 'lost', 'unknown']).describe('What is left of it without the boot disks.'),
+      state: z
+        .enum(['safe', 'backup', 'replica', 'lost', 'unknown'])
+        .describe('What is left of it without the boot disks.'),
       place: z.string().nullable().describe('The storage of its backup, or the node of its replica.'),
       takenAt: z.number().nullable().describe('The time of that copy, in Unix seconds.'),
       unsaved: z.array(z.string()).describe('Directories and disks that it may lose, and that are in no backup.'),

@@ -8,18 +8,34 @@ const worstFirst = Object.keys(marks)
 
 export function RecoveryFacts({ plan }: { plan: RecoveryPlan }) {
   const { t, locale } = useLocale()
-  const sorted = plan.guests.toSorted((a, b) => worstFirst.indexOf(a.state) - worstFirst.indexOf(b.state) || a.vmid - b.vmid)
+  const sorted = plan.guests.toSorted(
+    (a, b) => worstFirst.indexOf(a.state) - worstFirst.indexOf(b.state) || a.vmid - b.vmid,
+  )
   // Guests with the same fate share a line, so that the plan fits one page.
-  const groups = Map.groupBy(sorted, ({ state, place, takenAt }) => `${state} ${place} ${new Date((takenAt ?? 0) * 1000).toDateString()}`)
+  const groups = Map.groupBy(
+    sorted,
+    ({ state, place, takenAt }) => `${state} ${place} ${new Date((takenAt ?? 0) * 1000).toDateString()}`,
+  )
   const guests = [...groups.values()].flatMap((group): ResultLine[] =>
     group.slice(0, 1).map(({ state, place }) => ({
       mark: marks[state],
       text: group.map(({ name, vmid }) => `${sanitizeInlineName(name)} (${vmid})`).join(', '),
-      small: t(`recovery:guest-${state}`, { place: place ?? '', time: fullDate(Math.min(...group.map(({ takenAt }) => takenAt ?? 0)), locale) }),
+      small: t(`recovery:guest-${state}`, {
+        place: place ?? '',
+        time: fullDate(Math.min(...group.map(({ takenAt }) => takenAt ?? 0)), locale),
+      }),
     })),
   )
   const unsaved = sorted.flatMap(({ name, unsaved: sources }): ResultLine[] =>
-    sources.length === 0 ? [] : [{ mark: 'warn', text: sanitizeInlineName(sources.join(', '), 400), small: t('recovery:unsaved', { name: sanitizeInlineName(name) }) }],
+    sources.length === 0
+      ? []
+      : [
+          {
+            mark: 'warn',
+            text: sanitizeInlineName(sources.join(', '), 400),
+            small: t('recovery:unsaved', { name: sanitizeInlineName(name) }),
+          },
+        ],
   )
   const storages = plan.backupStorages.map(({ id, location, fate }) => ({
     mark: marks[fate],
@@ -33,10 +49,25 @@ export function RecoveryFacts({ plan }: { plan: RecoveryPlan }) {
   return (
     <div>
       <ResultColumn label={t('recovery:guests')} lines={[...guests, ...unsaved]} />
-      <ResultColumn label={t('recovery:backups')} lines={storages.length > 0 ? storages : [{ mark: 'critical', text: t('recovery:noStorage') }]} />
+      <ResultColumn
+        label={t('recovery:backups')}
+        lines={storages.length > 0 ? storages : [{ mark: 'critical', text: t('recovery:noStorage') }]}
+      />
       <ResultColumn
         label={t('recovery:secrets')}
-        lines={[{ text: t('recovery:secret-backup') }, ...(plan.clusterName === null ? [] : [{ text: t('recovery:secret-root') }]), ...secrets]}
+        lines={[
+          { text: t('recovery:secret-backup') },
+          { text: t('recovery:sources') },
+          ...(plan.clusterName === null ? [] : [{ text: t('recovery:secret-root') }]),
+          ...secrets,
+        ]}
+      />
+      <ResultColumn
+        label={t('recovery:notSaved')}
+        lines={[
+          ...(plan.clusterName === null ? [{ text: t('recovery:notSavedAccess') }] : []),
+          { text: t('recovery:notSavedFiles') },
+        ]}
       />
     </div>
   )

@@ -26,7 +26,7 @@ export function RecoveryPage() {
     ...apiQuery('readRecoveryPlan', { params }),
     enabled: hasCopies,
     // A download ends without an event in the page.
-    refetchInterval: ({ state: { data } }) => (data && isAtRisk(data) ? 5000 : 30_000),
+    refetchInterval: 5000,
   })
   const save = useSubmit(async () => {
     await api.saveNodeSettings({ params })

@@ -25,19 +25,30 @@ function Files({ node, savedAt: newest }: Props) {
   const { data, error, refetch } = useQuery(apiQuery('readSavedSettings', { params, query: { savedAt } }))
   return (
     <div className="grid grid-cols-1 gap-2">
-      <div className="max-w-sm">
-        <SelectField label={t('recovery:copyOf')} value={savedAt} onChange={({ target }) => setSavedAt(Number(target.value))}>
+      <div className="max-w-96">
+        <SelectField
+          label={t('recovery:copyOf')}
+          value={savedAt}
+          onChange={({ target }) => setSavedAt(Number(target.value))}
+        >
           {status?.copies.map((copy) => (
             <option key={copy.savedAt} value={copy.savedAt}>
-              {t(copy.installation === status.installation ? 'recovery:present' : 'recovery:former', { time: formatDateTime(copy.savedAt, locale) })}
+              {t(copy.installation === status.installation ? 'recovery:present' : 'recovery:former', {
+                time: formatDateTime(copy.savedAt, locale),
+              })}
             </option>
           ))}
         </SelectField>
       </div>
       {error ? <ErrorNotice error={toApiError(error)} onAgain={() => void refetch()} /> : !data && <Loading rows={4} />}
-      {data && data.unread.length > 0 && <Notice tone="warn">{t('recovery:unread', { names: sanitizeInlineName(data.unread.join(', '), 600) })}</Notice>}
+      {data && data.unread.length > 0 && (
+        <Notice tone="warn">{t('recovery:unread', { names: sanitizeInlineName(data.unread.join(', '), 600) })}</Notice>
+      )}
       {Object.entries(data?.files ?? {}).map(([path, text]) => (
-        <Disclosure key={path} summary={<span className="font-mono wrap-anywhere">{sanitizeInlineName(path, 200)}</span>}>
+        <Disclosure
+          key={path}
+          summary={<span className="font-mono wrap-anywhere">{sanitizeInlineName(path, 200)}</span>}
+        >
           <pre className="rounded-md bg-sunk p-3 font-mono text-xs wrap-anywhere whitespace-pre-wrap">{text}</pre>
         </Disclosure>
       ))}

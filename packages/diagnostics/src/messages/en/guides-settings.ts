@@ -153,5 +153,6 @@ export const guidesSettings = {
   'end-frozen-guest.steps':
     'Stop kills the QEMU process after a wait, which can take about 90 seconds:\n$ qm stop {{guest}}\nIf the problem recurs, check the memory and the journal of {{node}}.',
   'copy-steward-backup.title': 'Keep a backup of Steward on another host',
-  'copy-steward-backup.steps': 'Open the recovery plan of the node, and download a backup.\nTo keep it current, follow the steps there that send the nightly backups to a share.\nKeep the password outside Steward.',
+  'copy-steward-backup.steps':
+    'Open the recovery plan of the node, and download a backup.\nTo keep it current, follow the steps there that send the nightly backups to a share.\nKeep the password outside Steward.',
 } as const

@@ -112,7 +112,9 @@ export const steward = {
   'steward-backup-on-node.says': 'The saved settings of {{node}} are only on that node',
   'steward-backup-on-node.says_outdated': 'The last backup of Steward outside {{node}} is over 30 days old',
   'steward-backup-on-node.says_unknown': 'No recent backup of Steward has left its host',
-  'steward-backup-on-node.detail': 'Steward runs on {{node}}. No recent backup of it was downloaded, or written to a share on another host.',
-  'steward-backup-on-node.detail_unknown': 'Steward runs in a container engine, and cannot tell whether that is on a node. Ignore this if it is not.',
+  'steward-backup-on-node.detail':
+    'Steward runs on {{node}}. No recent backup of it was downloaded, or written to a share on another host.',
+  'steward-backup-on-node.detail_unknown':
+    'Steward runs in a container engine, and cannot tell whether that is on a node. Ignore this if it is not.',
   'steward-backup-on-node.cost': 'If the boot disk fails, the settings for the rebuild can be lost with it',
 } as const

@@ -154,5 +154,6 @@ export const guidesSettings = translationOf<typeof english>()({
   'end-frozen-guest.steps':
     '停止操作会先等待再强制终止 QEMU 进程，可能需要约 90 秒：\n$ qm stop {{guest}}\n如果问题再次出现，请检查 {{node}} 的内存和日志。',
   'copy-steward-backup.title': '在其他主机上保存 Steward 的备份',
-  'copy-steward-backup.steps': '打开节点的恢复计划并下载备份。\n如需保持最新，请按其中的步骤将每晚备份写入共享。\n请在 Steward 之外保管密码。',
+  'copy-steward-backup.steps':
+    '打开节点的恢复计划并下载备份。\n如需保持最新，请按其中的步骤将每晚备份写入共享。\n请在 Steward 之外保管密码。',
 })

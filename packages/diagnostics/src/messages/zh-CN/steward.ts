@@ -110,6 +110,7 @@ export const steward = translationOf<typeof english>()({
   'steward-backup-on-node.says_outdated': 'Steward 在 {{node}} 之外的最新备份已超过 30 天',
   'steward-backup-on-node.says_unknown': 'Steward 近期没有存放在其主机之外的备份',
   'steward-backup-on-node.detail': 'Steward 运行在 {{node}} 上，近期没有下载过备份，也没有将备份写入其他主机上的共享。',
-  'steward-backup-on-node.detail_unknown': 'Steward 运行在容器引擎中，无法判断是否位于某个节点上。如果不在节点上，可忽略此问题。',
+  'steward-backup-on-node.detail_unknown':
+    'Steward 运行在容器引擎中，无法判断是否位于某个节点上。如果不在节点上，可忽略此问题。',
   'steward-backup-on-node.cost': '如果引导磁盘损坏，重建所需的设置可能随之丢失',
 })

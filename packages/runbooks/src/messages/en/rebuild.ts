@@ -58,7 +58,7 @@ export const rebuild = {
   'rebuild.configs-aside':
     'The command moves the configurations of guests that have lost disks to /var/backups, so that the restores overwrite nothing',
   'rebuild.configs-ids': 'The command lets root map the user and group IDs that these containers use',
-  'rebuild.configs-risk': 'Hooks in these configurations run as root when the guests start',
+  'rebuild.configs-risk': 'If a configuration has a hook, that runs as root when its guest starts',
   'rebuild.guest-changed': '{{name}} is not as the plan has found it. Plan the rest again.',
   'rebuild.step-check': 'Check the disks of {{name}}',
   'rebuild.no-volume': 'The disk {{volume}} of {{name}} was not found',
@@ -138,8 +138,8 @@ export const rebuild = {
   'rebuild.note-listed': 'PVE still has its configuration. Remove the guest, or give it a new disk.',
   'rebuild.network-returned': 'Not confirmed: {{node}} has returned to its previous network settings',
   'rebuild.space':
-    'The restores create {{size}} of disks on {{storage}}, which has {{free}} free. If their data does not fit, its other guests stop too. Leave guests out, or restore them to another storage.',
-  'rebuild.old': 'The saved settings are {{days}} days old. Later changes, guests and snapshots are not in them.',
+    'The restored disks can take {{size}} on {{storage}}, which has {{free}} free. If their data does not fit, its other guests stop too. Leave guests out, or restore them to another storage.',
+  'rebuild.old': 'The saved settings are {{count}} days old. Later changes, guests and snapshots are not in them.',
   'rebuild.note-copies': 'The restore also leaves older copies of these disks, which you can remove',
   'rebuild.note-hibernated': 'Was hibernated, and boots without its saved memory',
   'rebuild.step-protect': 'Protect {{name}} again',
@@ -150,4 +150,5 @@ export const rebuild = {
     'The storage {{storage}} was on the boot disk, and is not restored. Create its dataset or pool again if you need it.',
   'rebuild.todo-option': 'Set {{key}} of the storage {{storage}} again, which is not saved',
   'rebuild.todo-pools': 'Create these pools again, under names that begin with a letter: {{names}}',
+  'rebuild.old_one': 'The saved settings are {{count}} day old. Later changes, guests and snapshots are not in them.',
 } as const

@@ -84,7 +84,7 @@ export const access = translationOf<typeof english>()({
   'access.groups-purpose': '群组的成员共享其权限',
   'access.roles-purpose': '角色是一组特权',
   'access.permissions-purpose': '权限在某个路径上为用户、群组或令牌授予角色',
-  'access.headline': '{{count}} 个用户可以登录',
+  'access.headline': '{{count}} 个有效用户',
   'access.administrators': '只有 {{names}} 可以更改所有权限',
   'access.no-administrator': '没有管理员可以登录。请在节点的 Shell 中使用 pveum。',
   'access.partial': 'PVE 可能对你隐藏部分用户、权限或资源池。在 / 上拥有 Sys.Audit 和 Pool.Audit 可查看全部。',

@@ -49,7 +49,7 @@ export const rebuild = {
   'rebuild.configs-write': '此命令会写入已保存的配置及其快照，不会替换任何文件。PVE 没有对应的 API。',
   'rebuild.configs-aside': '此命令会把已丢失磁盘的客户机的配置移到 /var/backups，使恢复不会覆盖任何内容',
   'rebuild.configs-ids': '此命令允许 root 映射这些容器使用的用户和组 ID',
-  'rebuild.configs-risk': '客户机启动时，这些配置中的钩子将以 root 身份运行',
+  'rebuild.configs-risk': '如果配置中有钩子，客户机启动时钩子将以 root 身份运行',
   'rebuild.guest-changed': '{{name}} 与执行计划中的状态不一致。请重新计划剩余部分。',
   'rebuild.step-check': '检查 {{name}} 的磁盘',
   'rebuild.no-volume': '未找到 {{name}} 的磁盘 {{volume}}',
@@ -124,7 +124,7 @@ export const rebuild = {
   'rebuild.network-returned': '未确认：{{node}} 已回到之前的网络设置',
   'rebuild.space':
     '恢复将在 {{storage}} 上创建 {{size}} 的磁盘，而该存储只有 {{free}} 可用。如果数据放不下，其上的其他客户机也会停止。请排除部分客户机，或将其恢复到其他存储。',
-  'rebuild.old': '已保存的设置是 {{days}} 天前的，不包含之后的更改、客户机和快照。',
+  'rebuild.old': '已保存的设置是 {{count}} 天前的，不包含之后的更改、客户机和快照。',
   'rebuild.note-copies': '恢复还会留下这些磁盘的旧副本，可以删除',
   'rebuild.note-hibernated': '原先处于休眠状态，将不带已保存的内存启动',
   'rebuild.step-protect': '重新保护 {{name}}',

@@ -67,7 +67,7 @@ export const rebuild = {
   'stage-cluster': 'Join the cluster',
   'stage-system': 'Repositories and options',
   'stage-storages': 'Storages',
-  'stage-guests': 'Guests whose disks have survived',
+  'stage-guests': 'Guests’ configurations',
   'stage-backups': 'Guests from backups',
   'stage-users': 'Users and permissions',
   'stage-jobs': 'Backup jobs',

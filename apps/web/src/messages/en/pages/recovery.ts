@@ -74,4 +74,8 @@ export const recovery = {
   former: '{{time}}, former installation',
   unread: 'Could not be read: {{names}}',
   ownServers: 'If the DNS server is a guest of this node, enter your router instead',
+  sources: 'The sources or the package that you installed Steward from',
+  notSaved: 'What you will have to set up again',
+  notSavedAccess: 'Users’ passwords and second factors, API tokens, root’s SSH keys, and PVE’s notification targets',
+  notSavedFiles: 'A subscription key, and the packages, scripts, snippets and ISO images on the boot disk',
 } as const

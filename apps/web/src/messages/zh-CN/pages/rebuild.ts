@@ -66,7 +66,7 @@ export const rebuild = translationOf<typeof english>()({
   'stage-cluster': '加入集群',
   'stage-system': '软件源和选项',
   'stage-storages': '存储',
-  'stage-guests': '磁盘幸存的客户机',
+  'stage-guests': '客户机的配置',
   'stage-backups': '从备份恢复客户机',
   'stage-users': '用户和权限',
   'stage-jobs': '备份作业',

@@ -75,4 +75,8 @@ export const recovery = translationOf<typeof english>()({
   former: '{{time}}，原先的系统',
   unread: '无法读取：{{names}}',
   ownServers: '如果 DNS 服务器是此节点上的客户机，请改填路由器的地址',
+  sources: '安装 Steward 所用的源代码或软件包',
+  notSaved: '需要重新设置的内容',
+  notSavedAccess: '用户的密码和第二因素、API 令牌、root 的 SSH 密钥以及 PVE 的通知目标',
+  notSavedFiles: '订阅密钥，以及引导磁盘上的软件包、脚本、片段和 ISO 镜像',
 })

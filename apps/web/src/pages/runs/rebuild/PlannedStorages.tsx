@@ -63,7 +63,7 @@ function Credentials({ storage: { id, needs }, choices, onChange }: ChoiceProps 
   const keyError = typeof parsed === 'string' ? t(`rebuild:key-${parsed}`) : null
   return (
     <form
-      className="grid max-w-md justify-items-start gap-3 pt-3 *:[div]:w-full"
+      className="grid max-w-112 justify-items-start gap-3 pt-3 *:[div]:w-full"
       onSubmit={(event) => {
         event.preventDefault()
         if (keyError) return

@@ -40,6 +40,7 @@ import { JoinForm } from './JoinForm.tsx'
 import { PlannedGuests } from './PlannedGuests.tsx'
 import { PlannedStorages } from './PlannedStorages.tsx'
 import { useRebuilds } from './use-rebuilds.ts'
+import { useScrollToTop } from './use-scroll-to-top.ts'
 
 export function RebuildPage() {
   const t = useT()
@@ -81,6 +82,7 @@ function Planner({ node }: { node: string }) {
   const { plan, error } = view
   if (plan?.rebuild && plan.rebuild !== known) setKnown(plan.rebuild)
   const rebuild = plan?.rebuild && plan.rebuild.storages.length > 0 ? plan.rebuild : null
+  useScrollToTop(rebuild !== null)
   const name = sanitizeInlineName(node)
   const counts = {
     back: rebuild?.guests.filter(returns).length ?? 0,
@@ -193,7 +195,7 @@ function Options({
   const t = useT()
   return (
     <FoldedSection label={t('rebuild:options')} small={t('rebuild:optionsSmall')} open={isOpen}>
-      <div className="grid max-w-md gap-3">
+      <div className="grid max-w-112 gap-3">
         {(['network', 'firewall'] as const).map((name) => (
           <CheckField
             key={name}

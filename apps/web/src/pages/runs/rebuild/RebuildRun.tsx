@@ -1,5 +1,6 @@
 import type { RebuildGuest, RebuildSummary, RunReply } from '@steward/contracts'
 import { Link, useRouter } from '@tanstack/react-router'
+import { GuestRowActions } from '../../../actions/index.ts'
 import { api, invalidate, useSubmit } from '../../../api/index.ts'
 import { FormError, GuestStateText, useClusterId, useGuests } from '../../../cluster/index.ts'
 import { useLocale, useT, type T } from '../../../messages/index.ts'
@@ -25,6 +26,7 @@ import { dataText, returns, withOrigin } from './guest-texts.ts'
 import { GuestRows } from './GuestRows.tsx'
 import { RebuildStages } from './RebuildStages.tsx'
 import { useRebuilds } from './use-rebuilds.ts'
+import { useScrollToTop } from './use-scroll-to-top.ts'
 
 type Props = { run: RunReply; rebuild: RebuildSummary }
 
@@ -36,6 +38,7 @@ export function RebuildRun({ run, rebuild }: Props) {
   const guests = rebuild.guests.map((guest) => withOrigin(guest, runs))
   const isActive = run.state === 'running' || run.state === 'paused'
   const isDone = run.state === 'succeeded' && !terminal.manual
+  useScrollToTop(!isActive && !terminal.manual)
   const lineOf = (guest: RebuildGuest): ResultLine => ({
     mark: guest.isBack ? 'ok' : guest.way === 'lost' ? 'critical' : 'off',
     text: sanitizeInlineName(guest.name),
@@ -130,7 +133,9 @@ function Result({ run, rebuild: { guests, todo } }: Props) {
   const cluster = useClusterId()
   const { rows } = useGuests()
   function cellsOf(guest: RebuildGuest) {
-    const row = guest.isBack ? rows.find(({ vmid }) => vmid === guest.vmid) : undefined
+    const row = rows.find(
+      ({ vmid, name }) => vmid === guest.vmid && (guest.isBack || (!returns(guest) && name === guest.name)),
+    )
     const absent = (
       <StatusLabel mark={guest.isBack ? 'unknown' : 'off'}>
         {t(guest.isBack ? 'rebuild:notListed' : 'rebuild:notBack')}
@@ -144,10 +149,15 @@ function Result({ run, rebuild: { guests, todo } }: Props) {
       ),
       data: dataText(guest, run.endedAt ?? run.startedAt, t, locale),
       state: row ? <GuestStateText guest={row} /> : returns(guest) && absent,
-      action: row?.state === 'running' && (
-        <Link {...paths.console(cluster, row.id)} className="link-action tap">
-          {t('actions:console')}
-        </Link>
+      action: row && (
+        <span className="flex items-center gap-4">
+          {row.state === 'running' && (
+            <Link {...paths.console(cluster, row.id)} className="link-action tap">
+              {t('actions:console')}
+            </Link>
+          )}
+          <GuestRowActions guest={row} menuOnly />
+        </span>
       ),
     }
   }

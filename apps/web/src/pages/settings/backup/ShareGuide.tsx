@@ -26,13 +26,20 @@ function Steps() {
   const path = typed ?? (where === 'lxc' ? '/mnt/pve/nas' : '/mnt/nas')
   const isValid = isPlainPath(path)
   return (
-    <div className="grid max-w-3xl grid-cols-1 gap-3 text-sm">
+    <div className="grid max-w-192 grid-cols-1 gap-3 text-sm">
       <p>{t(where === 'lxc' ? 'ownData:shareOnNode' : 'ownData:shareOnHost')}</p>
-      <TextField label={t('ownData:sharePath')} ascii value={path} error={isValid ? null : t('ownData:sharePathRule')} onChange={({ target }) => setTyped(target.value)} />
+      <TextField
+        label={t('ownData:sharePath')}
+        ascii
+        value={path}
+        error={isValid ? null : t('ownData:sharePathRule')}
+        onChange={({ target }) => setTyped(target.value)}
+      />
       <p>{t(`ownData:share-${where}`)}</p>
       {isValid && shareCommands(where, path, container).map((command) => <CodeLine key={command} command={command} />)}
       <StatusLabel mark={location === null ? 'off' : 'ok'} wrap>
-        {t(location === null ? 'ownData:shareNot' : 'ownData:shareUsed')} {location !== null && <UntrustedText text={location} max={300} mono />}
+        {t(location === null ? 'ownData:shareNot' : 'ownData:shareUsed')}{' '}
+        {location !== null && <UntrustedText text={location} max={300} mono />}
       </StatusLabel>
       {!data.nightly.isOn && (
         <Link to="/settings/backup" className="link">

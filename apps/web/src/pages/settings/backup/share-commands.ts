@@ -23,7 +23,9 @@ export function shareCommands(where: RestoreSteps['where'], share: string, conta
         `pct exec ${id} -- sh -c '${configureService('/mnt/backups').join(' && ')}' && pct reboot ${id}`,
       ]
     case 'service':
-      return [[create, ...configureService(directory), 'systemctl daemon-reload', 'systemctl restart steward'].join(' && ')]
+      return [
+        [create, ...configureService(directory), 'systemctl daemon-reload', 'systemctl restart steward'].join(' && '),
+      ]
     case 'docker':
       return [
         `${create} && test ! -e docker-compose.override.yml && echo 'services: { steward: { volumes: ["${directory}:/backups"], environment: { STEWARD_BACKUP_DIR: /backups } } }' > docker-compose.override.yml && docker compose up -d`,
