@@ -153,11 +153,15 @@ const onLun = formerly({
 testGuard(
   'node-rebuild',
   'storages-create-san',
-  { ...singleNode, ...onLun, 'GET /nodes/{node}/scan/lvm': [{ vg: 'guests' }] },
+  {
+    ...singleNode,
+    ...onLun,
+    'GET /nodes/{node}/disks/lvm': { children: [{ name: 'guests', size: 1, free: 0, children: [] }] },
+  },
   [
     [
       'the LUN has no volume group, so that PVE would format it',
-      { 'GET /nodes/{node}/scan/lvm': [] },
+      { 'GET /nodes/{node}/disks/lvm': { children: [] } },
       'rebuild.no-group',
     ],
   ],

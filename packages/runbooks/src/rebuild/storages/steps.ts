@@ -83,7 +83,7 @@ function writeSteps({ node, passwords, keys }: RebuildInput, { id, write, needs 
   const { base, vgname = '' } = write.to ?? {}
   // With `base`, PVE formats a LUN on which it finds no volume group (pve-storage: LVMPlugin.pm, on_add_hook).
   const guard: Step['guard'] = async (pve) =>
-    base && !(await pve.get('/nodes/{node}/scan/lvm', { node })).some(({ vg }) => vg === vgname)
+    base && !(await pve.get('/nodes/{node}/disks/lvm', { node })).children.some(({ name }) => name === vgname)
       ? say('rebuild.no-group', { name: vgname })
       : ((await step.guard?.(pve)) ?? null)
   return [{ ...step, guard }]
