@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import { cluster, openWorld, type RunWorld } from '../../changes/runs/testing/world.ts'
 import { callAsRoot, eventually, passTime } from '../../testing/steward.ts'
 import { gapsIn } from './read-settings.ts'
@@ -39,6 +39,16 @@ test('settings are saved soon after the start, with the reading token', async ()
   expect(saved.replies['/nodes/{node}/qemu/{vmid}/firewall/options?node=attic&vmid=100']).toMatchObject({ enable: 1 })
   expect(Object.keys(saved.replies)).toEqual(expect.arrayContaining(['/storage', '/access/users?full=true']))
   expect(Object.keys(saved.outputs)).not.toContain('pvesubscription get')
+})
+
+test('a save ends although open pages use up the request budget', async () => {
+  const { savedAt } = await status()
+  const served = world.steward.registry.get(cluster)
+  const room = vi.spyOn(served, 'room').mockReturnValue(0)
+  await served.installations.update('attic', { outdatedAt: 1 })
+  for (let seconds = 0; seconds < 600; seconds += 7) await passTime(world, 7)
+  room.mockRestore()
+  expect(served.installations.of('attic')?.savedAt).toBeGreaterThan(savedAt ?? Infinity)
 })
 
 test('a reply that cannot be read keeps its earlier value', async () => {
