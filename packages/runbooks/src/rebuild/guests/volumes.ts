@@ -20,5 +20,6 @@ export function sortVolumes(values: ConfigValues, storages: readonly SurveyedSto
     const isHidden = !isListed && storage?.state === 'ready' && !storage.content.includes('images')
     return storage?.state === 'found' || isHidden ? 'kept' : 'missing'
   }
-  return { kept: [], lost: [], missing: [], ...Object.groupBy(dataVolumesOf(values), fateOf) }
+  const byFate = Map.groupBy(dataVolumesOf(values), fateOf)
+  return { kept: byFate.get('kept') ?? [], lost: byFate.get('lost') ?? [], missing: byFate.get('missing') ?? [] }
 }
