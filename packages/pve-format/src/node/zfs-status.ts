@@ -21,7 +21,7 @@ export type ZfsVdev = {
   role: 'data' | 'logs' | 'cache' | 'spares'
   /** How many of its slots may fail. */
   parity: number
-  /** A slot has several members while a disk is replaced, or a spare stands in for it. */
+  /** A slot has several members while a disk is being replaced or a spare is in use. */
   slots: ZfsMember[][]
 }
 

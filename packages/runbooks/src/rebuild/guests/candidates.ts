@@ -110,15 +110,15 @@ export async function readCandidates(context: Context): Promise<Candidate[]> {
   // If in doubt, a guest under the same VMID is only its own if PVE has kept it, or is still restoring it.
   const isOwn = (guest: (typeof guests)[number], other: Listed) =>
     other.vmid === guest.vmid && (isSame(guest, other) ?? (isMember || !other.values || 'lock' in other.values))
-  const strangers = listed.filter((other) => !guests.some((guest) => isOwn(guest, other)))
+  const unmatched = listed.filter((other) => !guests.some((guest) => isOwn(guest, other)))
   return guests.map((guest) => {
-    const copies = strangers.filter((other) => isSame(guest, other))
+    const copies = unmatched.filter((other) => isSame(guest, other))
     const own = listed.find((other) => isOwn(guest, other)) ?? copies.find((other) => other.node === node) ?? null
     return {
       ...guest,
       own,
       copy: copies.find((other) => other !== own) ?? null,
-      namesake: strangers.find((other) => other.name === guest.name && other.isRunning && other !== own) ?? null,
+      namesake: unmatched.find((other) => other.name === guest.name && other.isRunning && other !== own) ?? null,
       hasRemnant: remnants.some(({ vmid }) => vmid === guest.vmid),
       isVmidTaken: own === null && listed.some(({ vmid }) => vmid === guest.vmid),
     }

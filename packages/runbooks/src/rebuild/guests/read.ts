@@ -65,7 +65,7 @@ const outcome = (way: Outcome['way'], ...notes: TranslatableMessage[]): Outcome 
 })
 const isOn = ({ volid }: Backup, { id }: SurveyedStorage): boolean => volid.startsWith(`${id}:`)
 
-/** Until a storage is back, the list of the day of the saved settings stands in for it. */
+/** Falls back to the list in the saved settings while a storage is unavailable. */
 async function findBackups(
   { node, pve, isJoining }: Context,
   guest: Candidate,

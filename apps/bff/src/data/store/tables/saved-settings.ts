@@ -6,7 +6,7 @@ import type { Database } from '../database.ts'
 import type { SecretCipher } from '../secret-cipher.ts'
 import { jsonSetting, type JsonSetting } from './settings.ts'
 
-/** What tells one installation of PVE from the next. null: PVE did not show it. */
+/** Identifies a PVE installation. A field is null if PVE did not report it. */
 export type InstallationMarks = {
   authority: string | null
   certificate: string | null
