@@ -37,6 +37,7 @@ test('the demo leads from a dead boot disk to running guests within ten presses'
     await presses.on(runCommand(page))
   }
   await expect(headline(page)).toHaveText('cedar is rebuilt, with 2 of 2 guests', soon)
+  await presses.on(page.getByRole('button', { name: 'Resume schedules' }))
   await presses.on(page.getByRole('link', { name: 'Overview', exact: true }))
   await expect(headline(page)).toHaveText('No problems', soon)
   expect(presses.count).toBeLessThanOrEqual(10)

@@ -111,6 +111,7 @@ export function createDemo(
   { registry, sessions, clock, database, runs, channel, settingsSaver, forgetPast, saveVersions }: Deps,
 ): Demo {
   let world: World | null = null
+  let seeding = Promise.resolve()
   const hasPast = () => world?.scenario === homeLab && world.withPast
 
   async function send(path: string, body?: unknown): Promise<unknown> {
@@ -165,7 +166,7 @@ export function createDemo(
     const entered = { ...next, scenarios }
     world = entered
     // Ignore failures: the demo also works without a history.
-    if (hasPast()) void addPast(entered).catch(() => undefined)
+    if (hasPast()) seeding = addPast(entered).catch(() => undefined)
   }
 
   async function addPast(entered: World) {
@@ -233,8 +234,11 @@ export function createDemo(
     start: async () => enter(await ask('/state')),
     async cause(trouble) {
       if (world?.scenario !== homeLab) throw new AppError('scenario-unknown', 'Only the home lab has this trouble.')
-      // The demo may be too young for its first daily save.
-      if (trouble === 'lose-boot-disk') await settingsSaver.saveNow(registry.get(homeLab), 'cedar')
+      if (trouble === 'lose-boot-disk') {
+        // The demo may be too young for its schedules, its SSH access and its first daily save.
+        await seeding
+        await settingsSaver.saveNow(registry.get(homeLab), 'cedar')
+      }
       for (const event of [...troubles[trouble], { type: 'status-refresh' }]) await send('/event', event)
       registry.find(homeLab)?.wake()
     },

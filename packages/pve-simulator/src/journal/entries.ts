@@ -102,6 +102,8 @@ export function journalOf(world: World, node: Node): JournalEntry[] {
   const failedAtBoot = Object.keys(node.description.services ?? {})
     .filter((service) => node.services.get(service) !== 'running')
     .filter((service) => !loggedEventsOf(node).some(({ unit, source }) => unit === service && source === 'systemd[1]'))
+  const erasedAt = journalErasedAt(node)
+  const installedAt = erasedAt === 0 ? 0 : (downtimesOf(node).find(({ to }) => to >= erasedAt)?.to ?? erasedAt)
   return [
     ...bootEntries(node, boot.time, boot.kernel),
     ...failedAtBoot.flatMap((service) => serviceEntries(node, service, Math.max(boot.time, startOf(world) - 60))),
@@ -112,7 +114,7 @@ export function journalOf(world: World, node: Node): JournalEntry[] {
     ...loggedEventsOf(node),
     ...hangingEntries(world, node),
   ]
-    .filter(({ time }) => time > journalErasedAt(node) && time < world.seconds())
+    .filter(({ time }) => time > installedAt && time < world.seconds())
     .toSorted((a, b) => a.time - b.time)
 }
 
