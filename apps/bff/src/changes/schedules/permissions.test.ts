@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { permissionsFor, tokenPermissionsFor } from './permissions.ts'
+import { grantForRelease, permissionsFor, tokenPermissionsFor } from './permissions.ts'
 
 const guests = { vmids: [101] }
 const power = 'VM.Audit VM.PowerMgmt'
@@ -44,4 +44,12 @@ test('the permission to set Ceph’s flags does not reach below /', () => {
     hasCeph: true,
   })
   expect(grants).toContainEqual({ path: '/', role: 'StewardCephFlags', propagate: false })
+})
+
+test.each([
+  ['StewardGuestUpdateCheck8', false, 'StewardGuestUpdateCheck'],
+  ['StewardGuestUpdate8', true, 'StewardGuestUpdate8'],
+  ['StewardPower', true, 'StewardPower'],
+])('the role %s is renewed for the release (before 9: %s)', (role, isBefore9, renewed) => {
+  expect(grantForRelease({ path: '/vms', role, propagate: true }, isBefore9).role).toBe(renewed)
 })

@@ -114,3 +114,14 @@ export function rolesOfGrants(grants: readonly Grant[]): TokenSpec['roles'] {
   const all = [...Object.entries(roles), ...forUpdates]
   return Object.fromEntries(all.filter(([name]) => grants.some(({ role }) => role === name)))
 }
+
+/** A node may come back from its reinstallation with another release. */
+export function grantForRelease(grant: Grant, isBefore9: boolean): Grant {
+  const kind = (['guest-updates', 'guest-update-check'] as const).find(
+    (other) => guestUpdateRole(other, !isBefore9)[0] === grant.role,
+  )
+  return kind ? { ...grant, role: guestUpdateRole(kind, isBefore9)[0] } : grant
+}
+
+export const areRolesBefore9 = (existing: ReadonlyMap<string, ReadonlySet<string>>): boolean =>
+  existing.get('Administrator')?.has('VM.Monitor') === true

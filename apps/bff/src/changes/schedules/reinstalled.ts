@@ -14,7 +14,7 @@ import { inEnglish } from '../runs/english-messages.ts'
 import type { Scheduler } from '../runs/schedule/scheduler.ts'
 import type { AccessCheck } from './access.ts'
 import { isListedVmidReused, isSelected } from './guests.ts'
-import { rolesOfGrants } from './permissions.ts'
+import { areRolesBefore9, grantForRelease, rolesOfGrants } from './permissions.ts'
 import { pausedBySteward } from './start-check.ts'
 
 /** What the reinstallation of a node means for recurring schedules. */
@@ -69,16 +69,16 @@ export function createReinstalledSchedules({ clock, scheduler, tokens, checkAcce
       ),
     async renewToken({ cluster, auth }, { user, recurring }) {
       const api = cluster.api(auth)
-      const grants = recurring.grants.filter(
-        ({ path }) => !isListedVmidReused(recurring, cluster, path.replace('/vms/', '')),
-      )
+      const existing = await readRoles(api)
+      const grants = recurring.grants
+        .filter(({ path }) => !isListedVmidReused(recurring, cluster, path.replace('/vms/', '')))
+        .map((grant) => grantForRelease(grant, areRolesBefore9(existing)))
       const spec = {
         token: user,
         comment: `Steward schedule: ${recurring.definition.action.kind}`,
         roles: rolesOfGrants(grants),
         grants,
       }
-      const existing = await readRoles(api)
       const role = editedRole(spec, existing)
       if (role !== null) throw new AppError('token-refused', inEnglish(say('schedule.role-differs', { role })))
       const steps = [

@@ -16,7 +16,7 @@ import {
 } from '../limited-token.ts'
 import { hasPrivilege, type Actor } from '../../users/access/actor.ts'
 import type { AccessCheck } from './access.ts'
-import { tokenPermissionsFor } from './permissions.ts'
+import { areRolesBefore9, tokenPermissionsFor } from './permissions.ts'
 
 export type ScheduleRequest = ScheduleDefinition & {
   unknownFields?: readonly IgnoredField[]
@@ -63,7 +63,7 @@ export async function planToken(
     backupStorages: [...new Set(forBackups)]
       .filter((storage) => hasPrivilege(actor, { path: `/storage/${storage}`, privilege: 'Datastore.AllocateSpace' }))
       .toSorted(),
-    isBefore9: existing.get('Administrator')?.has('VM.Monitor') === true,
+    isBefore9: areRolesBefore9(existing),
   })
   const isSame = replaces?.recurring.owner === user && isDeepStrictEqual(replaces.recurring.grants, wanted.grants)
   // Saving again confirms a guest that has taken over a listed VMID, and PVE has dropped the token's permission for it.
