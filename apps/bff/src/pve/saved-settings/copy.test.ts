@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
-import { judgeCopy } from './copy.ts'
+import { clusterWideKey } from '../readers/reading-store.ts'
+import { findServingNode, judgeCopy } from './copy.ts'
 import { unlistedBackups } from './read-settings.ts'
 
 const day = 86_400
@@ -40,4 +41,28 @@ test('a backup counts by its task only if the storage has not been listed since'
   expect(unlistedBackups(Object({ backupRecords: records, inputs: { newestBackups: { read } } }), 101)).toEqual([
     { volid: 'usb:', takenAt: 30 },
   ])
+})
+
+test.each([
+  ['10.0.0.1', 'alder'],
+  ['truenas.lan', 'beech'],
+  ['192.0.2.40', null],
+])('a shared storage at %s fails with the node %s', (server, node) => {
+  const nodeNetwork = { read: new Map([['alder', { value: { interfaces: [{ cidr: '10.0.0.1/24' }] } }]]) }
+  const poller = {
+    clusterState: () => ({
+      nodes: new Map([
+        ['alder', {}],
+        ['beech', {}],
+      ]),
+      guests: [{ node: 'beech', name: 'truenas', addresses: [] }],
+    }),
+    gathered: () => ({
+      inputs: {
+        nodeNetwork,
+        storageConfig: { read: new Map([[clusterWideKey, { value: [{ storage: 'nas', server }] }]]) },
+      },
+    }),
+  }
+  expect(findServingNode(Object(poller), ['nas'])).toBe(node)
 })
