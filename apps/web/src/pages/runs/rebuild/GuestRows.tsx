@@ -3,11 +3,11 @@ import type { ReactNode } from 'react'
 import { useT } from '../../../messages/index.ts'
 import { translateRunMessage } from '../../../runs/index.ts'
 import { StatusLabel, UntrustedText } from '../../../ui/index.ts'
+import { GuestTable } from '../result/GuestTable.tsx'
 
 type Cells = { name?: ReactNode; data: ReactNode; state: ReactNode; action?: ReactNode }
 type Props = { guests: readonly RebuildGuest[]; stateLabel: string; cellsOf: (guest: RebuildGuest) => Cells }
 
-const headClass = 'py-2 pe-3 text-start text-xs font-normal text-ink-3'
 const cellClass = 'min-w-0 align-top wrap-anywhere md:py-3 md:pe-3'
 
 /** Each guest with the age of its data, in a plan and in a result. */
@@ -15,23 +15,17 @@ export function GuestRows({ guests, stateLabel, cellsOf }: Props) {
   const t = useT()
   if (guests.length === 0) return <p className="py-2 text-sm text-ink-2">{t('rebuild:noGuests')}</p>
   return (
-    <table aria-label={t('shell:guests')} className="w-full text-sm max-md:block">
-      <thead className="border-b border-line-2 max-md:sr-only">
-        <tr>
-          <th className={`${headClass} w-1/5`}>{t('run:columnGuest')}</th>
-          <th className={`${headClass} w-2/5`}>{t('rebuild:columnData')}</th>
-          <th className={headClass}>{stateLabel}</th>
-          <th>
-            <span className="sr-only">{t('run:columnActions')}</span>
-          </th>
-        </tr>
-      </thead>
-      <tbody className="max-md:block">
-        {guests.map((guest) => (
-          <Row key={guest.formerVmid} guest={guest} {...cellsOf(guest)} />
-        ))}
-      </tbody>
-    </table>
+    <GuestTable
+      columns={[
+        { label: t('run:columnGuest'), className: 'w-1/5' },
+        { label: t('rebuild:columnData'), className: 'w-2/5' },
+        { label: stateLabel },
+      ]}
+    >
+      {guests.map((guest) => (
+        <Row key={guest.formerVmid} guest={guest} {...cellsOf(guest)} />
+      ))}
+    </GuestTable>
   )
 }
 

@@ -4,9 +4,9 @@ import { GuestStateText, useClusterId } from '../../../cluster/index.ts'
 import { useT } from '../../../messages/index.ts'
 import { paths } from '../../../routes/index.ts'
 import { CopyButton, sanitizeInlineName, StatusLabel, UntrustedText } from '../../../ui/index.ts'
+import { GuestTable } from './GuestTable.tsx'
 import { sshLineOf, type ResultGuest } from './result-guests.ts'
 
-const headClass = 'py-2 pe-3 text-start text-xs font-normal text-ink-3'
 const cellClass = 'min-w-0 wrap-anywhere md:py-2 md:pe-3'
 
 /** The guests that a run has created or changed, each with its way in. */
@@ -15,24 +15,19 @@ export function ResultGuestTable({ guests }: { guests: readonly ResultGuest[] })
   if (guests.length === 0) return null
   const hasSignIn = guests.some(({ access }) => access && sshLineOf(access) !== null)
   return (
-    <table aria-label={t('shell:guests')} className="mb-6 w-full text-sm max-md:block">
-      <thead className="border-b border-line-2 max-md:sr-only">
-        <tr>
-          <th className={headClass}>{t('run:columnGuest')}</th>
-          <th className={headClass}>{t('run:columnNode')}</th>
-          <th className={headClass}>{t('run:columnAddress')}</th>
-          <th className={`${headClass} w-2/5`}>{t(hasSignIn ? 'run:signIn' : 'run:columnState')}</th>
-          <th>
-            <span className="sr-only">{t('run:columnActions')}</span>
-          </th>
-        </tr>
-      </thead>
-      <tbody className="max-md:block">
-        {guests.map((guest) => (
-          <Row key={guest.vmid} guest={guest} />
-        ))}
-      </tbody>
-    </table>
+    <GuestTable
+      className="mb-6"
+      columns={[
+        { label: t('run:columnGuest') },
+        { label: t('run:columnNode') },
+        { label: t('run:columnAddress') },
+        { label: t(hasSignIn ? 'run:signIn' : 'run:columnState'), className: 'w-2/5' },
+      ]}
+    >
+      {guests.map((guest) => (
+        <Row key={guest.vmid} guest={guest} />
+      ))}
+    </GuestTable>
   )
 }
 
