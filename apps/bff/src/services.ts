@@ -5,8 +5,8 @@ import { createRuns, type Runs } from './changes/runs/area.ts'
 import { followNodeAddress } from './changes/runs/execute/follow-address.ts'
 import { refreshAfterRun } from './changes/runs/execute/refresh-after.ts'
 import { trustCommand } from './http/certificate/trust-command.ts'
+import { ownInput } from './own-input.ts'
 import { findOwnContainer, rollbackEvidence } from './pve/clusters/own-location.ts'
-import { settingsCopyInput } from './pve/saved-settings/copy.ts'
 import { readRenumberedGuests } from './pve/clusters/renumbered.ts'
 import type { Config } from './config.ts'
 import { createOwnDataServices, type OwnDataServices } from './data/own-data/services.ts'
@@ -37,18 +37,17 @@ import { cookies } from './http/plugins/cookies.ts'
 import type { WebFiles } from './http/plugins/web-files.ts'
 import { createRequestAuth } from './http/routes/auth.ts'
 import type { Restart } from './http/routes/setup-backup.ts'
-import { createReleaseChecker, type ReleaseChecker } from './outbound/internet/releases.ts'
+import { createReleaseChecker } from './outbound/internet/releases.ts'
 import { runsInContainerEngine } from './installation.ts'
 import { findServerAddress } from './runtime/server-address.ts'
 import { createWebClient, type WebClient } from './runtime/web-client.ts'
-import { createNotificationServices, type NotificationServices } from './outbound/notifications/services.ts'
+import { createNotificationServices } from './outbound/notifications/services.ts'
 import { createBackupRecorder } from './pve/backup-history/recorder.ts'
 import type { Cluster } from './pve/clusters/cluster.ts'
 import { createClusterRegistry, type ClusterRegistry } from './pve/clusters/registry.ts'
 import { createConnectionService } from './pve/connections/connections.ts'
 import { connectFromEnvironment } from './pve/connections/environment-connection.ts'
 import type { ConnectionService } from './pve/connections/service.ts'
-import { emptyInternalInput } from './pve/diagnosis/rule-inputs.ts'
 import { createHistoryRecorder } from './pve/history/recorder.ts'
 import { createEventStreamHub } from './pve/live/hub.ts'
 import { createConsoleProxy } from './pve/pass-through/consoles.ts'
@@ -57,7 +56,7 @@ import { createSettingsSaver } from './pve/saved-settings/saver.ts'
 import { createVersionQueries } from './pve/versions/queries.ts'
 import { createSettingsVersionRecorder, type SettingsVersionRecorder } from './pve/versions/recorder.ts'
 import { settingsChangedByRun } from './pve/versions/related.ts'
-import { createPageMonitor, type PageMonitor } from './pve/web-pages/monitor.ts'
+import { createPageMonitor } from './pve/web-pages/monitor.ts'
 import { type Clock } from './runtime/clock.ts'
 import type { Log } from './runtime/log.ts'
 import { createPermissionRefresher } from './users/access/permission-refresher.ts'
@@ -69,7 +68,6 @@ import { createSessions } from './users/sessions/sessions.ts'
 import { createSetupGate, createReadOnlyAccessCode } from './users/sessions/setup-gate.ts'
 import { createSignInService } from './users/sessions/sign-in.ts'
 import { build, version } from './version.ts'
-import type { InternalRuleInput } from '@steward/diagnostics'
 import { guestIdentityStore } from './data/store/tables/guest-identities.ts'
 import { webPageStore } from './data/store/tables/web-pages.ts'
 
@@ -348,38 +346,6 @@ export async function createServices(deps: AppDeps) {
 }
 
 export type Services = Awaited<ReturnType<typeof createServices>>
-
-type OwnSources = {
-  clock: Clock
-  findCluster: (id: string) => Cluster | null
-  ownData: OwnDataServices
-  notifications: NotificationServices
-  releases: ReleaseChecker
-  devices: BoardDeviceService
-  pages: PageMonitor
-  runs: Runs
-}
-
-/** Rule input from Steward itself. Some of it concerns no cluster and is reported with the first one. */
-const ownInput =
-  ({ clock, findCluster, ownData, notifications, releases, devices, runs, pages }: OwnSources) =>
-  (cluster: string, isHome: boolean): Omit<InternalRuleInput, 'overload' | 'installations'> => ({
-    failingTargets: isHome ? notifications.notifier.failing() : emptyInternalInput.failingTargets,
-    newerVersions: isHome ? releases.newer() : emptyInternalInput.newerVersions,
-    lockedDevices: isHome ? devices.locked() : emptyInternalInput.lockedDevices,
-    tilePages: isHome ? pages.ruleInput() : emptyInternalInput.tilePages,
-    ownData: isHome ? ownData.ruleInput() : emptyInternalInput.ownData,
-    settingsCopy: settingsCopyInput(findCluster(cluster), ownData.externalCopies(), clock),
-    plannedChanges: runs.scheduleProblems.of(cluster),
-    schedules: runs.scheduleMonitor.ruleInput(cluster),
-    restoreTests: runs.restoreTests.ruleInput(cluster),
-    guestUpdates: runs.guestUpdates.ruleInput(cluster),
-    removedGuests: runs.removedGuests.of(cluster),
-    networkChange: runs.executor.networkChange(cluster),
-    corosyncRestart: runs.executor.corosyncRestart(cluster),
-    stoppingNodes: runs.executor.stoppingNodes(cluster),
-    pveMessages: notifications.pveMessages.of(cluster),
-  })
 
 type Followed = {
   log: Log

@@ -1,0 +1,43 @@
+import type { InternalRuleInput } from '@steward/diagnostics'
+import type { Runs } from './changes/runs/area.ts'
+import type { OwnDataServices } from './data/own-data/services.ts'
+import type { ReleaseChecker } from './outbound/internet/releases.ts'
+import type { NotificationServices } from './outbound/notifications/services.ts'
+import type { Cluster } from './pve/clusters/cluster.ts'
+import { emptyInternalInput } from './pve/diagnosis/rule-inputs.ts'
+import { settingsCopyInput } from './pve/saved-settings/copy.ts'
+import type { PageMonitor } from './pve/web-pages/monitor.ts'
+import type { Clock } from './runtime/clock.ts'
+import type { BoardDeviceService } from './users/boards/devices.ts'
+
+type OwnSources = {
+  clock: Clock
+  findCluster: (id: string) => Cluster | null
+  ownData: OwnDataServices
+  notifications: NotificationServices
+  releases: ReleaseChecker
+  devices: BoardDeviceService
+  pages: PageMonitor
+  runs: Runs
+}
+
+/** Rule input from Steward itself. Some of it concerns no cluster and is reported with the first one. */
+export const ownInput =
+  ({ clock, findCluster, ownData, notifications, releases, devices, runs, pages }: OwnSources) =>
+  (cluster: string, isHome: boolean): Omit<InternalRuleInput, 'overload' | 'installations'> => ({
+    failingTargets: isHome ? notifications.notifier.failing() : emptyInternalInput.failingTargets,
+    newerVersions: isHome ? releases.newer() : emptyInternalInput.newerVersions,
+    lockedDevices: isHome ? devices.locked() : emptyInternalInput.lockedDevices,
+    tilePages: isHome ? pages.ruleInput() : emptyInternalInput.tilePages,
+    ownData: isHome ? ownData.ruleInput() : emptyInternalInput.ownData,
+    settingsCopy: settingsCopyInput(findCluster(cluster), ownData.externalCopies(), clock),
+    plannedChanges: runs.scheduleProblems.of(cluster),
+    schedules: runs.scheduleMonitor.ruleInput(cluster),
+    restoreTests: runs.restoreTests.ruleInput(cluster),
+    guestUpdates: runs.guestUpdates.ruleInput(cluster),
+    removedGuests: runs.removedGuests.of(cluster),
+    networkChange: runs.executor.networkChange(cluster),
+    corosyncRestart: runs.executor.corosyncRestart(cluster),
+    stoppingNodes: runs.executor.stoppingNodes(cluster),
+    pveMessages: notifications.pveMessages.of(cluster),
+  })
