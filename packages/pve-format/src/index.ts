@@ -52,6 +52,7 @@ export {
   withDatacenterSettings,
   type DatacenterSetting,
 } from './datacenter-options.ts'
+export { decodeBytes } from './decode-bytes.ts'
 export { getOwnProperty } from './own-property.ts'
 export { parseBootStatus, parseDiskLinks, parseMounts, type BootStatus, type Mount } from './node/disk-report.ts'
 export { parseZfsScan, parseZfsVdevs, type ZfsMember, type ZfsScan, type ZfsVdev } from './node/zfs-status.ts'

@@ -20,10 +20,20 @@ const octalBytes = (character: string): string =>
  * A command that prints exactly this text, in printable ASCII. In a terminal a line break would send the command, a tab
  * would complete it, and other bytes may be bound to keys.
  */
-export function printCommand(text: string): string {
-  const escaped = text.replaceAll(/\\|[^ -~]/gu, (character) => shortEscapes[character] ?? octalBytes(character))
+export function printCommand(text: string, escape = octalBytes): string {
+  const escaped = text.replaceAll(/\\|[^ -~]/gu, (character) => shortEscapes[character] ?? escape(character))
   return `printf %b ${shellWord(escaped)}`
 }
+
+/** For the content of a file as PVE sends it, with one character for each byte. */
+export const printBytesCommand = (bytes: string): string =>
+  printCommand(bytes, (byte) =>
+    /[\u0080-\u00FF]/.test(byte) ? `\\0${byte.codePointAt(0)?.toString(8)}` : octalBytes(byte),
+  )
+
+/** Like `shellLine`, for words from such a file. */
+export const shellLineOfBytes = (words: readonly string[]): string =>
+  words.map((word) => (/[^ -~]/.test(word) ? `"$(${printBytesCommand(word)})"` : shellWord(word))).join(' ')
 
 /**
  * Follows a command whose effect PVE's API does not show. The empty unit leaves a line in the journal that only root

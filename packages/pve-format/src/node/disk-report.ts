@@ -1,20 +1,22 @@
 /** `source` is a device, a ZFS dataset or a share. */
 export type Mount = { path: string; source: string; type: string }
 
+/** Gives one character for each byte, as PVE does for the paths in a configuration. */
+const unescapeBytes = (text: string): string =>
+  text.replaceAll(/\\x([\da-f]{2})/g, (_, hex: string) => String.fromCodePoint(Number.parseInt(hex, 16)))
+
 /** The output of `findmnt --ascii`. Paths can contain spaces, so the header gives the columns. */
 export function parseMounts(text: string): Mount[] {
   const [header = '', ...lines] = text.split('\n')
   const sourceColumn = header.indexOf('SOURCE')
   if (sourceColumn < 0) return []
   return lines.flatMap((line) => {
-    // Wide characters take two columns, which moves the source to the left.
-    const start = line.lastIndexOf(' ', sourceColumn) + 1
-    const path = /\/.*/.exec(line.slice(0, start))?.[0].trimEnd()
-    const words = line.slice(start).trim().split(/\s+/)
+    const path = /\/.*/.exec(line.slice(0, sourceColumn))?.[0].trimEnd()
+    const words = line.slice(sourceColumn).trim().split(/\s+/)
     const type = words.at(-2)
     // A bind mount has its directory in brackets.
     const source = words.slice(0, -2).join(' ').replace(/\[.*/, '')
-    return path && type ? [{ path, source, type }] : []
+    return path && type ? [{ path: unescapeBytes(path), source, type }] : []
   })
 }
 
@@ -36,6 +38,15 @@ export type BootStatus = {
   partitions: { uuid: string; loaders: ('uefi' | 'grub')[] }[]
 }
 
+/** A loader that was replaced stays on the partition, but gets no more kernels. */
+function currentLoaders(text: string): ('uefi' | 'grub')[] {
+  const kernelsOf = (loader: string): string[] =>
+    new RegExp(`${loader} \\(versions: ([^)]+)\\)`).exec(text)?.[1]?.split(', ') ?? []
+  const loaders = ['uefi', 'grub'] as const
+  const [newest = ''] = loaders.flatMap(kernelsOf).toSorted((a, b) => b.localeCompare(a, 'en', { numeric: true }))
+  return loaders.filter((loader) => kernelsOf(loader).includes(newest))
+}
+
 /** The output of `proxmox-boot-tool status`; null if the tool is not in use. */
 export function parseBootStatus(text: string): BootStatus | null {
   const firmware = /^System currently booted with (uefi|legacy bios)/m.exec(text)?.[1]
@@ -45,7 +56,7 @@ export function parseBootStatus(text: string): BootStatus | null {
     partitions: [...text.matchAll(/^([\dA-F]{4}-[\dA-F]{4}) is configured with:(.*)$/gm)].map(
       ([, uuid = '', rest = '']) => ({
         uuid,
-        loaders: (['uefi', 'grub'] as const).filter((loader) => rest.includes(loader)),
+        loaders: currentLoaders(rest),
       }),
     ),
   }

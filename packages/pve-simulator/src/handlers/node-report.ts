@@ -115,9 +115,11 @@ async function report(call: ApiCall): Promise<string> {
       file('/etc/pve/jobs.cfg', world.jobs.map(({ id, ...job }) => stanza(`vzdump: ${id}`, job)).join('')),
     ],
   }
-  return Object.entries(sections)
+  const text = Object.entries(sections)
     .map(([title, parts]) => `\n==== ${title} ====\n${parts.join('')}`)
     .join('')
+  // PVE does not decode what it has read.
+  return Buffer.from(text).toString('latin1')
 }
 
 export const nodeReportHandlers: Handlers = { 'GET /nodes/{node}/report': report }

@@ -14,10 +14,11 @@ export async function readBootLoader(pve: PveReader, node: string, { report }: D
   const status =
     report?.boot ?? parseBootStatus(reportOutput(await pve.node.report(node), 'proxmox-boot-tool status') ?? '')
   const loaders = new Set(status?.partitions.flatMap((partition) => partition.loaders))
-  if (loaders.size === 0) return null
-  if (status?.firmware === 'bios' || !loaders.has('uefi')) return 'grub'
-  // A node that was switched to Secure Boot has both.
-  const isSecure = loaders.has('grub') && (await pve.get('/nodes/{node}/status', { node }))['boot-info']?.secureboot
+  if (!status) return null
+  if (status.firmware === 'bios') return 'grub'
+  if (loaders.size === 1) return loaders.has('grub') ? 'grub' : 'systemd-boot'
+  // A node that was just switched to Secure Boot has both, and one whose only bootable disk has failed has none.
+  const isSecure = (await pve.get('/nodes/{node}/status', { node }))['boot-info']?.secureboot
   return isSecure ? 'grub' : 'systemd-boot'
 }
 
@@ -45,7 +46,7 @@ export function bootLoaderStep({ node, disk, partition, loader, format }: Option
     title: say('boot-disk.step', { loader }),
     act: {
       kind: 'person',
-      says: say('boot-disk.says'),
+      says: say(loader === 'grub' ? 'boot-disk.says' : 'boot-disk.says-systemd'),
       risk: say('boot-disk.risk', { disk }),
       isRisky: true,
       commands: [onNodes([node], lines)],

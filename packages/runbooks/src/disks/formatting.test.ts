@@ -72,7 +72,7 @@ const uses: Row[] = [
     {
       'disks.report': reportOf(diskRows('d', ['EFI']), {
         links: { 'by-uuid/0000-0001': 'sdd1' },
-        boot: 'System currently booted with uefi\n0000-0001 is configured with: uefi',
+        boot: 'System currently booted with uefi\n0000-0001 is configured with: uefi (versions: 6.8)',
       }),
     },
     'disks.boots',

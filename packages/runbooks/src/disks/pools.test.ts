@@ -50,6 +50,9 @@ const replacement = nodeWith({ pool: 'tank', old: 'C', serial: 'D' })
 const replacing = vdev('replacing-1', member('C'), member('D'))
 const unfit: Row[] = [
   ...busy,
+  ['the pool has a checkpoint', tank({ checkpoint: 'created' }), 'zfs-replace.checkpoint'],
+  ['a vdev is being removed', tank({ remove: 'Evacuation of sdx in progress' }), 'zfs-replace.removing'],
+  ['a vdev was removed', tank({ remove: 'Removal of vdev 1 copied 1G' }), null],
   ['the new disk is gone', withDisks(), 'disks.missing'],
   ['the new disk is mounted', withDisks(diskRows('d', ['vfat*'])), 'disks.in-use'],
   ['a VM has the new disk', withGuest({ scsi1: linkOf('D') }), 'disks.of-guest'],
@@ -58,6 +61,16 @@ const unfit: Row[] = [
 
 testChecks('zfs-disk-replace', replacement, [
   ...unfit,
+  [
+    'the old disk is a spare in use',
+    tank({
+      children: [
+        vdev('tank', vdev('mirror-0', member('B'), vdev('spare-1', member('E'), member('C')))),
+        vdev('spares', member('C')),
+      ],
+    }),
+    'zfs-replace.spare',
+  ],
   ['the new disk is the healthy one', { input: { serial: 'B' } }, 'disks.of-pool'],
   ['the new disk has partitions', withDisks(diskRows('d', ['ntfs'])), 'disks.not-empty'],
   ['the new disk is smaller', withDisks(diskRows('d', [], { size: diskBytes * 0.99 })), 'zfs-replace.too-small'],
@@ -130,7 +143,7 @@ test.each([
   'a disk of a root pool with %s gets boot partitions, and no command names the healthy disk',
   async (loader, mode) => {
     expect(await commandsOf(bootPool(loader, loader))).toEqual([
-      `sgdisk -n2:1M:+512M -t2:EF00 -n3:0:0 -t3:BF01 -a1 -n1:24K:+1000K -t1:EF02 ${linkOf('D')}`,
+      `sgdisk -g -n2:1M:+512M -t2:EF00 -n3:0:0 -t3:BF01 -a1 -n1:24K:+1000K -t1:EF02 ${linkOf('D')}`,
       `proxmox-boot-tool format ${linkOf('D', 2)} --force`,
       `proxmox-boot-tool init ${linkOf('D', 2)}${mode}`,
       `zpool replace rpool ${linkOf('B', 3)} ${linkOf('D', 3)}`,
@@ -140,7 +153,7 @@ test.each([
 
 const withoutLoader: Row = [
   'no boot loader is known',
-  { 'disks.report': mirroredNode([]).report },
+  { 'disks.report': { ...mirroredNode().report!, boot: null }, 'node.report': { files: {}, outputs: {}, failed: [] } },
   'boot-disk.no-loader',
 ]
 const partitioned = {
@@ -167,4 +180,16 @@ test('an existing EFI partition is only formatted if it is empty', async () => {
   expect(await commandsOf(combine(unregistered, { input: { serial: 'A' } }), 'disk-make-bootable')).toEqual([
     `proxmox-boot-tool init ${linkOf('A', 2)} grub`,
   ])
+})
+
+test('the errors of an earlier scrub do not stop a resilver that has yet to begin', async () => {
+  const step = await plannedStep('zfs-disk-replace', 'resilver', replacement)
+  const pve = readerFor(combine(replacement, tank({ scan: 'scrub repaired 0B in 00:00:01 with 3 errors' }, replacing)))
+  await step.verify(pve, null)
+  expect(await step.abortReason?.(pve)).toBeNull()
+})
+
+test('the firmware decides on the boot loader once the only bootable disk has failed', async () => {
+  const secure = { 'GET /nodes/{node}/status': { 'boot-info': { mode: 'efi', secureboot: true } } }
+  expect(await commandsOf(combine(bootPool(), secure))).toContain(`proxmox-boot-tool init ${linkOf('D', 2)} grub`)
 })

@@ -11,6 +11,7 @@ import {
 } from '@steward/verdicts/disks'
 import type * as z from 'zod'
 import type { KnownDiskHealth, PveReader } from '../pve-reader.ts'
+import { say } from '../say.ts'
 import { readBootLoader, type BootLoader } from './boot-loader.ts'
 import { Serial } from './describe.ts'
 import { readDiskUses } from './obstacles.ts'
@@ -92,6 +93,13 @@ function neededBytesFor(
   return sizes.length === 0 ? null : Math.min(...sizes)
 }
 
+/** OpenZFS: spa.c, spa_vdev_attach */
+export function whyPoolRefuses(input: PoolInput, found: Pool | undefined): TranslatableMessage | null {
+  const { pool } = input
+  if (found?.checkpoint) return say('zfs-replace.checkpoint', { pool })
+  return found?.remove?.includes('in progress') ? say('zfs-replace.removing', { pool }) : whyPoolIsBusy(input, found)
+}
+
 export async function readReplacement(input: ReplaceInput, pve: PveReader): Promise<ReplaceReadings> {
   const { node, old, serial } = input
   const uses = await readDiskUses(pve, node)
@@ -102,13 +110,14 @@ export async function readReplacement(input: ReplaceInput, pve: PveReader): Prom
   const vdev = pool?.vdevs.find(({ role, slots }) => (role === 'data' || role === 'logs') && slots.flat().some(isOld))
   const members = vdev?.slots.flat() ?? []
   const member = members.find(isOld)
+  const spares = pool?.vdevs.flatMap(({ role, slots }) => (role === 'spares' ? slots.flat() : [])) ?? []
   const [oldDisk] = disksOfMembers(layout, member ? [member] : [])
   const boot = pool && vdev?.role === 'data' ? await readBootPartitions(pve, node, layout, pool) : null
   const target = targetOf(uses, serial)
   const dataPartitions =
     oldDisk?.partitions.filter((part) => !isBootPartition(part) && part.used !== 'ZFS reserved') ?? []
   return {
-    obstacle: whyPoolIsBusy(input, pool),
+    obstacle: whyPoolRefuses(input, pool) ?? (member && spares.some(isOld) ? say('zfs-replace.spare', { old }) : null),
     target,
     link: target.disk && stableLinkOf(layout, target.disk),
     member: member

@@ -16,9 +16,9 @@ import type { Step } from '../step.ts'
 import { bootLoaderStep } from './boot-loader.ts'
 import { describeDisk, shortName } from './describe.ts'
 import { guestUseOf, hasContent, nodeUseOf, readDiskUses } from './obstacles.ts'
-import { hasDamagedData, isScanning, scanOf, whyPoolIsBusy } from './pool-state.ts'
+import { hasDamagedData, isScanning, scanOf } from './pool-state.ts'
 import { readDisk, readPool } from './read-layout.ts'
-import type { BootPartitions, ReplaceInput, ReplaceReadings } from './replace-readings.ts'
+import { whyPoolRefuses, type BootPartitions, type ReplaceInput, type ReplaceReadings } from './replace-readings.ts'
 import { requireDisk } from './target.ts'
 
 type Replacement = ReplaceInput & { disk: PhysicalDisk; link: string; member: NonNullable<ReplaceReadings['member']> }
@@ -36,7 +36,7 @@ async function whyNotReplaceable(pve: PveReader, replacement: Replacement): Prom
     return say('disks.changed', { disk: shortName(disk), serial })
   if (found && !membersOfPool(found).some(({ name }) => name === member.name))
     return say('zfs-replace.no-member', { old, pool })
-  return whyPoolIsBusy(replacement, found) ?? nodeUseOf(uses.layout, disk) ?? guestUseOf(uses, disk)
+  return whyPoolRefuses(replacement, found) ?? nodeUseOf(uses.layout, disk) ?? guestUseOf(uses, disk)
 }
 
 const overwrite = ({ node, disk }: Replacement, says: TranslatableMessage, lines: readonly string[]): ManualAct => ({
@@ -49,12 +49,12 @@ const overwrite = ({ node, disk }: Replacement, says: TranslatableMessage, lines
 
 /**
  * The partitions are created by size and type. A copied table would be wrong for another sector size, and its command
- * would name the healthy disk too. sgdisk refuses to overlap an existing partition.
+ * would name the healthy disk too. sgdisk refuses to overlap an existing partition, and needs -g for an empty MBR table.
  */
 function partitionStep(replacement: Replacement, { efiMib, hasBiosPartition }: BootPartitions): Step {
   const { node, serial, link } = replacement
   const bios = hasBiosPartition ? ['-a1', '-n1:24K:+1000K', '-t1:EF02'] : []
-  const command = shellLine(['sgdisk', `-n2:1M:+${efiMib}M`, '-t2:EF00', '-n3:0:0', '-t3:BF01', ...bios, link])
+  const command = shellLine(['sgdisk', '-g', `-n2:1M:+${efiMib}M`, '-t2:EF00', '-n3:0:0', '-t3:BF01', ...bios, link])
   return {
     id: 'partition',
     title: say('zfs-replace.partition'),
@@ -91,13 +91,15 @@ function resilverStep(replacement: Replacement): Step {
   const { node, pool, old, member } = replacement
   let last: Pool | null = null
   let highestPercent = 0
-  const progress = () => say('zfs-replace.progress', { percent: scanOf(last)?.percent ?? 0 })
+  // For some seconds after the command, the pool still shows its last scrub.
+  const resilver = () => (scanOf(last)?.kind === 'resilver' ? scanOf(last) : null)
+  const progress = () => say('zfs-replace.progress', { percent: resilver()?.percent ?? 0 })
   function failure(): TranslatableMessage | null {
     const added = newMemberIn(last, replacement)
     if (added?.state !== 'ONLINE') return say('zfs-replace.new-failed', { pool })
-    const hasRestarted = (scanOf(last)?.percent ?? 0) < highestPercent / 2
-    if (isScanning(last, 'resilver') && !hasRestarted) return null
-    if (hasDamagedData(last) || scanOf(last)?.errors) return say('zfs.damaged', { pool })
+    const hasRestarted = (resilver()?.percent ?? 0) < highestPercent / 2
+    if ((!resilver() && added.isResilvering) || (isScanning(last, 'resilver') && !hasRestarted)) return null
+    if (hasDamagedData(last) || resilver()?.errors) return say('zfs.damaged', { pool })
     return added.hasErrors ? say('zfs-replace.new-failed', { pool }) : null
   }
   return {
@@ -106,7 +108,7 @@ function resilverStep(replacement: Replacement): Step {
     act: null,
     async verify(pve) {
       last = await readPool(pve, node, pool)
-      highestPercent = Math.max(highestPercent, scanOf(last)?.percent ?? 0)
+      highestPercent = Math.max(highestPercent, resilver()?.percent ?? 0)
       const added = newMemberIn(last, replacement)
       if (!last || !added || !hasFullCopy(added) || !scanOf(last) || isScanning(last, 'resilver')) return progress()
       const isOldAttached = membersOfPool(last).some(

@@ -1,5 +1,5 @@
 import type { DiskLoss } from '@steward/contracts'
-import { isFileBasedStorage } from '@steward/pve-format'
+import { decodeBytes, isFileBasedStorage } from '@steward/pve-format'
 import {
   contentsOf,
   disksOf,
@@ -97,7 +97,7 @@ export function lossOf(uses: DiskUses, disk: PhysicalDisk, others: readonly stri
   return {
     node: loss.node === 'safe' && onlyBootableDisk(layout) === disk ? 'unbootable' : loss.node,
     guests: affected.filter(({ vmid }) => visible.has(vmid)),
-    files: [...ofGuests, ...ofNode],
+    files: [...ofGuests, ...ofNode].map((entry) => ({ ...entry, source: decodeBytes(entry.source) })),
     backups: loss.backups.flatMap(({ vmid, name, areAll }) => (visible.has(vmid) ? { name, areAll } : [])),
     isIncomplete: isIncomplete || vmids.some((vmid) => !visible.has(vmid)),
   }

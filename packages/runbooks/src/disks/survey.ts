@@ -106,7 +106,7 @@ function diskRowOf(survey: Survey, disk: PhysicalDisk): DiskRow {
 }
 
 function poolRowOf(pool: Pool, layout: DiskLayout, health: KnownDiskHealth, utcOffsetSec: number): DiskPool {
-  const scan = pool.vdevs.length === 0 ? null : parseZfsScan(pool.scan, utcOffsetSec)
+  const scan = pool.vdevs.length === 0 ? null : parseZfsScan(pool.scan ?? pool.scrub, utcOffsetSec)
   return {
     name: pool.name,
     health: pool.health,

@@ -164,6 +164,11 @@ testGuard(
       { 'GET /nodes/{node}/disks/lvm': { children: [] } },
       'rebuild.no-group',
     ],
+    [
+      'another storage has taken its ID',
+      { 'GET /storage': [{ storage: 'san', type: 'dir', path: '/san' }] },
+      'put-back.changed',
+    ],
   ],
 )
 

@@ -1,5 +1,5 @@
 import type { TranslatableMessage } from '@steward/contracts'
-import { reportOutput, type NodeReport, type SavedSettings } from '@steward/pve-format'
+import { decodeBytes, reportOutput, type NodeReport, type SavedSettings } from '@steward/pve-format'
 import { say } from '../say.ts'
 import { listNames } from '../shared/list-names.ts'
 import { nullIfRefused, type Context } from './context.ts'
@@ -51,7 +51,9 @@ export function compareFiles(saved: SavedSettings, report: NodeReport, mounted: 
 }
 
 export const linesOfDifference = ({ path, positions }: FileDifference, { files }: SavedSettings): string[] =>
-  entriesIn(path, files[path] ?? '').filter((_, index) => positions.includes(index))
+  entriesIn(path, files[path] ?? '')
+    .filter((_, index) => positions.includes(index))
+    .map(decodeBytes)
 
 /** What no part of the rebuild restores. */
 export async function readLeftovers(context: Context): Promise<(TranslatableMessage | false)[]> {

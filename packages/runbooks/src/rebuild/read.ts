@@ -18,14 +18,15 @@ import { readAccessPlan, type AccessPlan } from './settings/access.ts'
 import { readFirewallPlan, type FirewallPlan } from './settings/firewall.ts'
 import { readJobPlan, type JobPlan } from './settings/jobs.ts'
 import { readSystemPlan, type SystemPlan } from './settings/system.ts'
+import { planMounts, type MountPlan } from './storages/mounts.ts'
 import { readStoragePlans, type StoragePlan, type SurveyedStorage } from './storages/read.ts'
-import { nameOfSource, poolsIn, presenceOf, type Source } from './storages/sources.ts'
+import { presenceOf } from './storages/sources.ts'
 
 /** The difference between the saved settings and the node, so a second rebuild does what the first has left. */
 export type Work = {
   network: NetworkPlan
   system: SystemPlan
-  mounts: Source[]
+  mounts: MountPlan[]
   storages: StoragePlan[]
   guests: GuestPlan[]
   replicas: Replica[]
@@ -74,18 +75,11 @@ async function readWork(context: Context): Promise<{ work: Work; checks: StoredC
   const access = await readAccessPlan(context, guests, storages.plan)
   const jobs = await readJobPlan(context, guests, storages.plan)
   const ha = await readHaPlans(context, guests)
-  const needed = [
-    ...storages.plan.flatMap(({ source, isUsable }) => (isUsable ? source : [])),
-    ...guests.flatMap(({ sources }) => sources),
-    // A pool without a storage may hold the node's own files, and no former file would remind the user of it.
-    ...poolsIn(saved).filter(
-      (pool) => !storages.plan.some(({ source }) => nameOfSource(source) === nameOfSource(pool)),
-    ),
-  ]
-  // A mount point may lie below another.
-  const sources = [
-    ...new Map(needed.map((source) => [`${source.kind} ${nameOfSource(source)}`, source])).values(),
-  ].toSorted((a, b) => (nameOfSource(a) < nameOfSource(b) ? -1 : 1))
+  const sources = planMounts(
+    context,
+    storages.plan,
+    guests.flatMap((guest) => guest.sources),
+  )
   const parts = [storages, network, firewall, access, jobs]
   const ignored = listNames(ha.flatMap(({ name, resume }) => (resume ? [] : name)))
   const todo = [

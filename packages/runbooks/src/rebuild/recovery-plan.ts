@@ -1,5 +1,5 @@
 import type { RecoveryPlan } from '@steward/contracts'
-import type { SavedSettings } from '@steward/pve-format'
+import { decodeBytes, type SavedSettings } from '@steward/pve-format'
 import { disksOf, forecastLoss, savedDiskLayout, savedGuestData, type GuestData } from '@steward/verdicts/disks'
 import type { StorageConfigNow } from '../pve-reader.ts'
 import { connectionInterfaces, findInterface } from '../shared/node/network.ts'
@@ -97,7 +97,7 @@ export async function describeRecovery(
       state: isKnown ? guest.state : 'unknown',
       place: 'volid' in guest ? guest.volid.replace(/:.*/, '') : 'node' in guest ? guest.node : null,
       takenAt: 'takenAt' in guest ? guest.takenAt : null,
-      unsaved: loss.files.flatMap(({ source, vmids }) => (vmids.includes(guest.vmid) ? source : [])),
+      unsaved: loss.files.flatMap(({ source, vmids }) => (vmids.includes(guest.vmid) ? decodeBytes(source) : [])),
     })),
     secrets: secretsToKeep(saved, storages),
     // Well above the guests that may be added while the printed page lies in a drawer.

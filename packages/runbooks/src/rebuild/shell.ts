@@ -1,5 +1,5 @@
-import { shellLine } from '../shell-words.ts'
+import { shellLineOfBytes } from '../shell-words.ts'
 
 /** Lets the user send a line again after a part of it has failed. */
 export const unless = (condition: readonly string[], command: string): string =>
-  `{ ${shellLine(condition)} || ${command}; }`
+  `{ ${shellLineOfBytes(condition)} || ${command}; }`

@@ -47,9 +47,11 @@ test('mounts by UUID, imports pools, and guards a directory against a missing di
   ])
 })
 
-test('a pool without a storage is imported too', async () => {
+test('a pool without a storage is imported too, but holds nothing up', async () => {
   const former = formerly({ outputs: { 'findmnt --ascii': printMounts('/tank tank zfs') } })
-  expect(await actsIn('storages-mount', singleNode, former)).toEqual([expect.stringContaining('zpool import -f tank')])
+  expect(await actsIn('storages-mount', singleNode, former)).toEqual([
+    expect.stringContaining('zpool import -f tank || true'),
+  ])
 })
 
 test('backups are searched for a guest that has lost one of its disks and has no known backup', async () => {
@@ -303,7 +305,7 @@ test('settings are sent in the form that PVE accepts today', async () => {
       { storage: 'old', type: 'dir', path: '/old', is_mountpoint: 1 },
     ],
     'GET /pools': [{ poolid: '01-prod' }],
-    'GET /cluster/backup': [{ id: 'nightly', all: 1, 'notification-policy': 'always' }],
+    'GET /cluster/backup': [{ id: 'nightly', all: 1, 'notification-policy': 'always', starttime: '02:00', dow: 'sat' }],
   }
   const former = formerly({ answers, replies: { '/pools?poolid=01-prod': [] } })
   expect(await actsIn('system|storages|users|jobs', singleNode, former)).toEqual([
@@ -312,4 +314,35 @@ test('settings are sent in the form that PVE accepts today', async () => {
     'POST /storage storage=old path=/old type=dir',
     'POST /cluster/backup id=nightly all=1 enabled=0',
   ])
+})
+
+test('paths outside ASCII keep their bytes', async () => {
+  const path = '/mnt/B\u00C3\u00BC'
+  const situation = combine(
+    singleNode,
+    formerly({
+      guest: { kind: 'lxc' },
+      config: { rootfs: survivor, mp0: `${path}/a,mp=/a` },
+      outputs: {
+        'findmnt --ascii': printMounts('/mnt/data /dev/sdb1 ext4', String.raw`/mnt/B\xc3\xbc /dev/sdb1 ext4`),
+      },
+    }),
+  )
+  const [mount, config = ''] = await actsIn('storages-mount|guests', situation)
+  const saved = await readerFor(situation).node.savedSettings(node)
+  assert(saved)
+  expect(mount).toContain(String.raw`UUID=d4ta "$(printf %b '/mnt/B\0303\0274')"`)
+  expect(mount).toContain(String.raw`\nUUID=d4ta /mnt/B\0303\0274 ext4`)
+  expect(withSavedConfigs(config, saved)).toContain(String.raw`mp0: /mnt/B\0303\0274/a`)
+})
+
+test.each([
+  ['a removed group is left out', 'GROUP gone\nIN SSH(ACCEPT)', 1, false],
+  ['an SDN set waits for SDN', 'IN ACCEPT -source +sdn/home-all\nIN SSH(ACCEPT)', 0, true],
+])('a firewall rule that names %s', async (_, rules, count, isTodo) => {
+  const former = formerly({ answers: firewallOf('datacenter', { enable: '0', rules }) })
+  expect(await actsIn('firewall', singleNode, former)).toHaveLength(count)
+  expect((await summaryIn(singleNode, former)).todo.some(({ key }) => key === 'rebuild.todo-firewall-names')).toBe(
+    isTodo,
+  )
 })

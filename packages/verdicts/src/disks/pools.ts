@@ -6,7 +6,7 @@ import type { Device } from './devices.ts'
 export type PoolMember = ZfsMember & { device: Device | null }
 
 export type Pool = ZfsPool &
-  Pick<ZfsPoolDetails, 'scan' | 'errors'> & {
+  Pick<ZfsPoolDetails, 'scan' | 'scrub' | 'errors' | 'checkpoint' | 'remove'> & {
     /** Empty if the pool's status could not be read. */
     vdevs: (Omit<ZfsVdev, 'slots'> & { slots: PoolMember[][] })[]
     carrier: Carrier

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { deriveNodeClock, decodeBytes, formatNodeLocalTime, parseJournalLine, timeOfCursor } from './lines.ts'
+import { deriveNodeClock, formatNodeLocalTime, parseJournalLine, timeOfCursor } from './lines.ts'
 
 const utc = (text: string) => Date.parse(`${text}Z`) / 1000
 
@@ -17,9 +17,4 @@ test('separators and continued messages have no time', () => {
   const clock = { offset: 0, near: utc('2026-06-01T00:00:00') }
   expect(parseJournalLine('-- Reboot --', clock)).toEqual({ at: null, source: '', text: '-- Reboot --' })
   expect(parseJournalLine('      second line: more', clock).at).toBeNull()
-})
-
-test('text that PVE sends byte by byte is decoded, and other text stays', () => {
-  const texts = [Buffer.from('你好').toString('latin1'), '你好', 'café']
-  expect(texts.map(decodeBytes)).toEqual(['你好', '你好', 'café'])
 })

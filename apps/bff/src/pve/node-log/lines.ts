@@ -1,4 +1,3 @@
-import { isUtf8 } from 'node:buffer'
 import type { LogLine } from '@steward/contracts'
 
 /** Lines have the node's local time without a year. `offset`: its seconds ahead of UTC; `near`: a time close to them. */
@@ -42,9 +41,3 @@ export function deriveNodeClock(line: string, near: number): NodeClock {
 /** Formats a time in the node's time zone, for `journalctl --since`. */
 export const formatNodeLocalTime = (at: number, { offset }: NodeClock): string =>
   new Date((at + offset) * 1000).toISOString().slice(0, 19).replace('T', ' ')
-
-/** `syslog` sends each byte of a line as one character. */
-export function decodeBytes(text: string): string {
-  const bytes = Buffer.from(text, 'latin1')
-  return bytes.toString('latin1') === text && isUtf8(bytes) ? bytes.toString() : text
-}

@@ -1,13 +1,7 @@
 import type { NodeLogReply } from '@steward/contracts'
 import type { PveApi } from '@steward/pve-client'
-import {
-  deriveNodeClock,
-  decodeBytes,
-  formatNodeLocalTime,
-  type NodeClock,
-  parseJournalLine,
-  timeOfCursor,
-} from './lines.ts'
+import { decodeBytes } from '@steward/pve-format'
+import { deriveNodeClock, formatNodeLocalTime, parseJournalLine, timeOfCursor, type NodeClock } from './lines.ts'
 import { decodeLogPageToken, encodeLogPageToken } from './pages.ts'
 
 const pageLines = 500

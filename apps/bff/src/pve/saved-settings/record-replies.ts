@@ -44,7 +44,12 @@ const neededForWholeList: readonly (readonly [call: RegExp, path: string, privil
 
 /** The node has answered, so the other calls are still worth sending. */
 const isRefusal = (error: unknown): error is PveError =>
-  error instanceof PveError && ['forbidden', 'failed', 'not-in-this-version', 'bad-reply'].includes(error.kind)
+  error instanceof PveError &&
+  ['forbidden', 'failed', 'not-in-this-version', 'bad-request', 'bad-reply'].includes(error.kind)
+
+function ignoreRefusal(error: unknown): void {
+  if (!isRefusal(error)) throw error
+}
 
 const isAbsent = ({ kind, reason }: PveError): boolean =>
   kind === 'not-in-this-version' || reason.includes('not installed')
@@ -62,7 +67,7 @@ function readsOf(pve: Reader, { node, guestsWithFirewall: guests }: Subject): ((
     () => pve.get('/nodes/{node}/disks/list', { node, 'include-partitions': true, skipsmart: true }),
     async () => {
       for (const { name } of await pve.get('/nodes/{node}/disks/zfs', { node }))
-        await pve.get('/nodes/{node}/disks/zfs/{name}', { node, name })
+        await pve.get('/nodes/{node}/disks/zfs/{name}', { node, name }).catch(ignoreRefusal)
     },
   ]
 }
@@ -98,9 +103,6 @@ export async function recordReplies(
     // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the key holds the reply of this very call
     return reply as Promise<never>
   }
-  for (const read of readsOf({ get }, subject))
-    await read().catch((error: unknown) => {
-      if (!isRefusal(error)) throw error
-    })
+  for (const read of readsOf({ get }, subject)) await read().catch(ignoreRefusal)
   return { replies, unread: [...unread] }
 }

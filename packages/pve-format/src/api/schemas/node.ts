@@ -117,6 +117,10 @@ const Vdev = z.object({
 export const ZfsPoolStatus = z.object({
   errors: optionalKey(text),
   scan: optionalKey(text),
+  /** Replaces `scan` after a scrub of only the damaged blocks. */
+  scrub: optionalKey(text),
+  checkpoint: optionalKey(text),
+  remove: optionalKey(text),
   children: optionalKey(z.array(Vdev)),
 })
 

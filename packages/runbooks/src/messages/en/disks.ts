@@ -93,6 +93,8 @@ export const disks = {
   'done.boot-disk.title': 'Disk {{serial}} has a boot loader',
   'boot-disk.step': 'Install {{loader}} and the kernels',
   'boot-disk.says': 'The disk gets the same boot loader as the others, and all future kernels',
+  'boot-disk.says-systemd':
+    'The disk gets systemd-boot and all future kernels. A node that was upgraded from PVE 7 may lack a package: install the one that the error names, and run the command again.',
   'boot-disk.risk': 'This overwrites the boot partitions of {{disk}}',
   'boot-disk.firmware': 'Check that the boot order in the firmware includes this disk',
   'boot-disk.undo': 'The boot loader stays on the disk',
@@ -103,6 +105,9 @@ export const disks = {
   'zfs-replace.title': 'Replace disk {{old}} in {{pool}}',
   'done.zfs-replace.title': 'Disk {{old}} in {{pool}} is replaced',
   'zfs-replace.no-member': '{{old}} is not a data or log disk of {{pool}}',
+  'zfs-replace.checkpoint': '{{pool}} has a checkpoint. Discard it first with “zpool checkpoint -d {{pool}}”.',
+  'zfs-replace.removing': 'A device is being removed from {{pool}}. Wait until that has finished.',
+  'zfs-replace.spare': '{{old}} is a hot spare. Replace the failed disk that it stands in for.',
   'zfs-replace.no-link': 'The new disk has no known link in /dev/disk/by-id. Save the node’s settings, and retry.',
   'zfs-replace.fits': 'The new disk is large enough',
   'zfs-replace.too-small': 'The new disk is too small by {{missing}}',

@@ -50,6 +50,9 @@ export const rebuild = {
   'rebuild.mount-says':
     'The command attaches the surviving data, now and at each boot, and formats nothing. PVE has no API call for this.',
   'rebuild.import-risk': 'Importing a ZFS pool that another host is using damages it',
+  'rebuild.import-risk-log':
+    'Importing a ZFS pool that another host is using damages it. A pool whose log was on the boot disk loses its last seconds of writes.',
+  'rebuild.step-pools': 'Check the import of {{names}}',
   'rebuild.not-mounted': 'Not mounted: {{names}}',
   'rebuild.step-storage-edit': 'Restore the options of {{storage}}',
   'rebuild.step-configs': 'Prepare the configuration of {{names}}',
@@ -87,7 +90,7 @@ export const rebuild = {
   'rebuild.waits-config': 'The configuration is not known',
   'rebuild.waits-lock': 'A restore is running or was interrupted. Wait for it, or remove what it has left.',
   'rebuild.waits-volumes': 'Not found: {{names}}',
-  'rebuild.note-elsewhere': 'Now on {{node}}, as {{vmid}}',
+  'rebuild.note-elsewhere': 'Was moved to {{node}}, as {{vmid}}',
   'rebuild.note-mixed': 'Newer than the backup, and attached again: {{names}}',
   'rebuild.note-moved': 'New storage for its disks: {{storage}}',
   'rebuild.note-snapshots': 'A backup has no snapshots',
@@ -120,6 +123,8 @@ export const rebuild = {
   'rebuild.todo-jobs': 'These backup jobs lack their storage or their guests, and are not restored: {{names}}',
   'rebuild.todo-firewall-rules':
     'The firewall has other settings than the saved ones, which stay. Compare them under Versions.',
+  'rebuild.todo-firewall-names':
+    'Some firewall rules name an SDN network, alias, IP set or group that is missing. Create it, then plan the rest again.',
   'rebuild.todo-firewall': 'Enable the datacenter’s firewall, then plan the rest again',
   'rebuild.todo-dns': 'Check the DNS servers. The former ones were {{names}}.',
   'rebuild.todo-acme': 'Register the ACME account in PVE, and order the certificate',

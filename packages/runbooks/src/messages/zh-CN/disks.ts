@@ -89,6 +89,8 @@ export const disks = {
   'done.boot-disk.title': '磁盘 {{serial}} 已装有引导程序',
   'boot-disk.step': '安装 {{loader}} 和内核',
   'boot-disk.says': '该磁盘将获得与其他磁盘相同的引导程序，以及今后的所有内核',
+  'boot-disk.says-systemd':
+    '该磁盘将获得 systemd-boot 以及今后的所有内核。从 PVE 7 升级的节点可能缺少软件包：请安装错误信息中指出的软件包，然后重新运行命令。',
   'boot-disk.risk': '此命令会覆盖 {{disk}} 的引导分区',
   'boot-disk.firmware': '请确认固件的引导顺序中包含此磁盘',
   'boot-disk.undo': '引导程序会留在磁盘上',
@@ -98,6 +100,9 @@ export const disks = {
   'zfs-replace.title': '更换 {{pool}} 中的磁盘 {{old}}',
   'done.zfs-replace.title': '{{pool}} 中的磁盘 {{old}} 已更换',
   'zfs-replace.no-member': '{{old}} 不是 {{pool}} 的数据盘或日志盘',
+  'zfs-replace.checkpoint': '{{pool}} 有检查点。请先用“zpool checkpoint -d {{pool}}”将其丢弃。',
+  'zfs-replace.removing': '正在从 {{pool}} 移除设备。请等待其完成。',
+  'zfs-replace.spare': '{{old}} 是热备盘。请更换它所顶替的故障磁盘。',
   'zfs-replace.no-link': '新磁盘在 /dev/disk/by-id 中没有已知的链接。请保存节点设置后重试。',
   'zfs-replace.fits': '新磁盘容量足够',
   'zfs-replace.too-small': '新磁盘的容量还差 {{missing}}',

@@ -5,7 +5,7 @@ import {
   type ConfigValues,
   type SavedSettings,
 } from '@steward/pve-format'
-import { printCommand } from '../../shell-words.ts'
+import { printBytesCommand } from '../../shell-words.ts'
 
 const mainSection = (file: string): string => file.split(/^\[/m)[0] ?? ''
 
@@ -34,7 +34,7 @@ export const withSavedConfigs = (line: string, { guests, files }: SavedSettings)
   line.replaceAll(/printf %b "\$\{SAVED_CONFIG_(\d+):\?\}"/g, (reference, vmid: string) => {
     const guest = guests.find((candidate) => candidate.vmid === Number(vmid))
     const file = guest && files[guestConfigPath(guest)]
-    return file === undefined ? reference : printCommand(configToWrite(file))
+    return file === undefined ? reference : printBytesCommand(configToWrite(file))
   })
 
 /** Root may only map the IDs that /etc/subuid and /etc/subgid give it, by default 100000 to 165535. */

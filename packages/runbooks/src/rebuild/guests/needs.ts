@@ -1,5 +1,6 @@
 import type { TranslatableMessage } from '@steward/contracts'
 import {
+  decodeBytes,
   isHostPath,
   notInBackup,
   parseDisks,
@@ -41,7 +42,8 @@ export function isFileGone(volid: string, storages: readonly SurveyedStorage[]):
 }
 
 function needsOfDirectory({ saved, report }: Context, path: string, { storages }: Surroundings): Partial<Needs> {
-  const missing = { obstacles: [say('rebuild.hold-directory-missing', { path })] }
+  const shown = { path: decodeBytes(path) }
+  const missing = { obstacles: [say('rebuild.hold-directory-missing', shown)] }
   const share = storages.find(
     (storage) => storage.source.kind === 'remote' && storage.path && isBelow(path, storage.path),
   )
@@ -49,7 +51,7 @@ function needsOfDirectory({ saved, report }: Context, path: string, { storages }
   const source = sourceOfPath(saved, path)
   const beside = storages.filter((storage) => JSON.stringify(storage.source) === JSON.stringify(source))
   if (source.kind === 'boot' || beside.some(({ state }) => state === 'lost'))
-    return { obstacles: [say('rebuild.hold-directory-lost', { path })] }
+    return { obstacles: [say('rebuild.hold-directory-lost', shown)] }
   if (presenceOf(source, report) === 'missing') return missing
   // Asking a storage is much quicker than reading the node's report.
   const witness = beside.find(({ isUsable, provesMount }) => isUsable && provesMount)

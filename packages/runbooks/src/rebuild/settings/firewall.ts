@@ -1,7 +1,10 @@
 import {
   entriesOf,
+  faultOf,
   isSwitchOn,
   optionsOf,
+  referencesIn,
+  resolveReference,
   toVersionSettings,
   type FirewallConfig,
   type FirewallEntry,
@@ -25,7 +28,7 @@ import { returns, type GuestPlan } from '../guests/read.ts'
 import { renamed, type CardNames } from '../network/cards.ts'
 
 /** `done`: how many of the configuration's writes PVE already has; null if it has other settings, which then stay. */
-export type ScopePlan = { target: FirewallTarget; config: FirewallConfig; done: number | null }
+export type ScopePlan = { target: FirewallTarget; config: FirewallConfig; done: number | null; lacksNames?: boolean }
 export type FirewallPlan = {
   scopes: ScopePlan[]
   enables: 'trial' | 'at-once' | null
@@ -96,7 +99,49 @@ const withCards = (config: FirewallConfig, cards: CardNames): FirewallConfig => 
   ),
 })
 
-async function readGuestScopes({ node, former, pve, isMember, saved }: Context, guests: readonly GuestPlan[]) {
+/** PVE skips a rule whose security group was removed. */
+const withoutRemovedGroups = (config: FirewallConfig, datacenter: FirewallConfig): FirewallConfig => ({
+  ...config,
+  rules: entriesOf(config, 'rules').filter(({ type, action }) => type !== 'group' || `groups/${action}` in datacenter),
+})
+
+/** PVE refuses an entry that names what it does not have, such as an IP set that SDN has generated. */
+function requireNames({ isMember, report }: Context, scope: ScopePlan, datacenter: FirewallConfig): ScopePlan {
+  const { target, config, done } = scope
+  const names = { datacenter, guest: target.scope.startsWith('guest/') ? config : null }
+  const hasSdn = isMember || Boolean(report.files['/etc/pve/sdn/vnets.cfg'])
+  const lacksName = (entry: FirewallEntry) =>
+    faultOf(entry, names) !== null ||
+    (!hasSdn && referencesIn(entry).some((name) => resolveReference(name, names) === 'unknown'))
+  const lacksNames =
+    done !== null &&
+    writesFromEmpty(config)
+      .slice(done)
+      .some(({ to }) => to && lacksName(to))
+  return lacksNames ? { ...scope, done: null, lacksNames } : scope
+}
+
+/** The scopes of the datacenter and the node, which a cluster keeps for its member. `datacenter` is as the run leaves it. */
+async function readOwnScopes(context: Context, cards: CardNames) {
+  const { node, former, pve, isMember } = context
+  const nodeTarget = findFirewallTarget(`node/${node}`, { nodes: [{ name: node }], guests: [] })
+  const saved = (await readFirewallConfig(former, datacenterTarget).catch(nullIfRefused)) ?? {}
+  let datacenter = await readFirewallConfig(pve, datacenterTarget)
+  const own: ScopePlan[] = []
+  for (const target of isMember || !nodeTarget ? [] : [datacenterTarget, nodeTarget]) {
+    const isDatacenter = target === datacenterTarget
+    const found = await readFirewallConfig(former, target).catch(nullIfRefused)
+    const config = withCards(withoutRemovedGroups(writablePart(target, found ?? {}), saved), cards)
+    const done = found && countDone(target, config, isDatacenter ? datacenter : await readFirewallConfig(pve, target))
+    const scope = requireNames(context, { target, config, done }, isDatacenter ? config : datacenter)
+    if (isDatacenter && scope.done !== null) datacenter = config
+    own.push(scope)
+  }
+  return { own, datacenter }
+}
+
+async function readGuestScopes(context: Context, guests: readonly GuestPlan[], datacenter: FirewallConfig) {
+  const { node, former, pve, isMember, saved } = context
   const [scopes, unread]: [ScopePlan[], number[]] = [[], []]
   for (const guest of guests.filter(returns)) {
     const targetAt = (vmid: number) =>
@@ -107,7 +152,9 @@ async function readGuestScopes({ node, former, pve, isMember, saved }: Context, 
     const found = await readFirewallConfig(former, source).catch(nullIfRefused)
     const config = writablePart(target, found ?? {})
     const present = guest.isListed && !guest.restore ? await readFirewallConfig(pve, target) : {}
-    if (found) scopes.push({ target, config, done: countDone(target, config, present) })
+    const scope = { target, config, done: countDone(target, config, present) }
+    // A restore brings the rules along, whatever they name.
+    if (found) scopes.push(guest.restore ? scope : requireNames(context, scope, datacenter))
     else unread.push(guest.vmid)
   }
   return { scopes, unread }
@@ -119,16 +166,10 @@ export async function readFirewallPlan(
   cards: CardNames,
 ): Promise<Part<FirewallPlan>> {
   const { node, former, pve, input, isMember } = context
-  const nodeTarget = findFirewallTarget(`node/${node}`, { nodes: [{ name: node }], guests: [] })
   const isOn = isSwitchOn('datacenter', await readFirewallConfig(pve, datacenterTarget, ['options']))
   const options = await readFirewallConfig(former, datacenterTarget, ['options']).catch(nullIfRefused)
   const wasOn = isMember ? isOn : options === null || isSwitchOn('datacenter', options)
-  const own: ScopePlan[] = []
-  for (const target of isMember || !nodeTarget ? [] : [datacenterTarget, nodeTarget]) {
-    const found = await readFirewallConfig(former, target).catch(nullIfRefused)
-    const config = withCards(writablePart(target, found ?? {}), cards)
-    own.push({ target, config, done: found && countDone(target, config, await readFirewallConfig(pve, target)) })
-  }
+  const { own, datacenter } = await readOwnScopes(context, cards)
   const isWhole = own.every(({ done }) => done !== null)
   const enables = wasOn && !isOn && input.firewall && isWhole
   const model = {
@@ -136,7 +177,7 @@ export async function readFirewallPlan(
     configs: Object.fromEntries(own.map(({ target, config }) => [target.scope, config])),
   }
   const safety = enables ? await checkWrites(pve, model, 'datacenter', [enabling]) : []
-  const { scopes, unread } = await readGuestScopes(context, guests)
+  const { scopes, unread } = await readGuestScopes(context, guests, datacenter)
   const isEnabled = isOn || enables
   const lacking = scopes.filter(
     ({ target, config, done }) => isSwitchOn(target.scope, config) && (!isEnabled || done === null),
@@ -159,6 +200,10 @@ export async function readFirewallPlan(
       safety.some(({ level }) => level === 'block') && warn('firewall-hint', say('rebuild.firewall-hint')),
       stale.length > 0 && warn('firewall-cards', say('rebuild.firewall-cards', { names: listNames(stale) })),
     ),
-    todo: [!isWhole && say('rebuild.todo-firewall-rules'), wasOn && !isEnabled && say('rebuild.todo-firewall')],
+    todo: [
+      own.some(({ done, lacksNames }) => done === null && !lacksNames) && say('rebuild.todo-firewall-rules'),
+      [...own, ...scopes].some(({ lacksNames }) => lacksNames) && say('rebuild.todo-firewall-names'),
+      wasOn && !isEnabled && say('rebuild.todo-firewall'),
+    ],
   }
 }

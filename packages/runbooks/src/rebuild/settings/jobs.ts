@@ -70,6 +70,9 @@ export async function readJobPlan(
       // PVE 8 ignores these two, and PVE 9 refuses them.
       'notification-policy': null,
       'notification-target': null,
+      // A job from vzdump.cron lists these beside its schedule, and PVE refuses both together.
+      starttime: null,
+      dow: null,
       vmid: presentVmids(settings['vmid'], guests),
       exclude: presentVmids(settings['exclude'], guests),
     }),

@@ -1,4 +1,5 @@
 import {
+  decodeBytes,
   maskedValue,
   parseDiskLinks,
   parseMounts,
@@ -39,8 +40,9 @@ export const poolsIn = (saved: Report): Source[] =>
 const fstabOf = ({ files }: Report) =>
   (files['/etc/fstab'] ?? '').split('\n').flatMap((line) => {
     const [source = '', path = '', type = '', options = 'defaults'] = line
-      .trim()
-      .split(/\s+/)
+      // Not `\s`, which also matches a byte of many UTF-8 characters.
+      .split(/[ \t]+/)
+      .filter(Boolean)
       .map((field) => field.replaceAll(String.raw`\040`, ' '))
     return source.startsWith('#') || !path.startsWith('/')
       ? []
@@ -103,7 +105,7 @@ export function presenceOf(source: Source, report: Report): Presence {
 }
 
 export const nameOfSource = (source: Source): string =>
-  source.kind === 'mount' ? source.path : 'name' in source ? source.name : ''
+  source.kind === 'mount' ? decodeBytes(source.path) : 'name' in source ? source.name : ''
 
 /** The installer renames the pool or volume group of an earlier installation that it finds on another disk. */
 export const findRenamedRoot = (report: Report): string | undefined =>

@@ -6,13 +6,14 @@ import type { PveReader } from '../../pve-reader.ts'
 import { entryStep } from '../../resource/entry-step.ts'
 import { say } from '../../say.ts'
 import { listNames } from '../../shared/list-names.ts'
-import { printCommand, receiptCommand, shellLine } from '../../shell-words.ts'
+import { printBytesCommand, receiptCommand, shellLineOfBytes } from '../../shell-words.ts'
 import type { Step } from '../../step.ts'
 import { accessCheckStep } from '../../storage/config/node-checks.ts'
 import { storageResource } from '../../storage/config/resource.ts'
 import { text } from '../../text.ts'
 import type { RebuildInput } from '../input.ts'
 import { unless } from '../shell.ts'
+import type { MountPlan } from './mounts.ts'
 import type { StoragePlan } from './read.ts'
 import { isShare, nameOfSource, presenceOf, type MountSource, type Source } from './sources.ts'
 
@@ -21,18 +22,20 @@ function mountCommands(source: MountSource): string[] {
   const { path, device, type } = source
   const options = [...new Set([...source.options, 'nofail'])].join()
   const fields = [device ?? '', path, type, options].map((field) => field.replaceAll(' ', String.raw`\040`))
-  const mount = shellLine(['mount', '-t', type, '-o', options, device ?? '', path])
+  const mount = shellLineOfBytes(['mount', '-t', type, '-o', options, device ?? '', path])
   return [
-    shellLine(['mkdir', '-p', path]),
+    shellLineOfBytes(['mkdir', '-p', path]),
     // The server of a share may be a guest that has yet to come back.
     unless(['mountpoint', '-q', path], isShare(source) ? `${mount} || true` : mount),
-    unless(['findmnt', '--fstab', path], `${printCommand(`\n${fields.join(' ')} 0 0\n`)} >> /etc/fstab`),
+    unless(['findmnt', '--fstab', path], `${printBytesCommand(`\n${fields.join(' ')} 0 0\n`)} >> /etc/fstab`),
   ]
 }
 
 /** ZFS refuses a pool that another installation has used last. */
-const importCommand = (name: string): string =>
-  unless(['zpool', 'list', name], shellLine(['zpool', 'import', '-f', name]))
+function importCommand(name: string, { hasLostLog, isOptional }: MountPlan): string {
+  const command = shellLineOfBytes(['zpool', 'import', '-f', ...(hasLostLog ? ['-m'] : []), name])
+  return unless(['zpool', 'list', name], isOptional ? `${command} || true` : command)
+}
 
 export async function whyNotMounted(
   pve: PveReader,
@@ -45,10 +48,22 @@ export async function whyNotMounted(
   return absent.length === 0 ? null : say('rebuild.not-mounted', { names: listNames(absent.map(nameOfSource)) })
 }
 
-function mountSteps(node: string, sources: readonly Source[]): Step[] {
+const optionalPoolsStep = (node: string, pools: readonly Source[]): Step => ({
+  id: 'pools',
+  title: say('rebuild.step-pools', { names: listNames(pools.map(nameOfSource)) }),
+  act: null,
+  verify: (pve) => whyNotMounted(pve, node, pools),
+  optional: true,
+  waitSec: 0,
+  undo: 'nothing-to-undo',
+})
+
+function mountSteps(node: string, sources: readonly MountPlan[]): Step[] {
   if (sources.length === 0) return []
-  const pools = sources.flatMap((source) => (source.kind === 'pool' ? importCommand(source.name) : []))
+  const pools = sources.flatMap((source) => (source.kind === 'pool' ? importCommand(source.name, source) : []))
   const mounts = sources.flatMap((source) => (source.kind === 'mount' ? mountCommands(source) : []))
+  const optional = sources.filter(({ isOptional }) => isOptional)
+  const risk = say(sources.some(({ hasLostLog }) => hasLostLog) ? 'rebuild.import-risk-log' : 'rebuild.import-risk')
   return [
     {
       id: 'mount',
@@ -56,12 +71,13 @@ function mountSteps(node: string, sources: readonly Source[]): Step[] {
       act: {
         kind: 'person',
         says: say('rebuild.mount-says'),
-        ...(pools.length > 0 && { risk: say('rebuild.import-risk') }),
+        ...(pools.length > 0 && { risk }),
         commands: [onNodes([node], [...pools, ...mounts, receiptCommand('rebuild-mounts')])],
       },
       ...provenByReceipt(node, 'rebuild-mounts'),
       undo: 'nothing-to-undo',
     },
+    ...(optional.length > 0 ? [optionalPoolsStep(node, optional)] : []),
   ]
 }
 
@@ -93,7 +109,7 @@ function writeSteps({ node, passwords, keys }: RebuildInput, { id, write, needs 
 export const storageSteps = (
   input: RebuildInput,
   storages: readonly StoragePlan[],
-  mounts: readonly Source[],
+  mounts: readonly MountPlan[],
 ): Step[] => [
   ...mountSteps(input.node, mounts),
   ...storages.flatMap((storage) =>

@@ -105,7 +105,7 @@ export function mirroredNode(loaders = ['uefi', 'uefi'], secondParts = [...bootP
     links: Object.fromEntries(loaders.map((_, index) => [`by-uuid/0000-000${index}`, `sd${'ab'[index]}2`])),
     boot: [
       'System currently booted with uefi',
-      ...loaders.map((loader, index) => `0000-000${index} is configured with: ${loader}`),
+      ...loaders.map((loader, index) => `0000-000${index} is configured with: ${loader} (versions: 6.8)`),
     ].join('\n'),
   })
   return {

@@ -13,14 +13,15 @@ export async function readZfs(node: string, { api, signal }: RoundContext): Prom
   const pools: ZfsPoolStatus[] = []
   for (const pool of listed?.data ?? []) {
     // `zpool status` can fail for a damaged pool, whose state in the list must still be reported.
+    // PVE also refuses a name that is not a valid storage ID.
     const status = await api.call('nodeZfsPool', { node, name: pool.name }, { signal }).catch((error: unknown) => {
-      if (error instanceof PveError && pool.health !== 'ONLINE') return null
+      if (error instanceof PveError && (pool.health !== 'ONLINE' || error.kind === 'bad-request')) return null
       throw error
     })
     pools.push({
       ...pool,
       errors: status?.data.errors,
-      scan: status?.data.scan,
+      scan: status?.data.scan ?? status?.data.scrub,
       devices: status?.data.children?.flatMap(devicesIn),
     })
   }
