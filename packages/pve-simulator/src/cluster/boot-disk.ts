@@ -35,7 +35,7 @@ export function eraseBootDisk(world: World, node: Node): void {
   )
   for (const guest of world.guestsOn(node.name)) {
     pinBackupConfigs(world, guest.vmid)
-    const isHit = allocatedDrives(guest).some(({ storage }) => lost.some(({ id }) => id === storage))
+    const isHit = allocatedDrives(guest).some(({ storage, cdrom }) => !cdrom && lost.some(({ id }) => id === storage))
     if (guest.disksOn !== node.name || (world.cluster && !isHit)) continue
     keepDisksAsVolumes(world, guest, ({ shared }) => !shared || !world.cluster)
     guest.disksOn = ''

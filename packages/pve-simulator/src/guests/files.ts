@@ -1,7 +1,7 @@
 import type { FlockMode } from '../tasks/flock.ts'
 import { nextPid } from '../tasks/process.ts'
 import type { TaskWorker } from '../tasks/task.ts'
-import { allocatedDrives, drivesOf, lockOf, type Drive, type Guest } from '../world/guest.ts'
+import { allocatedDrives, drivesOf, isCloudInitVolume, lockOf, type Drive, type Guest } from '../world/guest.ts'
 import { isFileBased, pathOf, totalBytesOn, type Storage } from '../world/storage.ts'
 import type { World } from '../world/world.ts'
 
@@ -69,6 +69,8 @@ function exists(world: World, guest: Guest, drive: Drive): boolean {
   if (drive.volid.includes('missing')) return false
   const storage = drive.storage === undefined ? undefined : world.storages.get(drive.storage)
   if (!storage) return drive.storage === undefined
+  // Each start creates it if it is missing (qemu-server: Cloudinit.pm, commit_cloudinit_disk).
+  if (isCloudInitVolume(drive.volid)) return true
   if (drive.cdrom && drive.volid.includes('iso/'))
     return storage.volumes.some((volume) => `${storage.id}:${volume.name}` === drive.volid)
   return storage.shared || world.hasDisks(guest.node, guest)

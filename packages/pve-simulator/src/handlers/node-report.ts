@@ -87,6 +87,7 @@ async function report(call: ApiCall): Promise<string> {
   const files = listFiles({ world, node })
   const own = (path: string) => file(path, files.get(path))
   const guests = world.guestsOn(node.name)
+  const vnets = world.vnets.map(({ vnet, zone }) => stanza(`vnet: ${vnet}`, { zone })).join('')
   const sections: Record<string, string[]> = {
     'general system info': [
       output('hostname', `${node.name}\n`),
@@ -105,7 +106,11 @@ async function report(call: ApiCall): Promise<string> {
       output('pct list'),
       guestFiles(guests, 'lxc', 'lxc'),
     ],
-    'info about network': [output('ip -details -statistics address', addresses(node)), own('/etc/network/interfaces')],
+    'info about network': [
+      output('ip -details -statistics address', addresses(node)),
+      own('/etc/network/interfaces'),
+      directory('/etc/pve/sdn/.+\\.cfg', vnets === '' ? [] : [['/etc/pve/sdn/vnets.cfg', vnets]]),
+    ],
     'info about firewall': firewallSection(world, node),
     'info about cluster': [
       output('cat /etc/pve/corosync.conf 2>/dev/null', files.get('/etc/pve/corosync.conf')),

@@ -346,3 +346,13 @@ test.each([
     isTodo,
   )
 })
+
+test('an HA resource in the state error is disabled before it is paused', async () => {
+  const failed: Situation = {
+    'GET /cluster/ha/resources': [{ sid: 'vm:101' }],
+    'GET /cluster/ha/status/current': [{ type: 'service', sid: 'vm:101', state: 'error' }],
+  }
+  expect(await actsIn('cluster-ha|start-ha', member, failed)).toEqual(
+    ['disabled', 'ignored', 'started'].map((state) => `PUT /cluster/ha/resources/vm:101 state=${state}`),
+  )
+})

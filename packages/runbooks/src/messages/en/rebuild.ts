@@ -38,6 +38,8 @@ export const rebuild = {
   'rebuild.step-timer': 'Start the rollback timer on {{node}}',
   'rebuild.timer-says':
     'Steward then applies the former network settings. Unless you confirm them here within {{seconds}} s, the node returns to the present ones. Do not reboot it meanwhile.',
+  'rebuild.step-ha-disable': 'Clear the HA error of {{id}}',
+  'rebuild.ha-error': 'HA still reports an error for {{id}}',
   'rebuild.step-ha-pause': 'Let HA ignore {{id}}',
   'rebuild.step-ha-resume': 'Return {{id}} to HA',
   'rebuild.step-pause': 'Disable the job {{id}}',
@@ -107,6 +109,8 @@ export const rebuild = {
   'rebuild.hold-directory-lost': 'The directory {{path}} was on a lost disk, and backups do not include it',
   'rebuild.hold-directory-missing': 'The directory {{path}} is not available. Connect or mount its disk or share.',
   'rebuild.hold-device': '{{path}} may be another disk now. Use its name in /dev/disk/by-id.',
+  'rebuild.hold-cloudinit':
+    'Its cloud-init drive was on {{storage}}, which is missing. Add that storage, or create the drive on another.',
   'rebuild.hold-snippet': 'The snippet {{file}} is gone',
   'rebuild.hold-bridge': 'The node lacks the bridge {{bridge}}',
   'rebuild.hold-firewall': 'The guest would run without its former firewall',

@@ -32,6 +32,8 @@ export const rebuild = {
   'rebuild.step-timer': '在 {{node}} 上启动回滚计时器',
   'rebuild.timer-says':
     '随后 Steward 会应用原先的网络设置。如果你未在 {{seconds}} 秒内在此确认，节点将回到当前设置。在此期间请勿重启节点。',
+  'rebuild.step-ha-disable': '清除 {{id}} 的 HA 错误',
+  'rebuild.ha-error': 'HA 仍报告 {{id}} 处于错误状态',
   'rebuild.step-ha-pause': '让 HA 忽略 {{id}}',
   'rebuild.step-ha-resume': '将 {{id}} 交还给 HA',
   'rebuild.step-pause': '禁用作业 {{id}}',
@@ -95,6 +97,8 @@ export const rebuild = {
   'rebuild.hold-directory-lost': '目录 {{path}} 位于已丢失的磁盘上，且不在备份中',
   'rebuild.hold-directory-missing': '目录 {{path}} 不可用。请连接或挂载其磁盘或共享。',
   'rebuild.hold-device': '{{path}} 现在可能是另一块磁盘。请使用 /dev/disk/by-id 中的名称。',
+  'rebuild.hold-cloudinit':
+    '其 cloud-init 驱动器原在 {{storage}} 上，但该存储已不存在。请添加该存储，或在其他存储上创建该驱动器。',
   'rebuild.hold-snippet': '片段 {{file}} 已不存在',
   'rebuild.hold-bridge': '节点缺少网桥 {{bridge}}',
   'rebuild.hold-firewall': '客户机将在没有原先防火墙的情况下运行',

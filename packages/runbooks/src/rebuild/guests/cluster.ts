@@ -1,5 +1,6 @@
 import type { RunCheck, RunRequest } from '@steward/contracts'
 import { block } from '../../define-runbook.ts'
+import type { PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import type { Step } from '../../step.ts'
 import type { Context } from '../context.ts'
@@ -7,11 +8,22 @@ import { edited, listStep, readList, type ListChange } from '../settings/lists.t
 import { isReleased, type GuestPlan } from './read.ts'
 
 /** HA would start a guest as soon as its node has joined, before the disks are back. */
-export type HaPlan = { vmid: number; name: string; pause: ListChange | null; resume: ListChange | null }
+export type HaPlan = {
+  vmid: number
+  name: string
+  /** PVE accepts no other request for a resource in the state `error`. */
+  disable: ListChange | null
+  pause: ListChange | null
+  resume: ListChange | null
+}
+
+const readFailedResources = async (pve: PveReader): Promise<string[]> =>
+  (await pve.get('/cluster/ha/status/current')).flatMap(({ sid, state }) => (sid && state === 'error' ? sid : []))
 
 export async function readHaPlans({ pve, former, isMember }: Context, guests: readonly GuestPlan[]): Promise<HaPlan[]> {
   if (!isMember) return []
   const [present, saved] = [await readList(pve, 'ha'), await readList(former, 'ha')]
+  const failed = present.length > 0 ? await readFailedResources(pve) : []
   return guests.flatMap((guest) => {
     const { vmid, name, kind, way, isListed } = guest
     const [entry, before] = [present, saved].map((list) =>
@@ -21,14 +33,32 @@ export async function readHaPlans({ pve, former, isMember }: Context, guests: re
     const isIgnored = entry.settings['state'] === 'ignored'
     const state = (isIgnored ? (before ?? entry) : entry).settings['state'] ?? 'started'
     if (state === 'ignored' || (way === 'present' && !isIgnored)) return []
-    const ignored = { ...entry, settings: { ...entry.settings, state: 'ignored' } }
-    const pause = isIgnored ? null : edited('ha', entry, { state: 'ignored' })
-    return { vmid, name, pause, resume: isReleased(guest) ? edited('ha', ignored, { state }) : null }
+    const inState = (other: string) => ({ ...entry, settings: { ...entry.settings, state: other } })
+    const disable = !isIgnored && failed.includes(entry.id) ? edited('ha', entry, { state: 'disabled' }) : null
+    const pause = isIgnored ? null : edited('ha', disable ? inState('disabled') : entry, { state: 'ignored' })
+    return {
+      vmid,
+      name,
+      disable,
+      pause,
+      resume: isReleased(guest) ? edited('ha', inState('ignored'), { state }) : null,
+    }
   })
 }
 
+function disableStep(change: ListChange): Step {
+  const step = listStep(change, 'rebuild.step-ha-disable')
+  const { id } = change
+  return {
+    ...step,
+    id: `${step.id}-error`,
+    verify: async (pve) => ((await readFailedResources(pve)).includes(id) ? say('rebuild.ha-error', { id }) : null),
+    waitSec: 60,
+  }
+}
+
 export const pauseHaSteps = (node: string, plans: readonly HaPlan[]): Step[] =>
-  plans.flatMap(({ vmid, name, pause }): Step[] => {
+  plans.flatMap(({ vmid, name, disable, pause }): Step[] => {
     if (!pause) return []
     const step = listStep(pause, 'rebuild.step-ha-pause')
     const guard: Step['guard'] = async (pve) =>
@@ -36,7 +66,7 @@ export const pauseHaSteps = (node: string, plans: readonly HaPlan[]): Step[] =>
       ((await pve.guest.configured(vmid))?.node ?? node) === node
         ? ((await step.guard?.(pve)) ?? null)
         : say('rebuild.guest-changed', { name })
-    return [{ ...step, guard }]
+    return [...(disable ? [disableStep(disable)] : []), { ...step, guard }]
   })
 
 export const resumeHaSteps = (plans: readonly HaPlan[]): Step[] =>

@@ -1,6 +1,7 @@
 import type { TranslatableMessage } from '@steward/contracts'
 import {
   decodeBytes,
+  isCloudInitVolume,
   isHostPath,
   notInBackup,
   parseDisks,
@@ -40,6 +41,14 @@ export function isFileGone(volid: string, storages: readonly SurveyedStorage[]):
   const storage = storages.find(({ id }) => volid.startsWith(`${id}:`))
   return !(storage?.volumes?.includes(volid) ?? storage?.state === 'found')
 }
+
+/** PVE creates a missing cloud-init drive at the start, but only on the same storage. */
+export const cloudInitObstacles = (values: ConfigValues, storages: readonly SurveyedStorage[]): TranslatableMessage[] =>
+  parseDisks(values).flatMap(({ storage, volume }) =>
+    storage && isCloudInitVolume(volume) && !storages.some(({ id, isUsable }) => id === storage && isUsable)
+      ? say('rebuild.hold-cloudinit', { storage })
+      : [],
+  )
 
 function needsOfDirectory({ saved, report }: Context, path: string, { storages }: Surroundings): Partial<Needs> {
   const shown = { path: decodeBytes(path) }

@@ -113,6 +113,11 @@ test.each<[string, Situation[], string]>([
     'backup starts note-image',
   ],
   ['had its hook script there', [formerly({ config: { hookscript: 'local:snippets/a.sh' } })], 'backup hold-snippet'],
+  [
+    'had its cloud-init drive on a storage that is gone',
+    [formerly({ config: { scsi0: survivor, ide2: 'gone:vm-101-cloudinit,media=cdrom' } })],
+    'disks hold-cloudinit',
+  ],
   ['names a disk by its letter', [formerly({ config: { scsi1: '/dev/sdb' } })], 'backup hold-device'],
   ['held the former Steward', [formerly({ ownVmid: 101 })], 'backup hold-steward'],
   ['binds a directory of the second disk', [container({ mp0: '/mnt/data/films,mp=/films' })], 'disks starts'],

@@ -18,7 +18,7 @@ import type { SurveyedStorage } from '../storages/read.ts'
 import { newestFirst, readBackups, type Backup } from './backups.ts'
 import { readCandidates, type Candidate } from './candidates.ts'
 import { idRangesOf } from './config-file.ts'
-import { isFileGone, needsOf, type Needs, type Surroundings } from './needs.ts'
+import { cloudInitObstacles, isFileGone, needsOf, type Needs, type Surroundings } from './needs.ts'
 import { placeRestore, type Placement } from './placement.ts'
 import { dataVolumesOf, sortVolumes, type Volumes } from './volumes.ts'
 
@@ -167,6 +167,8 @@ async function planGuest(context: Context, guest: Candidate, around: Surrounding
       ? say('rebuild.hold-steward')
       : twin !== null && say('rebuild.hold-copy', { vmid: twin.vmid, node: twin.node }),
     ...needs.obstacles,
+    // A restore creates the drive on a storage that exists.
+    ...(decided.restore ? [] : cloudInitObstacles(values, around.storages)),
   ]
   const images = parseDisks(values).filter(
     ({ role, storage, volume }) => role === 'cdrom' && storage && isFileGone(volume, around.storages),
