@@ -34,6 +34,8 @@ export type World = Rows & {
   offline: readonly { node: string; storage: string }[]
   /** The IDs of the proposals on the storages' pages, once `readWorldFor` has read them. */
   space?: readonly { node: string; storage: string; proposals: readonly string[] }[]
+  /** The physical disks, which `readWorldFor` reads too. */
+  disks?: readonly { node: string; serial: string }[]
 }
 
 export const worldOf = (rows: Rows, { guests, storages }: SimulatorState): World => ({
@@ -138,6 +140,12 @@ const buttons: Readonly<Record<string, (draw: SeededRandom, world: World) => Jso
   'network-offloading-off': (draw, world) => ({ ...anyNode(draw, world), card: 'nic0' }),
   'storage-mount': (draw, { offline }) => draw.one(offline),
   'journal-access': () => ({}),
+  'disk-wipe': (draw, { disks = [] }) => draw.one(disks),
+  'disk-use': (draw, { disks = [] }) => ({
+    ...draw.one(disks),
+    storage: 'added',
+    type: draw.one(['lvmthin', 'zfspool', 'dir']),
+  }),
 }
 
 function anyNode(draw: SeededRandom, { nodes }: World) {

@@ -21,6 +21,7 @@ export async function planOnly({ rig }: TestContext, request: RandomRequest): Pr
 /** The world, with what the page that offers this runbook would read first. */
 export async function readWorldFor(runbook: string, { rig, rows }: TestContext, truth: SimulatorState): Promise<World> {
   const world = worldOf(rows, truth)
+  if (runbook.startsWith('disk-')) return { ...world, disks: await readDisks({ rig, rows }) }
   if (runbook !== 'free-space') return world
   const { pve } = await openCase(rig, anyCase)
   const space = []
@@ -29,6 +30,15 @@ export async function readWorldFor(runbook: string, { rig, rows }: TestContext, 
     space.push({ node, storage, proposals: report?.proposals.map(({ id }) => id) ?? [] })
   }
   return { ...world, space }
+}
+
+async function readDisks({ rig, rows }: Pick<TestContext, 'rig' | 'rows'>): Promise<NonNullable<World['disks']>> {
+  const { pve } = await openCase(rig, anyCase)
+  const disks = []
+  for (const { name: node } of rows.nodes)
+    for (const { serial } of (await pve.get('/nodes/{node}/disks/list', { node }).catch(nullIfUnreadable)) ?? [])
+      if (serial) disks.push({ node, serial })
+  return disks
 }
 
 const anyCase = { runbook: 'guest-power', input: { vmid: 101, action: 'start' }, scenario: '' }

@@ -16,8 +16,18 @@ const preparedBy: Readonly<Record<string, string>> = {
   'guest-disk-delete': 'guest-disk-detach',
 }
 
-/** Repairs of faults that random worlds do not have. */
+const plugDisk =
+  (partitions: string[]) =>
+  (simulator: Simulator, { nodes }: RandomWorld['world']) =>
+    simulator.event('disk-plug', {
+      node: nodes[0]?.name,
+      disk: { devpath: '/dev/sdx', serial: 'NEW', size: 1e12, partitions },
+    })
+
+/** Faults and spare disks, which random worlds do not have. */
 const faults: Readonly<Record<string, (simulator: Simulator, world: RandomWorld['world']) => Promise<unknown>>> = {
+  'disk-use': plugDisk([]),
+  'disk-wipe': plugDisk(['ntfs']),
   'storage-mount': (simulator, { nodes, storages }) =>
     simulator.event('storage-unmount', {
       node: nodes[0]?.name,
