@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import { cluster, openWorld, type RunWorld } from '../../changes/runs/testing/world.ts'
-import { callAsRoot, eventually, passTime } from '../../testing/steward.ts'
+import { callAsRoot, passTime } from '../../testing/steward.ts'
 import { gapsIn } from './read-settings.ts'
 
 const params = { cluster, node: 'attic' }
@@ -12,7 +12,7 @@ const status = () => world.root.call('listSavedSettings', { params })
 const saveNow = () => world.root.call('saveNodeSettings', { params })
 const content = () => world.root.call('readSavedSettings', { params, query: {} })
 
-test('settings are saved soon after the start, with the reading token', async () => {
+test('settings are saved soon after the start, with the reading token and without spare request budget', async () => {
   const at = { node: 'attic', vmid: 100 }
   await callAsRoot(world.simulator, {
     method: 'PUT',
@@ -24,9 +24,9 @@ test('settings are saved soon after the start, with the reading token', async ()
     path: '/nodes/{node}/qemu/{vmid}/config',
     args: { ...at, vmid: 103, cipassword: 'sesame' },
   })
-  await eventually(() => passTime(world, 30).then(async () => (await status()).savedAt), 'the first copy', {
-    withinSec: 1,
-  })
+  const room = vi.spyOn(world.steward.registry.get(cluster), 'room').mockReturnValue(0)
+  for (let seconds = 0; seconds < 90; seconds += 15) await passTime(world, 15)
+  room.mockRestore()
   const saved = await content()
   expect(saved).toMatchObject({ version: '9.2.11', clusterName: null, unread: [] })
   expect(saved.guests.map(({ vmid, wasRunning }) => `${vmid} ${wasRunning}`).toSorted()).toEqual([

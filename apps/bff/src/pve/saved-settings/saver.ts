@@ -39,6 +39,8 @@ type Work = {
 }
 
 /** The first readings, which users wait for, come first. They also show which storages hang. */
+const startDelayMs = 60_000
+/** After a boot, or a change of the disks. */
 const settleMs = 2 * 60_000
 const identifyRetryMs = 60_000
 /** Leaves most of the budget to polling and to users. */
@@ -98,7 +100,8 @@ export function createSettingsSaver({ clock, log, clusters, nodeFiles }: Deps): 
       const earlier = await installations.copies.newest(node, { installation })
       // Backups can only be listed while a user is signed in, which may be for the first time.
       if (work.requested.size > 0) await poller.readNow([{ round: 'newestBackups', withinMs: 3_600_000 }])
-      const pve = readerOf(cluster, () => work.requested.size === 0)
+      // Without a first copy, a node has no recovery plan. It is read at full speed, like the initial scan.
+      const pve = readerOf(cluster, () => earlier !== null && work.requested.size === 0)
       const settings = await readSettings(node, {
         pve,
         poller,
@@ -148,7 +151,7 @@ export function createSettingsSaver({ clock, log, clusters, nodeFiles }: Deps): 
   function mayBeSaved(cluster: Cluster, poller: ClusterPoller, { name, startedAt }: NodeRow): boolean {
     const work = workOf(cluster)
     const isSettled =
-      clock.monotonic() - work.sinceMs >= settleMs && unixSeconds(clock) - (startedAt ?? 0) >= settleMs / 1000
+      clock.monotonic() - work.sinceMs >= startDelayMs && unixSeconds(clock) - (startedAt ?? 0) >= settleMs / 1000
     return isSettled && mayTry(work, `save ${name}`) && isSaveDue(cluster.installations.of(name), poller)
   }
 
