@@ -28,3 +28,7 @@ test('a shortened sentence ends with a whole word and an ellipsis', () => {
   expect(truncateAtWord('x'.repeat(40), 30)).toBe(`${'x'.repeat(30)}…`)
   expect(truncateAtWord('short enough', 30)).toBe('short enough')
 })
+
+test('a path that PVE sends byte by byte is decoded before hidden characters are looked for', () => {
+  expect(cleanText('/mnt/\u00E7\u0094\u00B5\u00E2\u0080\u00AE', 20).plain).toBe('/mnt/电U+202E')
+})

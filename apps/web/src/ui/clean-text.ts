@@ -1,3 +1,5 @@
+import { decodeBytes } from '@steward/pve-format'
+
 export type TextSegment = { text: string; hidden: boolean }
 
 // Control, format and direction characters, line and paragraph separators, the private and unassigned areas. Joiners
@@ -10,7 +12,8 @@ export function cleanText(text: string, max: number): { segments: TextSegment[];
   let count = 0
   let accents = 0
   let cut = false
-  for (const character of text) {
+  // PVE sends paths byte by byte, and expects them back that way, so they are only decoded for display.
+  for (const character of text.includes('/') ? decodeBytes(text) : text) {
     if (count >= max) {
       cut = true
       break
