@@ -24,6 +24,7 @@ const answer = (what: string) => z.string().nullable().describe(`${what}; null i
 
 export const RecoveryPlan = z.object({
   savedAt: z.number().describe('The time of the saved settings that it is made from, in Unix seconds.'),
+  isFormer: z.boolean().describe('Whether it describes an installation that has been replaced since.'),
   clusterName: z.string().nullable().describe('null for a single node.'),
   installer: z
     .object({

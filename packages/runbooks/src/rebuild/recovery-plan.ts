@@ -55,7 +55,7 @@ const locationOf = ({
 export async function describeRecovery(
   saved: SavedSettings,
   known: (vmid: number) => Partial<GuestData> = () => ({}),
-): Promise<Omit<RecoveryPlan, 'copy'>> {
+): Promise<Omit<RecoveryPlan, 'copy' | 'isFormer'>> {
   const layout = savedDiskLayout(saved)
   const boot = disksOf(layout.root)
   const guests = savedGuestData(saved).map((guest) => ({ ...guest, ...known(guest.vmid) }))

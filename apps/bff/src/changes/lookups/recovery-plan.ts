@@ -12,11 +12,13 @@ export async function readRecoveryPlan(cluster: Cluster, node: string): Promise<
   if (!saved) throw new AppError('not-found', `The settings of ${node} have not been saved yet.`)
   const poller = cluster.sharedPoller()
   const isCurrent = saved.installation === installations.of(node)?.id
-  if (!isCurrent || poller?.clusterState().nodes.get(node)?.state !== 'online') return describeRecovery(saved)
+  if (!isCurrent || poller?.clusterState().nodes.get(node)?.state !== 'online')
+    return { ...(await describeRecovery(saved)), isFormer: !isCurrent }
   const [guests, copiesOf] = [guestsOf(poller, node), copiesOn(node, { poller })]
-  return describeRecovery(saved, (vmid) => {
+  const plan = await describeRecovery(saved, (vmid) => {
     const row = poller.clusterState().guests.get(String(vmid))
     const backups = guests.find((guest) => guest.vmid === vmid)?.backups
     return row && backups ? { ...copiesOf(row), backups } : {}
   })
+  return { ...plan, isFormer: false }
 }

@@ -99,6 +99,7 @@ describe('a single node that was reinstalled', () => {
     await passTime(world, 40)
     expect((await world.root.call('saveNodeSettings', atNode)).copies).toHaveLength(2)
     expect((await world.steward.registry.get(cluster).installations.toRebuild('attic', true))?.guests).toHaveLength(4)
+    expect((await world.root.call('readRecoveryPlan', atNode)).isFormer).toBe(true)
     expect(criticalCauses(world)).toMatchObject([
       { rule: 'node-reinstalled', repairs: [{ path: 'nodes/attic/rebuild' }] },
     ])

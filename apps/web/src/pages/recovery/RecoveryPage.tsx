@@ -74,6 +74,7 @@ export function RecoveryPage() {
           {t(`reinstalled:failure-${failure.reason}`, { detail: sanitizeInlineName(failure.detail, 200) })}
         </Notice>
       )}
+      {plan?.isFormer && <Notice tone="warn">{t('recovery:formerPlan')}</Notice>}
       {status.data && !hasCopies && (
         <Notice>{t(status.data.isPossible ? 'recovery:notYet' : 'recovery:needsToken')}</Notice>
       )}

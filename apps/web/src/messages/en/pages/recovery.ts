@@ -3,6 +3,8 @@ export const recovery = {
   lead: 'What to do if the boot disk fails, as of {{time}}',
   print: 'Print',
   saveNow: 'Save settings now',
+  formerPlan:
+    'This plan describes the former installation. The new one appears here about a minute after the rebuild: print and download only then.',
   notYet: 'The settings of this node have not been saved yet',
   needsToken: 'Steward saves a node’s settings only if it reads the cluster with an API token',
   'copy-elsewhere': 'The node’s settings are saved on another host',

@@ -6,6 +6,7 @@ export const recovery = translationOf<typeof english>()({
   lead: '引导磁盘损坏时的操作步骤，截至 {{time}}',
   print: '打印',
   saveNow: '立即保存设置',
+  formerPlan: '此计划描述的是重装前的系统。新计划会在重建完成约一分钟后显示，请届时再打印和下载。',
   notYet: '此节点的设置尚未保存',
   needsToken: '只有通过 API 令牌读取集群时，Steward 才会保存节点的设置',
   'copy-elsewhere': '节点设置已保存在其他主机上',
