@@ -38,11 +38,11 @@ export const backup = {
   'backup-failed.detail_scheduled': '最近一次写入作业 {{job}} 所用存储的备份失败。PVE 消息：{{error}}',
   'backup-failed.says_job': '备份作业 {{jobName}} 失败',
   'backup-failed.detail': '{{node}} 上的备份任务。PVE 消息：{{error}}',
-  'backup-failed.cost': '最近的有效备份会越来越旧',
+  'backup-failed.cost': '最近的更改可能没有备份',
   'backup-missed.title': '备份作业未运行',
   'backup-missed.says': '备份作业 {{jobName}} 漏掉了 {{count}} 台客户机',
   'backup-missed.detail': '计划时间已过，但此后没有任务备份过 {{names}}',
-  'backup-missed.cost': '最近的有效备份会越来越旧',
+  'backup-missed.cost': '最近的更改可能没有备份',
   'backup-key-not-saved.title': '备份加密密钥仅存于节点',
   'backup-key-not-saved.says': '{{storage}} 的加密密钥没有已知副本',
   'backup-key-not-saved.detail':
