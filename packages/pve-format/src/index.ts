@@ -121,4 +121,10 @@ export { enrollsCertificates, enrollsCertificatesSince, lacksSecureBootCertifica
 export { canonicalNetwork, parseAddressRange, rangeContains } from './address-ranges.ts'
 export { maskPasswords } from './node/mask-passwords.ts'
 export { parseNodeReport, reportOutput, type NodeReport } from './node/report.ts'
-export { guestConfigPath, savedReplyKey, type SavedGuest, type SavedSettings } from './node/saved-settings.ts'
+export {
+  guestConfigPath,
+  savedReplyKey,
+  type LostDisks,
+  type SavedGuest,
+  type SavedSettings,
+} from './node/saved-settings.ts'

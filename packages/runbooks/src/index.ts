@@ -130,7 +130,7 @@ export {
   type StepRecord,
 } from './engine/record.ts'
 export { describeRecovery } from './rebuild/recovery-plan.ts'
-export { describeRebuild } from './rebuild/summary.ts'
+export { describeRebuild, lostDisksAfter } from './rebuild/summary.ts'
 export { changesMembership, findRunbook, runbooks } from './registry.ts'
 export {
   resolveInputRefs,

@@ -18,6 +18,7 @@ import type {
   Certificate,
   ConfigValues,
   HaResource,
+  LostDisks,
   NodeDisk,
   NodeNetwork,
   NodeTime,
@@ -298,6 +299,7 @@ export type RuleInput = {
       isMember: boolean
       isReadable: boolean
       reinstalledAt: number | null
+      lostDisks?: readonly LostDisks[] | undefined
       failure: SaveFailure | null
     }[]
   >

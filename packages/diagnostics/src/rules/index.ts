@@ -72,6 +72,7 @@ import { guestAgentOff } from './guest/guest-agent-off.ts'
 import { guestAgentSilent } from './guest/guest-agent-silent.ts'
 import { guestBackupOld } from './backup/guest-backup-old.ts'
 import { guestChangesPending } from './guest/guest-changes-pending.ts'
+import { guestDisksLost } from './node/guest-disks-lost.ts'
 import { guestDownUnexpectedly } from './power/guest-down-unexpectedly.ts'
 import { guestFilesystemFull } from './guest/disks/guest-filesystem-full.ts'
 import { guestFrozen } from './power/guest-frozen.ts'
@@ -295,6 +296,7 @@ export const rules: readonly AnyRule[] = [
   guestAgentSilent,
   guestBackupOld,
   guestChangesPending,
+  guestDisksLost,
   guestDownUnexpectedly,
   guestFilesystemFull,
   guestFrozen,

@@ -31,6 +31,9 @@ export type SavedGuest = {
   backups: readonly { volid: string; takenAt: number }[]
 }
 
+/** Volumes that a guest's configuration still names after a rebuild. `isWhollyLost`: it has no other, and no backup. */
+export type LostDisks = { vmid: number; name: string; volumes: readonly string[]; isWhollyLost: boolean }
+
 export const guestConfigPath = ({ kind, vmid }: Pick<SavedGuest, 'kind' | 'vmid'>): string =>
   `/etc/pve/${kind === 'qemu' ? 'qemu-server' : 'lxc'}/${vmid}.conf`
 

@@ -5,6 +5,7 @@ import { disk, otherIdentity } from '../testing/samples.ts'
 import { combine, readerFor, type Situation } from '../testing/situation.ts'
 import { formatCall, planIn, plannedSteps } from '../testing/tables.ts'
 import { withSavedConfigs } from './guests/config-file.ts'
+import { lostDisksAfter } from './summary.ts'
 import {
   formerly,
   installed,
@@ -355,4 +356,18 @@ test('an HA resource in the state error is disabled before it is paused', async 
   expect(await actsIn('cluster-ha|start-ha', member, failed)).toEqual(
     ['disabled', 'ignored', 'started'].map((state) => `PUT /cluster/ha/resources/vm:101 state=${state}`),
   )
+})
+
+test.each([
+  [
+    'a member, without a backup',
+    combine(member, { 'GET /nodes/{node}/storage/{storage}/content': [] }),
+    { backups: [] },
+    [{ vmid: 101, volumes: [disk], isWhollyLost: true }],
+  ],
+  ['a member, with a backup', member, {}, []],
+  ['a single node, which no longer lists the guest', singleNode, { backups: [] }, []],
+])('the disks that stay lost on %s', async (_, place, guest, lost) => {
+  const { plan } = await planIn('node-rebuild', combine(place, formerly({ guest })))
+  expect(lostDisksAfter({ runbook: 'node-rebuild', facts: plan.readings })).toMatchObject(lost)
 })

@@ -1,5 +1,5 @@
 import type { ManualStep, RebuildGuest, RebuildSummary } from '@steward/contracts'
-import type { SavedSettings } from '@steward/pve-format'
+import type { LostDisks, SavedSettings } from '@steward/pve-format'
 import type { StepRecord } from '../engine/record.ts'
 import type { Json } from '../text.ts'
 import { hasName } from './guests/backups.ts'
@@ -32,6 +32,17 @@ function toGuest(guest: GuestPlan, all: readonly StepRecord[]): RebuildGuest {
 
 type Described = { runbook: string; facts: Json; steps: readonly StepRecord[]; manual?: ManualStep | undefined }
 
+const readingsOf = ({ runbook, facts }: Pick<Described, 'runbook' | 'facts'>): Readings | null =>
+  // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- readings belong to the runbook that has read them
+  runbook === 'node-rebuild' ? (facts as Readings | null) : null
+
+export const lostDisksAfter = (run: Pick<Described, 'runbook' | 'facts'>): LostDisks[] =>
+  (readingsOf(run)?.work?.guests ?? []).flatMap(({ vmid, name, way, isListed, restore, volumes: { lost, kept } }) =>
+    lost.length > 0 && !restore && (isListed || way === 'disks')
+      ? { vmid, name, volumes: lost, isWhollyLost: way === 'lost' && kept.length === 0 }
+      : [],
+  )
+
 /**
  * What a plan or a run of a rebuild shows besides its steps; nothing for other runbooks. The saved settings fill in what
  * the run does not store.
@@ -40,8 +51,7 @@ export async function describeRebuild(
   { runbook, facts, steps, manual }: Described,
   readSaved: (installation: string) => Promise<SavedSettings | null>,
 ): Promise<{ rebuild?: RebuildSummary; manual?: ManualStep }> {
-  // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- readings belong to the runbook that has read them
-  const readings = runbook === 'node-rebuild' ? (facts as Readings | null) : null
+  const readings = readingsOf({ runbook, facts })
   if (!readings?.saved) return {}
   const { work, joinAt } = readings
   const saved = await readSaved(readings.saved.installation)

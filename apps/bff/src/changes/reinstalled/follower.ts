@@ -1,4 +1,4 @@
-import type { RunRecord } from '@steward/runbooks'
+import { lostDisksAfter, type RunRecord } from '@steward/runbooks'
 import { z } from 'zod'
 import type { NodeInstallation } from '../../data/store/tables/saved-settings.ts'
 import type { Cluster } from '../../pve/clusters/cluster.ts'
@@ -10,6 +10,7 @@ import type { Clock } from '../../runtime/clock.ts'
 import type { Log } from '../../runtime/log.ts'
 import type { ReadOnlyAccessCode } from '../../users/sessions/setup-gate.ts'
 import type { Runs } from '../runs/area.ts'
+import { remainingLostDisks } from './lost-disks.ts'
 
 type Deps = {
   clock: Clock
@@ -52,14 +53,18 @@ export function createReinstallFollower({
   async function follow(cluster: Cluster, known: NodeInstallation): Promise<void> {
     const { installations, record } = cluster
     const { node } = known
+    const poller = known.lostDisks?.length ? cluster.sharedPoller() : null
+    if (poller?.clusterState().nodes.get(node)?.state === 'online' && !poller.status().firstLook)
+      await installations.update(node, { lostDisks: remainingLostDisks(known, poller) })
     const at = reinstalledAt(known)
     if (at === null) return
     if (known.schedulesPausedFor !== at && (await runs.reinstalledSchedules.pause(cluster, known)))
       await installations.update(node, { schedulesPausedFor: at })
     if (known.sightedAt !== null || searched.has(known)) return
     searched.add(known)
-    if ((await runs.store.ofRunbooks([rebuildId])).some((run) => hasRebuilt(run, record.id, known))) {
-      await installations.update(node, { needsRebuild: false })
+    const rebuild = (await runs.store.ofRunbooks([rebuildId])).find((run) => hasRebuilt(run, record.id, known))
+    if (rebuild) {
+      await installations.update(node, { needsRebuild: false, lostDisks: lostDisksAfter(rebuild) })
       // The daily round makes up for a failure.
       void settingsSaver.saveNow(cluster, node).catch(() => undefined)
     }

@@ -68,6 +68,7 @@ export async function createInstallations({ clock, store, onChange }: Deps): Pro
           isMember: known.marks.isMember,
           isReadable: known.sightedAt === null,
           reinstalledAt: reinstalledAt(known),
+          lostDisks: known.lostDisks,
           failure: known.failure,
         })),
         readAt: unixSeconds(clock),

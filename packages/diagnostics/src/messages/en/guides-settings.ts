@@ -138,6 +138,9 @@ export const guidesSettings = {
   'fix-steward-backup.title': 'Check the backup directory',
   'fix-steward-backup.steps':
     'Open Settings, Backup of Steward to see the directory and the error.\nMake sure that the directory is mounted, writable and has free space.\nPress Retry.',
+  'replace-lost-disks.title': 'Replace the lost disks',
+  'replace-lost-disks.steps':
+    'If you have a backup of {{name}}, add its storage and plan the rebuild again.\nOtherwise detach the lost disks and add new ones, or remove the guest.',
   'rebuild-node.title': 'Rebuild the node',
   'rebuild-node.steps':
     'Compare the new certificate on the node itself. If it was not reinstalled, another host has its address.\nOpen the rebuild and review its plan.\nIf the node is meant to start empty, ignore this problem.',

@@ -94,6 +94,11 @@ export const steward = {
   'planned-change-stopped.detail_failed': 'Planned for later, and failed',
   'planned-change-stopped.detail_paused': 'Planned for later, now waiting for a sign-in or a manual step',
   'planned-change-stopped.cost': 'Steps that follow are not carried out',
+  'guest-disks-lost.title': 'Disks lost with a node',
+  'guest-disks-lost.says': '{{name}} has lost a disk',
+  'guest-disks-lost.says_all': '{{name}} has lost its disks, and has no backup',
+  'guest-disks-lost.detail': 'The rebuild of {{node}} did not bring back {{volumes}}',
+  'guest-disks-lost.cost': 'PVE still lists the guest, but cannot start it or back it up',
   'guest-lost-in-restore.title': 'Guest lost in a failed restore',
   'guest-lost-in-restore.says': '{{name}} was removed and not restored',
   'guest-lost-in-restore.detail':

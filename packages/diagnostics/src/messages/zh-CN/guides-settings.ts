@@ -139,6 +139,9 @@ export const guidesSettings = translationOf<typeof english>()({
   'fix-steward-backup.title': '检查备份目录',
   'fix-steward-backup.steps':
     '打开设置、Steward 备份，查看目录和错误。\n确认目录已挂载、可写入且有可用空间。\n点击“重试”。',
+  'replace-lost-disks.title': '替换丢失的磁盘',
+  'replace-lost-disks.steps':
+    '如果有 {{name}} 的备份，请添加其所在的存储并重新计划重建。\n否则请分离丢失的磁盘并添加新磁盘，或删除此客户机。',
   'rebuild-node.title': '重建节点',
   'rebuild-node.steps':
     '在节点本机上核对新证书。如果无人重装过它，则是另一台主机占用了其地址。\n打开重建页面并检查其计划。\n如果该节点本就应从空白开始，请忽略此问题。',

@@ -110,7 +110,7 @@ export const rebuild = {
   'rebuild.hold-directory-missing': 'The directory {{path}} is not available. Connect or mount its disk or share.',
   'rebuild.hold-device': '{{path}} may be another disk now. Use its name in /dev/disk/by-id.',
   'rebuild.hold-cloudinit':
-    'Its cloud-init drive was on {{storage}}, which is missing. Add that storage, or create the drive on another.',
+    'The cloud-init drive was on {{storage}}, which is missing. Add that storage, or create the drive on another.',
   'rebuild.hold-snippet': 'The snippet {{file}} is gone',
   'rebuild.hold-bridge': 'The node lacks the bridge {{bridge}}',
   'rebuild.hold-firewall': 'The guest would run without its former firewall',

@@ -1,6 +1,6 @@
 import { gunzipSync, gzipSync } from 'node:zlib'
 import type { SavedCopy, SaveFailure } from '@steward/contracts'
-import type { SavedSettings } from '@steward/pve-format'
+import type { LostDisks, SavedSettings } from '@steward/pve-format'
 import { daySec } from '../../../runtime/clock.ts'
 import type { Database } from '../database.ts'
 import type { SecretCipher } from '../secret-cipher.ts'
@@ -27,6 +27,7 @@ export type NodeInstallation = {
   /** The installation that a rebuild brings back. */
   former: string | null
   needsRebuild: boolean
+  lostDisks?: readonly LostDisks[]
   /** The time of the reinstallation for which schedules have been paused. */
   schedulesPausedFor?: number | undefined
   /** Hashes of the reading tokens that ended with former installations. */
