@@ -73,6 +73,7 @@ function serviceRow(service: HaService): Row {
 /** The service should run, but the manager or the local agent has not started it yet. */
 function verboseState(service: HaService): string {
   if (service.request === 'ignored') return 'ignored'
+  if (service.crm === 'error' && service.request === 'disabled') return 'clearing error flag'
   const wanted = service.request === 'started'
   if (wanted && (service.crm === 'stopped' || (service.crm === 'started' && !service.running))) return 'starting'
   return service.crm

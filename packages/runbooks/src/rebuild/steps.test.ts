@@ -351,7 +351,7 @@ test.each([
 test('an HA resource in the state error is disabled before it is paused', async () => {
   const failed: Situation = {
     'GET /cluster/ha/resources': [{ sid: 'vm:101' }],
-    'GET /cluster/ha/status/current': [{ type: 'service', sid: 'vm:101', state: 'error' }],
+    'GET /cluster/ha/status/current': [{ type: 'service', sid: 'vm:101', crm_state: 'error' }],
   }
   expect(await actsIn('cluster-ha|start-ha', member, failed)).toEqual(
     ['disabled', 'ignored', 'started'].map((state) => `PUT /cluster/ha/resources/vm:101 state=${state}`),
@@ -361,7 +361,7 @@ test('an HA resource in the state error is disabled before it is paused', async 
 test.each([
   [
     'a member, without a backup',
-    combine(member, { 'GET /nodes/{node}/storage/{storage}/content': [] }),
+    combine(member, { 'backup.files': [] }),
     { backups: [] },
     [{ vmid: 101, volumes: [disk], isWhollyLost: true }],
   ],
@@ -370,4 +370,9 @@ test.each([
 ])('the disks that stay lost on %s', async (_, place, guest, lost) => {
   const { plan } = await planIn('node-rebuild', combine(place, formerly({ guest })))
   expect(lostDisksAfter({ runbook: 'node-rebuild', facts: plan.readings })).toMatchObject(lost)
+})
+
+test('the plan says that HA will start a guest that was not running', async () => {
+  const managed: Situation = { 'GET /cluster/ha/resources': [{ sid: 'vm:101' }] }
+  expect((await summaryIn(member, formerly({ guest: { wasRunning: false } }), managed)).guests[0]?.starts).toBe(true)
 })

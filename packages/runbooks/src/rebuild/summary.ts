@@ -3,6 +3,7 @@ import type { LostDisks, SavedSettings } from '@steward/pve-format'
 import type { StepRecord } from '../engine/record.ts'
 import type { Json } from '../text.ts'
 import { hasName } from './guests/backups.ts'
+import type { HaPlan } from './guests/cluster.ts'
 import { withSavedConfigs } from './guests/config-file.ts'
 import { isReleased, type GuestPlan } from './guests/read.ts'
 import { linesOfDifference } from './leftovers.ts'
@@ -10,8 +11,9 @@ import type { Readings } from './read.ts'
 
 const maxBackupsOffered = 10
 
-function toGuest(guest: GuestPlan, all: readonly StepRecord[]): RebuildGuest {
+function toGuest(guest: GuestPlan, ha: readonly HaPlan[], all: readonly StepRecord[]): RebuildGuest {
   const { formerVmid, vmid, kind, name, way, restore, obstacles } = guest
+  const isStartedByHa = ha.some((plan) => plan.vmid === vmid && plan.resume?.to?.['state'] === 'started')
   const own = new RegExp(`^(?:guests|backups|start|firewall|cluster)-(?:[a-z]+|write-\\d+)-${vmid}$`)
   const steps = all.filter(({ id }) => own.test(id))
   const { volume, takenAt } = steps.find(({ id }) => id.includes('-choose-'))?.outputs ?? {}
@@ -23,7 +25,7 @@ function toGuest(guest: GuestPlan, all: readonly StepRecord[]): RebuildGuest {
     way,
     backup: volume && takenAt ? { volid: volume, takenAt } : (restore?.backup ?? null),
     backups: guest.backups.filter(hasName).slice(0, maxBackupsOffered),
-    starts: isReleased(guest) && guest.wasRunning,
+    starts: isReleased(guest) && (guest.wasRunning || isStartedByHa),
     isBack: steps.some(({ id, proven }) => proven && id.includes('-check-')),
     obstacles: [...steps.flatMap(({ state, problem }) => (state === 'failed' && problem) || []), ...obstacles],
     notes: [...guest.notes, ...steps.flatMap(({ state, problem }) => (state === 'done' && problem) || [])],
@@ -69,7 +71,7 @@ export async function describeRebuild(
     targets: (work?.storages ?? []).flatMap(({ id, isUsable, content }) =>
       isUsable && content.some((type) => type === 'images' || type === 'rootdir') ? id : [],
     ),
-    guests: (work?.guests ?? []).map((guest) => toGuest(guest, steps)),
+    guests: work?.guests.map((guest) => toGuest(guest, work.ha, steps)) ?? [],
     todo: work?.todo ?? [],
     files: (work?.files ?? []).flatMap((file) =>
       saved ? { path: file.path, isCompared: file.isCompared, lines: linesOfDifference(file, saved) } : [],

@@ -45,7 +45,7 @@ export const rebuild = {
   'rebuild.step-mount': '挂载 {{names}}',
   'rebuild.mount-says': '此命令会挂载幸存的数据（现在及每次开机时），不会格式化任何内容。PVE 没有对应的 API。',
   'rebuild.import-risk': '导入正被其他主机使用的 ZFS 池会损坏该池',
-  'rebuild.import-risk-log': '导入正被其他主机使用的 ZFS 池会损坏该池。日志位于启动盘上的池会丢失最后几秒的写入。',
+  'rebuild.import-risk-log': '导入正被其他主机使用的 ZFS 池会损坏该池。日志位于引导磁盘上的池会丢失最后几秒的写入。',
   'rebuild.step-pools': '检查 {{names}} 是否已导入',
   'rebuild.not-mounted': '未挂载：{{names}}',
   'rebuild.step-storage-edit': '恢复 {{storage}} 的选项',

@@ -17,8 +17,11 @@ export type HaPlan = {
   resume: ListChange | null
 }
 
+/** `state` changes with the request, before the manager has acted on it. */
 const readFailedResources = async (pve: PveReader): Promise<string[]> =>
-  (await pve.get('/cluster/ha/status/current')).flatMap(({ sid, state }) => (sid && state === 'error' ? sid : []))
+  (await pve.get('/cluster/ha/status/current')).flatMap(({ sid, crm_state: state }) =>
+    sid && state === 'error' ? sid : [],
+  )
 
 export async function readHaPlans({ pve, former, isMember }: Context, guests: readonly GuestPlan[]): Promise<HaPlan[]> {
   if (!isMember) return []
