@@ -11,7 +11,8 @@ export async function readRecoveryPlan(cluster: Cluster, node: string): Promise<
   const saved = await installations.toRebuild(node, false)
   if (!saved) throw new AppError('not-found', `The settings of ${node} have not been saved yet.`)
   const poller = cluster.sharedPoller()
-  const isCurrent = saved.installation === installations.of(node)?.id
+  const known = installations.of(node)
+  const isCurrent = saved.installation === known?.id && known.sightedAt === null
   if (!isCurrent || poller?.clusterState().nodes.get(node)?.state !== 'online')
     return { ...(await describeRecovery(saved)), isFormer: !isCurrent }
   const [guests, copiesOf] = [guestsOf(poller, node), copiesOn(node, { poller })]

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { remainingLostDisks } from './lost-disks.ts'
+import { remainingLostDisks, withoutLostDisks } from './lost-disks.ts'
 
 const volume = 'fast:vm-101-disk-0'
 const restore = { type: 'qmrestore', subject: '101', state: 'ok', startedAt: 20 }
@@ -25,4 +25,9 @@ test.each([
   }
   const known = { node: 'alder', since: 10, lostDisks: [{ vmid: 101, volumes: [volume] }] }
   expect(remainingLostDisks(Object(known), Object(poller))).toHaveLength(count)
+})
+
+test('a lost volume lies on no disk', () => {
+  const lost = [{ vmid: 101, name: 'web', volumes: [volume], isWhollyLost: false }]
+  expect(withoutLostDisks({ scsi0: `${volume},size=8G`, scsi1: '/dev/sdb' }, lost)).toEqual({ scsi1: '/dev/sdb' })
 })

@@ -1,4 +1,4 @@
-import { parseDisks } from '@steward/pve-format'
+import { parseDisks, type ConfigValues, type LostDisks } from '@steward/pve-format'
 import type { NodeInstallation } from '../../data/store/tables/saved-settings.ts'
 import type { ClusterPoller } from '../../pve/readers/cluster-poller.ts'
 
@@ -6,7 +6,7 @@ import type { ClusterPoller } from '../../pve/readers/cluster-poller.ts'
 export function remainingLostDisks(
   { node, since, lostDisks = [] }: NodeInstallation,
   poller: Pick<ClusterPoller, 'clusterState' | 'gathered'>,
-): NonNullable<NodeInstallation['lostDisks']> {
+): LostDisks[] {
   const { guests, tasks } = poller.clusterState()
   const restores = [...tasks.values()].filter(
     ({ type, state, startedAt }) =>
@@ -20,4 +20,10 @@ export function remainingLostDisks(
     const config = poller.gathered().inputs.guestConfigs.read.get(id)?.value.values
     return !config || parseDisks(config).some(({ role, volume }) => role !== 'unused' && volumes.includes(volume))
   })
+}
+
+/** The new boot disk has storages of the same names, but not these volumes. */
+export function withoutLostDisks(config: ConfigValues, lost: readonly LostDisks[] = []): ConfigValues {
+  const gone = parseDisks(config).filter(({ volume }) => lost.some(({ volumes }) => volumes.includes(volume)))
+  return Object.fromEntries(Object.entries(config).filter(([key]) => !gone.some((disk) => disk.key === key)))
 }

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import { cluster, openWorld, type RunWorld } from '../../changes/runs/testing/world.ts'
-import { callAsRoot, passTime } from '../../testing/steward.ts'
+import { callAsRoot, eventually, passTime } from '../../testing/steward.ts'
 import { gapsIn } from './read-settings.ts'
 
 const params = { cluster, node: 'attic' }

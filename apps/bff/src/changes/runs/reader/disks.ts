@@ -5,6 +5,7 @@ import { backupVerdict } from '@steward/verdicts'
 import { isStorageOn, storagesServedBy } from '@steward/verdicts/disks'
 import { clusterWideKey } from '../../../pve/readers/reading-store.ts'
 import { readDiskReport } from '../../../pve/saved-settings/disk-reports.ts'
+import { withoutLostDisks } from '../../reinstalled/lost-disks.ts'
 import { readCurrentConfigs } from './guest/used-addresses.ts'
 import type { ReaderContext, ReaderView } from './reader-context.ts'
 
@@ -52,7 +53,10 @@ export const diskReader = ({ cluster, clusterView, clusterState, fetchData }: Re
   async guests(node) {
     const view = clusterView()
     const configs = await readCurrentConfigs(view)
-    const configOf = (vmid: number) => configs.get(String(vmid))?.value.values ?? null
+    function configOf(vmid: number) {
+      const values = configs.get(String(vmid))?.value.values
+      return values ? withoutLostDisks(values, cluster.installations?.of(node)?.lostDisks) : null
+    }
     const copiesOf = copiesOn(node, view)
     const polled = [...clusterState().guests.values()].filter((row) => row.node === node)
     // A guest that has only just been created may already have a disk.
