@@ -17,10 +17,13 @@ export const backupsOnSameDisk = defineRule({
   fix: 'back-up-elsewhere',
   repairs: [editJob, addBackupStorage, showDisks],
   check({ nodes, guests, guestConfigs, storageConfig, backupJobs, newestBackups, nodeLayout }) {
-    const listed = [...newestBackups.read].flatMap(([id, { value }]) =>
-      value.flatMap((entry) => (entry.former ? [] : { ...entry, id })),
-    )
-    const byVmid = Map.groupBy(listed, ({ vmid }) => vmid)
+    const listBackups = () =>
+      [...newestBackups.read].flatMap(([id, { value }]) =>
+        value.flatMap((entry) => (entry.former ? [] : { ...entry, id })),
+      )
+    // Most large clusters back up to another machine, and never need this.
+    let byVmid: Map<number, ReturnType<typeof listBackups>> | undefined
+    const backupsOf = (guest: number) => (byVmid ??= Map.groupBy(listBackups(), ({ vmid }) => vmid)).get(guest) ?? []
     const byNode = Map.groupBy(guests.value, ({ node }) => node)
     return readingsOfOnlineNodes(nodeLayout, nodes).flatMap(({ node: { name: node }, part }) => {
       const targets = storageConfig.value.filter(
@@ -32,27 +35,31 @@ export const backupsOnSameDisk = defineRule({
       )
         return []
       const own = byNode.get(node) ?? []
-      const data = own.map((guest): GuestData => ({
+      const dataOf = (guest: (typeof own)[number]): GuestData => ({
         vmid: guest.vmid,
         name: guest.name ?? guest.id,
         config: guestConfigs.read.get(guest.id)?.value.values ?? null,
         serves: storagesServedBy(guest, targets),
-        backups: (byVmid.get(guest.vmid) ?? []).map(({ id, takenAt }) => ({
+        backups: backupsOf(guest.vmid).map(({ id, takenAt }) => ({
           volid: `${id.split('/').at(-1)}:backup`,
           takenAt,
           isOnOtherNode: id.includes('/') && !id.startsWith(`${node}/`),
         })),
-      }))
-      const servers = data.filter(({ serves }) => serves?.length)
+      })
+      const serving = own.filter((guest) => storagesServedBy(guest, targets).length > 0)
+      const servers = serving.map(dataOf)
       return part.value.disks.flatMap((disk) => {
         const lost = forecastLoss(part.value, [disk.id], servers).storages.flatMap(({ id, fate }) =>
           fate === 'lost' ? id : [],
         )
         const storages = targets.flatMap(({ storage }) => (lost.includes(storage) ? storage : []))
-        const candidates = data.filter(({ backups }) =>
-          backups?.some(({ volid }) => storages.some((id) => volid.startsWith(`${id}:`))),
-        )
-        const loss = forecastLoss(part.value, [disk.id], [...new Set([...servers, ...candidates])])
+        const holding = storages
+          .flatMap((id) => [id, `${node}/${id}`])
+          .flatMap((id) => newestBackups.read.get(id)?.value ?? [])
+        if (holding.length === 0) return []
+        const vmids = new Set(holding.map(({ vmid }) => vmid))
+        const candidates = own.filter(({ vmid }) => vmids.has(vmid))
+        const loss = forecastLoss(part.value, [disk.id], [...new Set([...serving, ...candidates])].map(dataOf))
         const exposed = loss.guests.filter(
           ({ vmid, state }) => state === 'lost' && loss.backups.some((entry) => entry.vmid === vmid && entry.areAll),
         )
