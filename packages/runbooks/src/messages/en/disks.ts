@@ -107,7 +107,7 @@ export const disks = {
   'zfs-replace.no-member': '{{old}} is not a data or log disk of {{pool}}',
   'zfs-replace.checkpoint': '{{pool}} has a checkpoint. Discard it first with “zpool checkpoint -d {{pool}}”.',
   'zfs-replace.removing': 'A device is being removed from {{pool}}. Wait until that has finished.',
-  'zfs-replace.spare': '{{old}} is a hot spare. Replace the failed disk that it stands in for.',
+  'zfs-replace.spare': '{{old}} is a hot spare. Replace the failed disk instead.',
   'zfs-replace.no-link': 'The new disk has no known link in /dev/disk/by-id. Save the node’s settings, and retry.',
   'zfs-replace.fits': 'The new disk is large enough',
   'zfs-replace.too-small': 'The new disk is too small by {{missing}}',
