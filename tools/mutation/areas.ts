@@ -9,6 +9,7 @@ export type Area = {
 }
 
 const runbooks = (...patterns: string[]): string[] => patterns.map((pattern) => `packages/runbooks/src/${pattern}.ts`)
+const verdicts = (...patterns: string[]): string[] => patterns.map((pattern) => `packages/verdicts/src/${pattern}.ts`)
 const server = (...patterns: string[]): string[] => patterns.map((pattern) => `apps/bff/src/${pattern}.ts`)
 const withOwnTests = (sources: string[]): Area => ({
   sources,
@@ -20,9 +21,9 @@ const tables = runbooks('**/checks.test', 'declarations.test', 'cluster/*.test',
 export const areas: Readonly<Record<string, Area>> = {
   effects: { sources: runbooks('effects/*'), tests: [...tables, ...runbooks('effects/*.test')] },
   guards: {
-    sources: runbooks('guest/shared/identity'),
+    sources: runbooks('shared/guest/identity'),
     withGuards: true,
-    tests: [...tables, ...runbooks('guest/shared/identity.test')],
+    tests: [...tables, ...runbooks('shared/guest/identity.test')],
   },
   isolation: {
     sources: [...runbooks('restore-test/{copy,steps}'), ...server('changes/restore-tests/allowed-calls')],
@@ -33,10 +34,14 @@ export const areas: Readonly<Record<string, Area>> = {
       'backup-file/prune',
       'guest/snapshot/rotate',
       'guest-update/{clean-up,save-steps}',
-      'revert/retention',
-      'save-point/{naming,remove}',
+      'storage/config/retention',
+      'shared/save-point-name',
+      'save-point/remove',
     ),
-    tests: runbooks('{backup-file,guest/snapshot,guest-update,revert,save-point}/*.test', 'declarations.test'),
+    tests: runbooks(
+      '{backup-file,guest/snapshot,guest-update,revert,save-point,storage/config}/*.test',
+      'declarations.test',
+    ),
   },
   rollback: {
     sources: runbooks('guest-update/{recovery-steps,check-steps,health}'),
@@ -44,12 +49,40 @@ export const areas: Readonly<Record<string, Area>> = {
   },
   access: withOwnTests(
     server(
-      'users/access/visibility',
-      'changes/runs/{actor,decisions,schedule/obstacles}',
+      'pve/permissions/visibility',
+      'users/access/actor',
+      'changes/runs/{decisions,schedule/obstacles}',
       'changes/runs/plan/{override,missing-permissions,start-conditions}',
       'changes/schedules/{access,permissions}',
       'http/plugins/{origin-guard,own-names,token-scope}',
     ),
   ),
+  users: { sources: runbooks('access/*', 'access/{guard,model}/*'), tests: runbooks('access/**/*.test') },
+  firewall: {
+    sources: [
+      ...runbooks('{firewall,shared/firewall}/*'),
+      ...verdicts('firewall/{chains,evaluate,match,model,references}'),
+    ],
+    tests: [...runbooks('**/firewall/*.test'), ...verdicts('firewall/*.test')],
+  },
+  ha: { sources: [...runbooks('ha/*'), ...verdicts('fencing')], tests: runbooks('{ha,effects}/*.test') },
+  disks: {
+    sources: [...runbooks('disks/*'), ...verdicts('disks/*')],
+    tests: [...runbooks('disks/*.test'), ...verdicts('disks/*.test')],
+  },
+  backups: {
+    sources: [
+      ...runbooks('{backup-file,backup-job,guest/backup}/*', 'effects/{backups,disks}'),
+      ...verdicts('{backup,job,restore-test}'),
+    ],
+    tests: [
+      ...runbooks('{backup-file,backup-job,guest/backup,effects}/*.test', 'declarations.test'),
+      ...verdicts('*.test'),
+    ],
+  },
+  rebuild: {
+    sources: runbooks('rebuild/*', 'rebuild/{guests,network,settings,storages}/*'),
+    tests: runbooks('rebuild/**/*.test'),
+  },
   failover: withOwnTests(['packages/pve-client/src/{failover,breaker}.ts', ...server('changes/runs/execute/send')]),
 }

@@ -46,7 +46,8 @@ assert(area, 'Start this with `pnpm test:mutation`.')
 const switches: Switches = { hitLimit: 100_000, hitCount: 0, mutantCoverage: { static: {}, perTest: {} } }
 Object.assign(globalThis, { __stryker__: switches })
 
-const { code, mutants } = await instrument(sourcesOf(area))
+const onlyFiles = new RegExp(process.env['STEWARD_MUTATION_FILES'] ?? '')
+const { code, mutants } = await instrument(sourcesOf(area).filter(({ file }) => onlyFiles.test(file)))
 const codeByUrl = new Map([...code].map(([file, source]) => [urlOf(file), source]))
 registerHooks({
   load(url, context, nextLoad) {
