@@ -8,11 +8,13 @@ import type {
 import { commandRisk } from './channel/command-risk.ts'
 import { commandText } from './channel/command-text.ts'
 import type { ShellCommand } from './channel/commands.ts'
+import type { Effect } from './effect.ts'
 // oxlint-disable-next-line steward/layers -- so that a call without declared effects does not compile
 import type { KnownWrite } from './effects/calls/pve-calls.ts'
 import type { Secret } from './form/fields.ts'
 import { parameterPairs } from './list-parameters.ts'
 import { methodAndPath, type CheckedParameters, type PathOption } from './pve-write.ts'
+import type { TouchedObject } from './reader/safety.ts'
 import {
   decodePath,
   resolveTextRefs,
@@ -96,7 +98,9 @@ export type ManualAct = {
   /** The commands can destroy data, so they are withdrawn when the step's guard objects. */
   isRisky?: true
   risk?: TranslatableMessage
-}
+  /** The objects that the user changes or relies on. No table can look them up, as it does for a call. */
+  touches: readonly [TouchedObject, ...TouchedObject[]]
+} & ({ effects: readonly Effect[] } | { /** The reason why it has none. */ noEffects: string })
 
 export type Act = PveAct | ShellAct | ManualAct
 

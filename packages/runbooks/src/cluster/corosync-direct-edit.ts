@@ -7,6 +7,7 @@ import { seemsOff } from '../shared/node/node-off.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
 import type { WithOptional } from '../stored-readings.ts'
+import { touched } from '../touched.ts'
 import {
   editCorosync,
   needsEditByHand,
@@ -204,6 +205,8 @@ const shared = '/etc/pve/corosync.conf'
 
 const shareByHand: ManualAct = {
   kind: 'person',
+  touches: [touched.cluster],
+  noEffects: 'corosync already runs with this file',
   says: say('corosync-alone.share-by-hand'),
   commands: [onAnyNode([`cp ${own} ${shared}.new && mv ${shared}.new ${shared}`])],
 }
@@ -217,6 +220,8 @@ const handStep = (wanted: readonly LinkedMember[], alone: DirectEditReadings): S
   title: say('corosync-alone.write', { node: alone.reached.join(', ') }),
   act: {
     kind: 'person',
+    touches: [touched.cluster],
+    noEffects: 'the cluster has no quorum to lose',
     says: say('corosync-alone.by-hand', { nodes: alone.reached.join(', ') }),
     risk: say('corosync.costs'),
     commands: [

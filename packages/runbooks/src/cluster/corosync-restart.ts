@@ -6,6 +6,7 @@ import { block, listChecks, warn } from '../define-runbook.ts'
 import type { MemberNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
+import { touched } from '../touched.ts'
 import {
   corosyncEditCommands,
   hasCorosyncText,
@@ -119,6 +120,8 @@ function byHandStep(wanted: readonly LinkedMember[], restart: CorosyncRestartRea
     title: say('corosync-alone.restart', { node: reached.join(', ') }),
     act: {
       kind: 'person',
+      touches: [touched.cluster],
+      effects: reached.map((node) => ({ kind: 'risks-vote', node })),
       says: say('corosync.restart-by-hand'),
       risk: say('risk.restart'),
       commands: [

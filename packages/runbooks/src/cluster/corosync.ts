@@ -9,6 +9,7 @@ import { say } from '../say.ts'
 import { quorateCheck } from '../shared/quorum.ts'
 import type { Step } from '../step.ts'
 import type { WithOptional } from '../stored-readings.ts'
+import { touched } from '../touched.ts'
 import {
   directEditChecks,
   directEditSteps,
@@ -233,6 +234,8 @@ function actFor(wanted: readonly LinkedMember[], file: File | null, version: num
   const conf = '/etc/pve/corosync.conf'
   return {
     kind: 'person',
+    touches: [touched.cluster],
+    noEffects: 'corosync reloads the file without leaving the cluster',
     says: say('corosync.by-hand'),
     risk: say('corosync.costs'),
     // Two commands, so that leaving the editor does not put an unfinished file in place.

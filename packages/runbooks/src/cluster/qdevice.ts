@@ -6,6 +6,7 @@ import { address } from '../form/fields.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
+import { touched } from '../touched.ts'
 import { membershipLock } from './create.ts'
 
 const Input = z.object({
@@ -128,6 +129,8 @@ function setupSteps({ address }: Input, { members }: Readings): Step[] {
       title: say('qdevice.prepare', { address }),
       act: {
         kind: 'person',
+        touches: [touched.cluster],
+        noEffects: 'adds one small package, and changes no vote',
         says: say('qdevice.prepare-why', { address }),
         commands: [
           onNodes(names, ['apt install corosync-qdevice']),

@@ -13,6 +13,7 @@ import type { Step } from '../step.ts'
 import { storageRemoval } from '../storage/config/add.ts'
 import { accessCheckStep, nodeListOf } from '../storage/config/node-checks.ts'
 import { findStorageConfig, storageResource } from '../storage/config/resource.ts'
+import { touched } from '../touched.ts'
 import { addableOf, importableDisks } from './addable.ts'
 import { storageNamePattern } from './describe.ts'
 import { moveDiskHere, storageNameChecks } from './new-storage.ts'
@@ -116,6 +117,8 @@ const importStep = ({ node, source }: Input, devices: readonly string[]): Step =
   title: say('add-existing.import', { source }),
   act: {
     kind: 'person',
+    touches: [touched.node(node, 'storage')],
+    noEffects: 'the data in the pool stays',
     says: say('add-existing.import-says'),
     risk: say('add-existing.import-risk'),
     commands: [

@@ -6,6 +6,7 @@ import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { receiptCommand, shellLine } from '../shell-words.ts'
 import type { Step } from '../step.ts'
+import { touched } from '../touched.ts'
 
 export type BootLoader = 'grub' | 'systemd-boot'
 
@@ -46,6 +47,8 @@ export function bootLoaderStep({ node, disk, partition, loader, format }: Option
     title: say('boot-disk.step', { loader }),
     act: {
       kind: 'person',
+      touches: [touched.node(node, 'storage')],
+      effects: format === 'no' ? [] : [{ kind: 'erases-disk', node }],
       says: say(loader === 'grub' ? 'boot-disk.says' : 'boot-disk.says-systemd'),
       risk: say('boot-disk.risk', { disk }),
       isRisky: true,

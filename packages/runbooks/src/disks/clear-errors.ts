@@ -5,6 +5,7 @@ import { block, defineRunbook, listChecks, noImpact } from '../define-runbook.ts
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { shellLine } from '../shell-words.ts'
+import { touched } from '../touched.ts'
 import { hasDamagedData, PoolInput, whyPoolIsBusy } from './pool-state.ts'
 import { readPool } from './read-layout.ts'
 import { diskLocks, diskPermissions } from './target.ts'
@@ -33,6 +34,8 @@ export const zfsClearErrors = defineRunbook<PoolInput, { obstacle: TranslatableM
       title: say('zfs-clear.title', input),
       act: {
         kind: 'person',
+        touches: [touched.node(input.node, 'storage')],
+        noEffects: 'resets only the error counters',
         says: say('zfs-clear.says'),
         risk: say('zfs-clear.risk'),
         commands: [onNodes([input.node], [shellLine(['zpool', 'clear', input.pool])])],

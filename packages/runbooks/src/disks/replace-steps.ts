@@ -13,6 +13,7 @@ import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { shellLine } from '../shell-words.ts'
 import type { Step } from '../step.ts'
+import { touched } from '../touched.ts'
 import { bootLoaderStep } from './boot-loader.ts'
 import { describeDisk, shortName } from './describe.ts'
 import { guestUseOf, hasContent, nodeUseOf, readDiskUses } from './obstacles.ts'
@@ -41,6 +42,8 @@ async function whyNotReplaceable(pve: PveReader, replacement: Replacement): Prom
 
 const overwrite = ({ node, disk }: Replacement, says: TranslatableMessage, lines: readonly string[]): ManualAct => ({
   kind: 'person',
+  touches: [touched.node(node, 'storage')],
+  effects: [{ kind: 'erases-disk', node }],
   says,
   risk: say('zfs-replace.risk', { disk: describeDisk(disk) }),
   isRisky: true,

@@ -15,7 +15,6 @@ export const zfsDiskReplace = defineRunbook<ReplaceInput, ReplaceReadings>({
   read: readReplacement,
   title: (input) => say('zfs-replace.title', input),
   checks: checksOf,
-  effects: ({ node }) => [{ kind: 'erases-disk', node }],
   locks: ({ node, pool, serial }) => diskLocks(node, [pool, serial]),
   steps: replacementSteps,
   impact: () => ({ ...noImpact, irreversible: true, says: say('zfs-replace.impact') }),

@@ -31,6 +31,8 @@ export function planDifference(book: Runbook, confirmed: Planning, now: Planning
 
 /** A digest covers the whole configuration, but only the settings that the step overwrites matter. */
 function callOf({ act }: Step): string {
+  // Effects include the state of a guest, which does not change what the user is asked to do.
+  if (act?.kind === 'person') return serializePlanIdentity([{ ...act, effects: null }])
   if (act?.kind !== 'pve') return serializePlanIdentity([act])
   const { digest: _, ...parameters } = act.parameters
   // The advice for a lost connection does not change what the call does.

@@ -1,4 +1,4 @@
-import type { EffectKind, FindingSubject, PlannedGuest } from '@steward/contracts'
+import type { EffectKind, FindingArea, FindingSubject, PlannedGuest } from '@steward/contracts'
 import type { ConfigValues } from '@steward/pve-format'
 import type { VotesNow } from './cluster.ts'
 import type { GuestNow, GuestLocation } from './guest.ts'
@@ -13,6 +13,8 @@ export type TouchedObject = {
   id: string
   /** The node of a storage; by default any. */
   node?: string
+  /** Only problems of these areas concern the plan; by default all. */
+  areas?: readonly FindingArea[]
   /** The plan relies on the object without changing it. */
   isDependency?: true
   /** The plan also relies on the storages of this guest. */

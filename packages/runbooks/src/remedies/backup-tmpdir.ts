@@ -7,6 +7,7 @@ import type { PveReader } from '../pve-reader.ts'
 import { nodeName } from '../shared/node/node-off.ts'
 import { say } from '../say.ts'
 import { printCommand } from '../shell-words.ts'
+import { touched } from '../touched.ts'
 
 const file = '/etc/vzdump.conf'
 const directory = '/var/tmp'
@@ -35,6 +36,8 @@ export const backupTmpdir = defineRunbook<z.infer<typeof Input>, { before: strin
         title: say('tmpdir.step', { file }),
         act: {
           kind: 'person',
+          touches: [touched.node(node, 'backup', 'node')],
+          noEffects: 'applies only to later backups',
           says: say('tmpdir.says', { directory }),
           risk: say('tmpdir.risk'),
           commands: [onNodes([node], lines)],

@@ -8,6 +8,7 @@ import { nodeName } from '../shared/node/node-off.ts'
 import { say } from '../say.ts'
 import { quorateCheck } from '../shared/quorum.ts'
 import type { Step } from '../step.ts'
+import { touched } from '../touched.ts'
 
 const Input = z.object({ node: nodeName, file: z.enum(['pve-ssl.pem', 'pveproxy-ssl.pem']) })
 type Input = z.infer<typeof Input>
@@ -50,11 +51,20 @@ function renewal({ node, file }: Input, usesAcme: boolean): Step['act'] {
   if (file === 'pve-ssl.pem')
     return {
       kind: 'person',
+      touches: [touched.node(node, 'certificate', 'time')],
+      noEffects: 'guests do not use the certificate',
       says: say('renew.own'),
       risk: say('renew.risk'),
       commands: [onNodes([node], ['pvecm updatecerts --force', 'systemctl reload pveproxy'])],
     }
-  if (!usesAcme) return { kind: 'person', says: say('renew.custom', { node }), commands: [] }
+  if (!usesAcme)
+    return {
+      kind: 'person',
+      touches: [touched.node(node, 'certificate', 'time')],
+      noEffects: 'guests do not use the certificate',
+      says: say('renew.custom', { node }),
+      commands: [],
+    }
   return pveAct('PUT /nodes/{node}/certificates/acme/certificate', {
     path: { node },
     shell: ['pvenode', 'acme', 'cert', 'renew'],

@@ -11,6 +11,7 @@ import {
 import type { PveReader } from '../pve-reader.ts'
 import { nodeName } from '../shared/node/node-off.ts'
 import { say } from '../say.ts'
+import { touched } from '../touched.ts'
 
 const Input = z.object({
   node: nodeName,
@@ -40,6 +41,8 @@ export const networkInterfaceUp = defineRunbook<z.infer<typeof Input>, NetworkRe
         title: say('interface-up.title', { node, name }),
         act: {
           kind: 'person',
+          touches: [touched.node(node, 'network')],
+          noEffects: 'takes no interface down',
           says: say('interface-up.says'),
           risk: say('interface-up.risk'),
           // PVE reports the old state until this file changes (pve-common: src/PVE/INotify.pm, read_file).

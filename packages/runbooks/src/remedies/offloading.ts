@@ -14,6 +14,7 @@ import { nodeName } from '../shared/node/node-off.ts'
 import { say } from '../say.ts'
 import { printCommand, receiptCommand } from '../shell-words.ts'
 import type { Step } from '../step.ts'
+import { touched } from '../touched.ts'
 
 /** The name comes from the journal, and becomes part of a script and of its file name. */
 const Input = z.object({
@@ -52,6 +53,8 @@ function turnOffStep({ node, card }: Input): Step {
     title: say('offloading.step'),
     act: {
       kind: 'person',
+      touches: [touched.node(node, 'network')],
+      noEffects: 'the link is back long before HA would reset a node',
       says: say('offloading.says', { card }),
       risk: say('offloading.risk'),
       commands: [

@@ -20,6 +20,7 @@ import { say } from '../say.ts'
 import { withoutRemark } from '../settings/with-reboot.ts'
 import { receiptCommand, shellLine } from '../shell-words.ts'
 import type { Step } from '../step.ts'
+import { touched } from '../touched.ts'
 import { compareMachineIds, withoutAddress, withOwnMacs } from './address-causes.ts'
 import { isRunning, rebootPermissions, rebootSteps } from './reboot.ts'
 
@@ -69,7 +70,19 @@ export const guestOwnAddress = defineRunbook<Input, Readings>({
       const says = say(causes.includes('inside') ? 'own-address.change-inside' : 'own-address.renew-inside', {
         name: guest.name,
       })
-      return proof.map((step) => ({ ...step, id: 'by-hand', act: { kind: 'person', says, commands } }))
+      return proof.map((step) => ({
+        ...step,
+        id: 'by-hand',
+        act: {
+          kind: 'person',
+          touches: [touched.guest(guest)],
+          effects: causes.includes('inside')
+            ? []
+            : [{ kind: 'stops-guest', node: guest.node, guest, after: 'restarts' }],
+          says,
+          commands,
+        },
+      }))
     }
     return [
       ...(Object.keys(wanted).length > 0 ? [withoutRemark(configChangeStep(guest, readings))] : []),
@@ -170,6 +183,8 @@ function renewInContainerStep({ node, vmid, name }: GuestNow): Step {
     ...renewal,
     act: {
       kind: 'person',
+      touches: [touched.guest({ vmid })],
+      noEffects: 'acts only inside the guest',
       says: say('own-address.renew-container', { name }),
       risk: say('own-address.renew-undo'),
       commands: [onNodes([node], [command, receiptCommand(receipt)])],

@@ -7,6 +7,7 @@ import { say } from '../say.ts'
 import { shellLine } from '../shell-words.ts'
 import { accessCheckStep } from '../storage/config/node-checks.ts'
 import { readStorageConfigs, storageResource } from '../storage/config/resource.ts'
+import { touched } from '../touched.ts'
 
 const Input = z.object({ node: nodeName, storage: z.string().regex(/^[A-Za-z][\w.-]{0,99}$/) })
 
@@ -39,6 +40,8 @@ export const storageMount = defineRunbook<z.infer<typeof Input>, { path: string 
         title: say('storage-mount.title', place),
         act: {
           kind: 'person',
+          touches: [touched.storage(place), touched.node(place.node, 'storage')],
+          noEffects: 'the data on the disk stays',
           says: say('storage-mount.says', { path }),
           risk: say('storage-mount.risk'),
           commands: [onNodes([place.node], [command])],

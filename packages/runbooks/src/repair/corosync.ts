@@ -11,6 +11,7 @@ import { quorateCheck } from '../shared/quorum.ts'
 import type { Step } from '../step.ts'
 import { upgradeWithDefaults } from '../stored-readings.ts'
 import { nodeName } from '../shared/node/node-off.ts'
+import { touched } from '../touched.ts'
 
 const Input = z.object({ node: nodeName })
 type Input = z.infer<typeof Input>
@@ -164,6 +165,8 @@ const byHandStep = ({ node }: Input, members: MembershipNow['members']): Step =>
   title: say('corosync-repair.copy', { node }),
   act: {
     kind: 'person',
+    touches: [touched.cluster, touched.node(node, 'quorum', 'network')],
+    noEffects: 'the node is cut off, so its vote is missing already',
     says: say('corosync-repair.by-hand', { node }),
     risk: say('risk.restart'),
     commands: [

@@ -10,6 +10,7 @@ import { say } from '../say.ts'
 import { quorateCheck } from '../shared/quorum.ts'
 import type { Step } from '../step.ts'
 import { nodesOffDeclaration, seemsOff, nodeName, nodeOffCheck, nodeBackReason } from '../shared/node/node-off.ts'
+import { touched } from '../touched.ts'
 import { upgradeConfiguredGuest } from './upgrade-configured-guest.ts'
 
 const Input = z.object({ node: nodeName })
@@ -140,6 +141,8 @@ const actFor = (node: string, folder: Folder | null): Act =>
     ? { kind: 'shell', node: folder.at, command: { name: 'ghost-remove', node, digest: folder.digest } }
     : {
         kind: 'person',
+        touches: [{ ...touched.cluster, isDependency: true }],
+        noEffects: 'the node is no longer a member',
         says: say('folder.by-hand'),
         risk: say('risk.directory', { node }),
         commands: [

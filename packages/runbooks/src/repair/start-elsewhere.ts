@@ -15,6 +15,7 @@ import type { Step, Undo } from '../step.ts'
 import type { WithOptional } from '../stored-readings.ts'
 import { ageWithUnit } from '../shared/age.ts'
 import { nodesOffDeclaration, nodeOffCheck, nodeBackReason } from '../shared/node/node-off.ts'
+import { touched } from '../touched.ts'
 import { suggestDirectoryRemoval } from './remove-directory.ts'
 import { upgradeConfiguredGuest } from './upgrade-configured-guest.ts'
 
@@ -277,7 +278,13 @@ function moveBack({ vmid, kind, node: home, name }: ConfiguredGuest, target: str
   const says = say('elsewhere.move-back', { name, node: home })
   return {
     says,
-    act: () => ({ kind: 'person', says, commands: [onNodes([target], [`${isStopped} && ${move}`])] }),
+    act: () => ({
+      kind: 'person',
+      touches: [touched.guest({ vmid })],
+      noEffects: 'moves only the configuration of a guest that is off',
+      says,
+      commands: [onNodes([target], [`${isStopped} && ${move}`])],
+    }),
     async guard(pve) {
       if ((await pve.guest.configured(vmid))?.node === home) return null
       const now = await pve.guest.find(vmid)

@@ -10,6 +10,7 @@ import type { GuestNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { receiptCommand } from '../shell-words.ts'
 import type { Step } from '../step.ts'
+import { touched } from '../touched.ts'
 
 /** Without `start`, the container is started only if it was running. */
 const Input = z.object({ vmid: Vmid, start: z.boolean().optional() })
@@ -76,6 +77,8 @@ function checkStep(guest: GuestNow, { key, volume }: Readings['disks'][number]):
     title: say('fsck.step', { disk: key }),
     act: {
       kind: 'person',
+      touches: [touched.guest(guest), { ...touched.node(guest.node, 'storage'), isDependency: true }],
+      noEffects: 'the container is off, and keeps its disks',
       says: say('fsck.says', { volume }),
       risk: say('fsck.risk'),
       // pct also fails if fsck has repaired everything. Then the second pass succeeds.

@@ -12,6 +12,7 @@ import type { FileSystemNow, GuestNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
 import { growInside } from '../guest/config/grow-inside.ts'
+import { touched } from '../touched.ts'
 import { gibibyte, percent, targetShare } from './limits.ts'
 import { findFileSystem, measureFileSystems, usedShareInside, type FoundFileSystem } from './read-filesystem.ts'
 
@@ -146,6 +147,8 @@ function insideSteps(guest: GuestNow, before: FileSystemNow, { usesAgent }: Grow
     title: say('grow-fs.by-hand', { mount }),
     act: {
       kind: 'person',
+      touches: [touched.guest(guest)],
+      noEffects: 'acts only inside the guest',
       says: say('grow-fs.says', { mount, name: guest.name }),
       commands: inside ? [{ on: inside.on, lines: inside.lines }] : [],
     },

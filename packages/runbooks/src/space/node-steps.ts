@@ -6,6 +6,7 @@ import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { receiptCommand, shellLine } from '../shell-words.ts'
 import type { Step } from '../step.ts'
+import { touched } from '../touched.ts'
 import { formatSpace, mebibyte } from './limits.ts'
 import type { SpaceAction } from './proposal.ts'
 import { keptJournalMib } from './proposals/root-disk.ts'
@@ -66,7 +67,14 @@ type Manual = { id: string; title: TranslatableMessage; risk: TranslatableMessag
 const manualStep = (node: string, { id, title, risk, line }: Manual): Step => ({
   id,
   title,
-  act: { kind: 'person', says: say('space.receipt'), risk, commands: [onNodes([node], [line, receiptCommand(id)])] },
+  act: {
+    kind: 'person',
+    touches: [touched.node(node, 'storage')],
+    noEffects: 'frees space that no guest uses',
+    says: say('space.receipt'),
+    risk,
+    commands: [onNodes([node], [line, receiptCommand(id)])],
+  },
   ...provenByReceipt(node, id),
   undo: { notPossible: say('space.no-undo') },
 })
@@ -111,6 +119,8 @@ export function kernelsStep(node: string, { packages }: Action<'remove-kernels'>
     title: say('space.kernels', { count: packages.length }),
     act: {
       kind: 'person',
+      touches: [touched.node(node, 'storage', 'version')],
+      noEffects: 'installs nothing, and has to work on a full disk',
       says: say('space.kernels-stay'),
       risk: say('space.kernels-risk'),
       commands: [onNodes([node], ['proxmox-boot-tool kernel list', shellLine(['apt-get', 'purge', ...packages])])],

@@ -12,6 +12,7 @@ import { say } from '../say.ts'
 import { receiptCommand } from '../shell-words.ts'
 import type { Step } from '../step.ts'
 import { readStorageConfigs } from '../storage/config/resource.ts'
+import { touched } from '../touched.ts'
 import { guestsOnStorage } from './guests-on.ts'
 import { findThinPool, thinPoolNameOf, usedShareOf } from './thin-pool.ts'
 
@@ -87,6 +88,8 @@ function repairStep({ node, pool }: Input, storages: readonly string[]): Step {
     title: say('pool-repair.step'),
     act: {
       kind: 'person',
+      touches: [touched.node(node, 'storage')],
+      noEffects: 'the guests on the pool are off, and LVM keeps the old metadata',
       says: say('pool-repair.says'),
       risk: say('pool-repair.risk', { pool }),
       commands: [onNodes([node], lines)],

@@ -11,6 +11,7 @@ import type { GuestNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
 import { text, type Output, type OutputLookup, type ActText } from '../text.ts'
+import { touched } from '../touched.ts'
 import {
   manualPreparationCommands,
   cleaningScript,
@@ -290,6 +291,8 @@ const insideByHand = (subject: Subject, { input, readings }: Making): Step => {
     title: say('convert.step-inside', { name: subject.name }),
     act: {
       kind: 'person',
+      touches: [touched.guest(requireGuest(readings))],
+      effects: [{ kind: 'stops-guest', node: subject.node, guest: subject.isCopy ? null : requireGuest(readings) }],
       says: say(`convert.inside-${system}`, { name: subject.name }),
       commands: manualPreparationCommands({ ostype, packages: { ...packages, names } }),
     },

@@ -12,6 +12,7 @@ import { say } from '../say.ts'
 import type { Step } from '../step.ts'
 import { output } from '../text.ts'
 import { cephSteps } from '../node/ceph.ts'
+import { touched } from '../touched.ts'
 import type { UpdateGuest, UpdateReadings, UpdateInput } from './readings.ts'
 
 /** The timeout of an upgrade, which allows for a new release on a slow disk. */
@@ -174,11 +175,12 @@ const byHandStep = (node: string): Step => ({
   title: say('update.upgrade', { node }),
   act: {
     kind: 'person',
+    touches: [touched.node(node)],
+    effects: [{ kind: 'installs-packages', node }],
     says: say('update.type', { node }),
     risk: say('risk.upgrade'),
     commands: [onNodes([node], ['apt-get dist-upgrade'])],
   },
-  effects: [{ kind: 'installs-packages', node }],
   isAlreadyDone: async (pve) => (await pve.node.updates(node)).length === 0,
   async verify(pve) {
     const count = (await pve.node.updates(node)).length

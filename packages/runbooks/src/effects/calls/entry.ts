@@ -1,3 +1,4 @@
+import type { FindingArea } from '@steward/contracts'
 import type { TouchedObject } from '../../reader/safety.ts'
 import type { Effect, EffectGuest } from '../../effect.ts'
 
@@ -21,6 +22,11 @@ export const withoutEffects = (reason: string, ...touches: Touches[]): Entry => 
 
 export const changesNode: Touches = ({ node }) => [{ kind: 'node', id: node }]
 export const needsNode: Touches = ({ node }) => [{ kind: 'node', id: node, isDependency: true }]
+/** For a write that relies on only some areas of its node. */
+export const needsNodeAreas =
+  (...areas: FindingArea[]): Touches =>
+  (write) =>
+    needsNode(write).map((node) => ({ ...node, areas }))
 export const changesGuest: Touches = ({ guest }) => (guest ? [{ kind: 'guest', id: String(guest.vmid) }] : [])
 
 /** The guest, with the node and the storages without which it cannot run. */

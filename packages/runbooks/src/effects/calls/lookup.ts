@@ -57,6 +57,8 @@ export type Consequences = { effects: Effect[]; touches: TouchedObject[]; guest:
 
 /** Looks an act up in the tables. `read` is the guest that it names, if that has been read; null if it does not exist. */
 export function consequencesOf(act: Act | null, read?: EffectGuest | null): Consequences {
+  if (act?.kind === 'person')
+    return { effects: 'effects' in act ? [...act.effects] : [], touches: [...act.touches], guest: null }
   const found = match(act)
   if (!found) return { effects: [], touches: [], guest: null }
   const { entry, values } = found

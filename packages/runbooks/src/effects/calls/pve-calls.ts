@@ -1,5 +1,6 @@
 import type { PveWrite } from '../../pve-write.ts'
 import {
+  needsNodeAreas,
   withEffects,
   withoutEffects,
   changesNode,
@@ -49,9 +50,9 @@ const changesGuestInId: Touches = ({ values: { sid, id } }) => [
 const backupJob = withoutEffects('nothing happens until the job runs', changesJob, needsStorage)
 const replication = withoutEffects('affects only the replica', changesJob, changesGuestInId, needsTarget)
 const storageEntry = withoutEffects('the data on the storage stays', changesStorage)
-const erasesDisk = withEffects([({ node }) => [{ kind: 'erases-disk', node }]], needsNode)
+const erasesDisk = withEffects([({ node }) => [{ kind: 'erases-disk', node }]], needsNodeAreas('node', 'storage'))
 const stagedNetwork = withoutEffects('nothing happens until the changes are applied', changesNode)
-const packageSources = withoutEffects('installs nothing', needsNode)
+const packageSources = withoutEffects('installs nothing', needsNodeAreas('node', 'repository'))
 const haPlacement = withoutEffects('only HA itself moves guests, which the plan forecasts', needsHa)
 const mapping = withoutEffects('nothing happens until a guest starts with it')
 const notifications = withoutEffects('changes only where messages go')
@@ -141,8 +142,8 @@ export const callEffects = {
     changesNode,
   ),
   'POST /nodes/{node}/hosts': withoutEffects('services keep their addresses until they restart', changesNode),
-  'PUT /nodes/{node}/dns': withoutEffects('open connections stay', needsNode),
-  'PUT /nodes/{node}/time': withoutEffects('sets the zone, and not the clock', needsNode),
+  'PUT /nodes/{node}/dns': withoutEffects('open connections stay', needsNodeAreas('network')),
+  'PUT /nodes/{node}/time': withoutEffects('sets the zone, and not the clock', needsNodeAreas('time')),
   'POST /cluster/mapping/pci': mapping,
   'POST /cluster/mapping/usb': mapping,
   'POST /cluster/mapping/dir': mapping,
@@ -150,7 +151,10 @@ export const callEffects = {
   'POST /nodes/{node}/wakeonlan': withoutEffects('can only switch a node on', changesNode),
   'PUT /nodes/{node}/config': withoutEffects('sets notes, or a delay for the next boot'),
   'PUT /nodes/{node}/certificates/acme/certificate': withoutEffects('guests do not use the certificate', changesNode),
-  'DELETE /nodes/{node}/tasks/{upid}': withoutEffects('the task cleans up after itself', needsNode),
+  'DELETE /nodes/{node}/tasks/{upid}': withoutEffects(
+    'the task cleans up after itself',
+    needsNodeAreas('node', 'storage'),
+  ),
 
   'POST /cluster/config': withoutEffects('a single node keeps its quorum', changesCluster),
   'POST /cluster/config/join': withoutEffects('adds a vote, and the node has no guests', changesCluster),

@@ -1,5 +1,6 @@
 import type { ShellCommand } from '../../channel/commands.ts'
 import {
+  needsNodeAreas,
   withEffects,
   withoutEffects,
   changesNode,
@@ -20,9 +21,12 @@ export const commandEffects: Readonly<Record<ShellCommand['name'], Entry>> = {
   'guest-unlock': withoutEffects('removes only the lock', changesGuest),
   'container-unmount': withoutEffects('the container is off', changesGuest),
   'container-trim': withoutEffects('discards only unused blocks', usesGuest),
-  'thin-pool-grow': withoutEffects('uses only unallocated space', needsNode),
-  'zfs-scrub': withoutEffects('rewrites only damaged blocks, from their good copies', needsNode),
-  'packages-clean': withoutEffects('installs nothing', needsNode),
+  'thin-pool-grow': withoutEffects('uses only unallocated space', needsNodeAreas('node', 'storage')),
+  'zfs-scrub': withoutEffects(
+    'rewrites only damaged blocks, from their good copies',
+    needsNodeAreas('node', 'storage'),
+  ),
+  'packages-clean': withoutEffects('installs nothing', needsNodeAreas('node')),
   'guest-config-move': withoutEffects('moves only the configuration of a guest that is off', changesGuest, needsNode),
   'guest-updates-start': withoutEffects('acts only inside the guest', usesGuest),
   'service-restart': withEffects(
@@ -30,7 +34,7 @@ export const commandEffects: Readonly<Record<ShellCommand['name'], Entry>> = {
     changesNode,
   ),
   'packages-upgrade': withEffects([({ node }) => [{ kind: 'installs-packages', node }]], changesNode),
-  'apt-sources-replace': withoutEffects('installs nothing', needsNode),
+  'apt-sources-replace': withoutEffects('installs nothing', needsNodeAreas('node', 'repository')),
   'ha-maintenance': withoutEffects('the node keeps its vote, and HA moves the guests', changesNode, needsHa),
   'pvecm-expected': withoutEffects('takes no vote away', changesCluster),
   'pvecm-delnode': withoutEffects('the node is off, so its vote is missing already', changesCluster),

@@ -9,6 +9,7 @@ import type { Step } from '../../step.ts'
 import { powerStep } from '../power/step.ts'
 import { guestExistsCheck, notTemplateChecks, unlockedChecks } from '../../shared/guest/checks.ts'
 import { requireGuest, readGuest, guestTitleParams, Vmid, type GuestReadings } from '../../shared/guest/read-guest.ts'
+import { touched } from '../../touched.ts'
 import { agentCommands } from './agent-commands.ts'
 import {
   configChangeStep,
@@ -134,6 +135,8 @@ const insideStep = ({ ostype, vendorData }: Readings, guest: GuestNow): Step => 
   title: say('agent.step-inside'),
   act: {
     kind: 'person',
+    touches: [touched.guest(guest)],
+    noEffects: 'acts only inside the guest',
     says: say(vendorData ? 'agent.inside-or-vendor' : 'agent.inside'),
     commands: agentCommands({ ostype, vendorData, vmid: guest.vmid }),
   },

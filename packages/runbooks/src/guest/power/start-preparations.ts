@@ -8,6 +8,7 @@ import { say } from '../../say.ts'
 import { shellLine } from '../../shell-words.ts'
 import type { Step } from '../../step.ts'
 import { storageResource } from '../../storage/config/resource.ts'
+import { touched } from '../../touched.ts'
 import { allowIdRangesCommand, asOptionalMount, replaceLineCommand } from './lxc-line-commands.ts'
 
 /** `target` is a storage, or a key of the guest's configuration. Paths are read from PVE, and never taken from a log. */
@@ -59,13 +60,26 @@ export async function readPreparation(
 }
 
 /** PVE's API does not show files of the node, so the manual command also starts the guest, which proves its effect. */
-export function withPreparation(start: Step, prepared: Prepared | null, { node, kind, vmid }: GuestNow): Step[] {
+export function withPreparation(start: Step, prepared: Prepared | null, guest: GuestNow): Step[] {
+  const { node, kind, vmid } = guest
   if (prepared === null) return [start]
   const { action, value } = prepared
   if (action === 'enable-storage') return [enableStep(value), start]
   const commands = [onNodes([node], [commandOf(prepared, vmid), `${kind === 'qemu' ? 'qm' : 'pct'} start ${vmid}`])]
   const says = say(`repair-start.${action}`, { path: value, key: prepared.keys[0] ?? '' })
-  return [{ ...start, act: { kind: 'person', says, commands, risk: say(`repair-start.${action}-risk`) } }]
+  return [
+    {
+      ...start,
+      act: {
+        kind: 'person',
+        touches: [touched.guest(guest), { ...touched.node(node), isDependency: true }],
+        effects: [{ kind: 'starts-guest', node, guest }],
+        says,
+        commands,
+        risk: say(`repair-start.${action}-risk`),
+      },
+    },
+  ]
 }
 
 function commandOf({ action, value, keys: [key = ''] }: Prepared, vmid: number): string {

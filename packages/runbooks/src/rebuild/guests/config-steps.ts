@@ -9,6 +9,7 @@ import { receiptCommand } from '../../shell-words.ts'
 import type { Step } from '../../step.ts'
 import { unless } from '../shell.ts'
 import { listVolumes, type Place } from '../storages/read.ts'
+import { touched } from '../../touched.ts'
 import { printSavedConfig } from './config-file.ts'
 import type { GuestPlan } from './read.ts'
 import { dataVolumesOf } from './volumes.ts'
@@ -80,6 +81,8 @@ export function configSteps(place: Place, all: readonly GuestPlan[], savedAt: nu
       title: say('rebuild.step-configs', { names: listNames(guests.map(({ name }) => name)) }),
       act: {
         kind: 'person',
+        touches: [touched.node(node, 'storage'), ...guests.map(touched.guest)],
+        noEffects: 'changes only the configurations of guests that are off',
         says: say(`rebuild.configs-${says}`),
         ...(guests.some(isWritten) && { risk: say('rebuild.configs-risk') }),
         commands: [onNodes([node], lines)],

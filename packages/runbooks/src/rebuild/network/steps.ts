@@ -9,6 +9,7 @@ import { findInterface, reloadNetwork } from '../../shared/node/network.ts'
 import { redirectStep } from '../../shared/redirect-step.ts'
 import { receiptCommand, shellLine } from '../../shell-words.ts'
 import type { Step } from '../../step.ts'
+import { touched } from '../../touched.ts'
 import { marker } from './marker.ts'
 import { lastChanges, type NetworkPlan } from './read.ts'
 
@@ -56,6 +57,8 @@ function timerSteps({ node, notes, isApplied }: Trial, joining: UnconnectedPve |
       title: say('rebuild.step-timer', { node }),
       act: {
         kind: 'person',
+        touches: [touched.node(node, 'network')],
+        noEffects: 'only sets the rollback timer',
         says: say('rebuild.timer-says', { seconds: rollbackAfterSec }),
         // Steward's terminal only reaches members of the cluster.
         commands: [joining ? { on: `root@${joining.address}`, lines: [lines.join(' && ')] } : onNodes([node], lines)],

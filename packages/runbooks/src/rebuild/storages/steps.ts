@@ -13,6 +13,7 @@ import { storageResource } from '../../storage/config/resource.ts'
 import { text } from '../../text.ts'
 import type { RebuildInput } from '../input.ts'
 import { unless } from '../shell.ts'
+import { touched } from '../../touched.ts'
 import type { MountPlan } from './mounts.ts'
 import type { StoragePlan } from './read.ts'
 import { isShare, nameOfSource, presenceOf, type MountSource, type Source } from './sources.ts'
@@ -70,6 +71,8 @@ function mountSteps(node: string, sources: readonly MountPlan[]): Step[] {
       title: say('rebuild.step-mount', { names: listNames(sources.map(nameOfSource)) }),
       act: {
         kind: 'person',
+        touches: [touched.node(node, 'storage')],
+        noEffects: 'the data on the disks stays',
         says: say('rebuild.mount-says'),
         ...(pools.length > 0 && { risk }),
         commands: [onNodes([node], [...pools, ...mounts, receiptCommand('rebuild-mounts')])],

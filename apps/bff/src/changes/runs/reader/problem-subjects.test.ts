@@ -15,18 +15,22 @@ test.each([
   ['ha-master', { kind: 'cluster', id: 'ha' }, {}, true],
   ['ceph', { kind: 'cluster', id: 'ha' }, {}, false],
   ['ash/sda', host, {}, true],
+  ['ash/sda', { ...host, areas: ['node', 'storage'] }, {}, true],
+  ['ash/sda', { ...host, areas: ['time'] }, {}, false],
   ['ash/pool', host, { scope: 'storage' }, false],
   ['ash', host, { optOut: { from: 'dependents', reason: 'r' } }, false],
   ['ash', node, { optOut: { from: 'dependents', reason: 'r' } }, true],
   ['ash', node, { optOut: { from: 'all', reason: 'r' } }, false],
 ] as const)('a problem of %s concerns %j with %j: %s', (id, object, effects, expected) => {
-  expect(concernsObject({ subject: { kind: object.kind, id }, explains: [] }, effects, object)).toBe(expected)
+  expect(
+    concernsObject({ subject: { kind: object.kind, id }, explains: [] }, { area: 'storage', effects }, object),
+  ).toBe(expected)
 })
 
 test.each(['node-cpu-high', 'repository-none-enabled', 'subscription-expired'])(
   '%s is not in every plan for its node',
   (rule) => {
-    const effects = rules.find(({ id }) => id === rule)?.effects
-    expect(concernsObject({ subject: node, explains: [] }, effects, node)).toBe(false)
+    const effects = rules.find(({ id }) => id === rule)?.effects ?? {}
+    expect(concernsObject({ subject: node, explains: [] }, { area: 'node', effects }, node)).toBe(false)
   },
 )

@@ -13,9 +13,10 @@ function isAbout(subject: DetectedProblem['subject'], { kind, id, node }: Touche
 /** Whether a problem belongs into a plan that touches this object. */
 export function concernsObject(
   { subject, explains }: Pick<DetectedProblem, 'subject' | 'explains'>,
-  { optOut, scope }: AnyRule['effects'] = {},
+  { area, effects: { optOut, scope } = {} }: Pick<AnyRule, 'area' | 'effects'>,
   object: TouchedObject,
 ): boolean {
+  if (object.areas && !object.areas.includes(area)) return false
   if (optOut && (optOut.from === 'all' || object.isDependency)) return false
   if (object.kind === 'storage') return [subject, ...explains].some((about) => isAbout(about, object))
   // A pool is reported under its node, but means nothing to the node's guests on other storages.

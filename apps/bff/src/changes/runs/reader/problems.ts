@@ -61,7 +61,7 @@ export function problemsOf(view: ReaderView, touched: readonly TouchedObject[]):
   return rules.flatMap((rule) => {
     const outcome = openRules.has(rule.id) ? view.diagnosis.outcomeForPlans?.(rule) : undefined
     return (outcome?.state === 'found' ? outcome.findings : [])
-      .filter((finding) => isOpen(finding) && objects.some((object) => concernsObject(finding, rule.effects, object)))
+      .filter((finding) => isOpen(finding) && objects.some((object) => concernsObject(finding, rule, object)))
       .flatMap((finding) => toProblem(finding, rule, { blocks: false, view }) ?? [])
   })
 }
