@@ -45,6 +45,18 @@ export const testLocks = planTable('locks', async (id, situation) => {
   return book.locks?.(input, plan.readings).map((lock) => `${lock.kind} ${lock.id}${lock.shared ? ' shared' : ''}`)
 })
 
+/** The text that the user has to type. */
+export const testConfirmation = planTable(
+  'confirmation',
+  async (id, situation) => (await planIn(id, situation)).plan.confirm,
+)
+
+/** Whether the plan has a warning. Unlike `testWarnings`, rows can also fix where it must not appear. */
+export const testWarning = (key: RunMessageKey) =>
+  planTable(`warning ${key}`, async (id, situation) =>
+    (await planIn(id, situation)).plan.checks.some(({ level, says }) => level === 'warning' && says.key === key),
+  )
+
 /** Each row's change must cause a warning that the situation itself does not have. */
 export function testWarnings(id: RunbookId, situation: Situation, rows: Rows<RunMessageKey>): void {
   const warningsAfter = async (change: Situation) =>
