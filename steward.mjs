@@ -56,8 +56,8 @@ function heapFlags() {
 
 const [, , command = 'serve'] = process.argv
 const isServer = command === 'serve' || command.startsWith('-')
-// To keep the server's memory small, garbage is collected more often, and only one of V8's three compilers is used.
-const frugal = ['--max-semi-space-size=4', '--heap-growing-percent=25', '--no-sparkplug', '--no-maglev']
+// Garbage is collected more often, so that the server's memory stays small.
+const frugal = ['--max-semi-space-size=4', '--heap-growing-percent=25', '--no-sparkplug']
 const flags = isServer ? [...frugal, ...heapFlags()] : []
 // Otherwise glibc keeps freed memory for each thread, which is 7 MB here, and that of large replies from PVE.
 const env = isServer ? { MALLOC_ARENA_MAX: '1', MALLOC_MMAP_THRESHOLD_: '131072', ...process.env } : process.env
