@@ -6,6 +6,7 @@ import type { FormContext } from '../form/field-types.ts'
 import { guest as guestField, node as nodeField } from '../form/fields.ts'
 import type { GuestNow, PveReader } from '../pve-reader.ts'
 import { block, defineOperation, listChecks, listNames, ok, say, toEdits, warn } from '../resource/index.ts'
+import { noImpact } from '../define-runbook.ts'
 import { jobFields, replicationResource, titleParams } from './resource.ts'
 
 /** The other nodes that have a ZFS storage of the guest's node, and no replica of the guest yet. */
@@ -86,5 +87,5 @@ export const replicationCreate = defineOperation(replicationResource, 'create', 
   edits: ({ vmid: _vmid, ...fields }) => toEdits({ type: 'local', ...fields }),
   // By then the replica may be all that is left of the guest.
   steps: (_, __, write) => [write({ undo: { notPossible: say('replication.create-undo') } })],
-  impact: ({ target }) => ({ downtime: 'none', data: 'none', says: say('replication.create-impact', { target }) }),
+  impact: ({ target }) => ({ ...noImpact, says: say('replication.create-impact', { target }) }),
 })
