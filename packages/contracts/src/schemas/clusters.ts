@@ -94,6 +94,11 @@ export const clusters = {
         .literal('1')
         .optional()
         .describe('`1` reads jobs and storages from PVE first. It does not affect other endpoints.'),
+      vmid: z
+        .string()
+        .regex(/^\d+$/)
+        .optional()
+        .describe('Only this guest. `fresh` then only lists its backups, on the storages of its node.'),
     }),
     response: (r) => r.BackupHistory,
   },

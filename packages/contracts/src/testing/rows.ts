@@ -1,6 +1,6 @@
-import type { GuestRow, NodeRow } from '../replies/index.ts'
+import type { GuestRow, NodeRow, StorageRow } from '../replies/index.ts'
 
-/** Test rows: a healthy running guest or node, overridden by `values`. */
+/** Test rows: a healthy running guest, node or storage, overridden by `values`. */
 const now = 1_800_000_000
 
 export const guestRow = (vmid: number, values: Partial<GuestRow> = {}): GuestRow => ({
@@ -72,5 +72,21 @@ export const nodeRow = (name: string, values: Partial<NodeRow> = {}): NodeRow =>
   downSince: null,
   shutdownAt: null,
   maintenance: false,
+  ...values,
+})
+
+export const storageRow = (node: string, storage: string, values: Partial<StorageRow> = {}): StorageRow => ({
+  id: `${node}/${storage}`,
+  node,
+  storage,
+  state: 'available',
+  unknown: null,
+  fault: null,
+  kind: 'dir',
+  content: ['images'],
+  shared: false,
+  used: 2 ** 30,
+  max: 2 ** 40,
+  free: null,
   ...values,
 })

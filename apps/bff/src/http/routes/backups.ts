@@ -28,6 +28,7 @@ export const backupHandlers = ({
       user,
       may: (path, privilege) => hasPrivilegeAt(permissions, path, privilege),
       api,
+      ...(query.vmid !== undefined && { vmid: Number(query.vmid) }),
       renumbered: api ? await readRenumberedGuests(runs.store, id) : [],
     })
   },

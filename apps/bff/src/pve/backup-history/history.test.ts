@@ -10,7 +10,7 @@ let world: RunWorld
 beforeEach(async () => void (world = await openBackupWorld()))
 afterEach(() => world.end())
 
-const read = (browser: TestBrowser, query: { fresh?: '1' } = { fresh: '1' }) =>
+const read = (browser: TestBrowser, query: { fresh?: '1'; vmid?: string } = { fresh: '1' }) =>
   browser.call('readBackupHistory', { params, query })
 const statesOf = ({ guests }: BackupHistory, vmid: number) => {
   const { backups = [], attempts = [] } = guests.find((guest) => guest.vmid === vmid) ?? {}
@@ -44,6 +44,17 @@ test('all nights are known, with failures, pruned backups and removed guests, al
   await eventually(async () => (await read(world.root, {})).guests.length > 0, 'the guests')
   const stored = await read(world.root, {})
   expect([101, 102].map((vmid) => statesOf(stored, vmid))).toEqual([101, 102].map((vmid) => statesOf(history, vmid)))
+})
+
+test('the history of one guest equals its part of the whole, and does not replace the stored lists', async () => {
+  const all = await allNightsRead()
+  for (const query of [{ fresh: '1', vmid: '101' }, { vmid: '101' }] as const)
+    expect(await read(world.root, query)).toMatchObject({
+      guests: all.guests.filter(({ vmid }) => vmid === 101),
+      removed: [],
+    })
+  expect(statesOf(await read(world.root, {}), 102)).toEqual(statesOf(all, 102))
+  expect(await read(await signedIn('tom@pve'), { fresh: '1', vmid: '101' })).toMatchObject({ guests: [], removed: [] })
 })
 
 test('users see only the backups, logs and jobs that PVE would show them', async () => {

@@ -19,6 +19,8 @@ export type ListingRequest = {
   /** With the user's own ticket, to list the storages again; null to use the stored lists. */
   api: PveApi | null
   renumbered: readonly RenumberedGuest[]
+  /** Limits the lists to one guest. Only its node's storages are listed again, so that more nodes cost no more calls. */
+  vmid?: number
 }
 
 export type ListedStorage = {
@@ -31,11 +33,11 @@ export type ListedStorage = {
 
 /** The backups on each storage of the cluster, as far as PVE would show them to this user. */
 export async function listBackupStorages(request: ListingRequest): Promise<ListedStorage[]> {
-  const { store, cluster, clusterView, may, api } = request
+  const { store, cluster, clusterView, may, vmid: only } = request
   const { poller, view } = clusterView
   // PVE's order changes, while pages tell backups apart by node and volume.
   const storages = new Map([...poller.clusterState().storages].toSorted(([a], [b]) => a.localeCompare(b)))
-  const stored = await store.listings(cluster)
+  const home = view.rows('guests').find(({ vmid }) => vmid === only)?.node
   const usable = backupStorages({ storages })
   const rows = [...storages.values()].filter(({ content }) => content.includes('backup'))
   return Promise.all(
@@ -47,10 +49,12 @@ export async function listBackupStorages(request: ListingRequest): Promise<Liste
       if (!view.access.row.storages(row) || !(listsAll || has('Datastore.AllocateSpace')))
         return { row, listing: null, mayList: () => false, problem: 'no-right' }
       const mayList = (vmid: number) => listsAll || may(`/vms/${vmid}`, 'VM.Backup')
+      const api = only === undefined || row.shared || row.node === home ? request.api : null
+      const isComplete = listsAll && only === undefined
       const fresh = api && usable.get(id) ? await readListing(row, api, request) : null
-      if (fresh && listsAll) await store.saveListing(cluster, id, fresh)
+      if (fresh && isComplete) await store.saveListing(cluster, id, fresh)
       // The page must not show a damaged archive that the verdicts do not know yet.
-      if (fresh && listsAll) {
+      if (fresh && isComplete) {
         const { inputs, backups: catalog } = poller.gathered()
         const call = `GET /nodes/${row.node}/storage/${row.storage}/content`
         if (fresh.listedAt >= (inputs.newestBackups.read.get(id)?.readAt ?? 0))
@@ -60,9 +64,9 @@ export async function listBackupStorages(request: ListingRequest): Promise<Liste
             call,
           })
       }
-      const known = fresh ?? stored.get(id)
+      const known = fresh ?? (await store.listings(cluster, id)).get(id)
       const backups = (known?.backups ?? [])
-        .filter(({ vmid, formerVmid = vmid }) => mayList(formerVmid))
+        .filter(({ vmid, formerVmid = vmid }) => vmid === (only ?? vmid) && mayList(formerVmid))
         // The node that listed a shared storage may be off by now.
         .map((backup) => ({ ...backup, ...poller.gathered().backups.marksOf(backup), node: row.node }))
       return {
@@ -75,10 +79,17 @@ export async function listBackupStorages(request: ListingRequest): Promise<Liste
   )
 }
 
-async function readListing(row: StorageRow, api: PveApi, { clock, renumbered }: ListingRequest) {
+async function readListing(row: StorageRow, api: PveApi, { clock, renumbered, vmid }: ListingRequest) {
+  // PVE files a backup under the VMID that its guest had then.
+  const filter = vmid === undefined || renumbered.some(({ to }) => to === vmid) ? {} : { vmid }
   const listedAt = unixSeconds(clock)
   try {
-    const { data } = await api.call('storageContent', { node: row.node, storage: row.storage, content: 'backup' })
+    const { data } = await api.call('storageContent', {
+      node: row.node,
+      storage: row.storage,
+      content: 'backup',
+      ...filter,
+    })
     return { listedAt, backups: toGuestBackups(data, row, renumbered) }
   } catch (error) {
     // Steward itself refuses the call while the node hangs or has too many waiting.

@@ -16,12 +16,12 @@ type Request = ListingRequest & { user: string }
 
 /** The backups, results and jobs of a cluster, as one user may see them. */
 export async function readBackupHistory(request: Request): Promise<BackupHistory> {
-  const { clusterView, may, user } = request
+  const { clusterView, may, user, vmid: only } = request
   const { view, poller, originOf } = clusterView
   const [storages, { tasks, periods }, jobs] = await Promise.all([
     listBackupStorages(request),
     readTasks(request),
-    readJobs(request),
+    readJobs(only === undefined ? request : { ...request, api: null }),
   ])
   const backups = Map.groupBy(
     storages.flatMap(({ listing }) => listing?.backups ?? []).toSorted((a, b) => b.takenAt - a.takenAt),
@@ -73,7 +73,10 @@ export async function readBackupHistory(request: Request): Promise<BackupHistory
 
   return {
     jobs,
-    guests: view.rows('guests').map(historyOf),
+    guests: view
+      .rows('guests')
+      .filter(({ vmid }) => vmid === (only ?? vmid))
+      .map(historyOf),
     removed: removedGuests(backups, request),
     unlisted: storages.flatMap(({ row, listing, problem }) =>
       problem && view.access.row.storages(row)

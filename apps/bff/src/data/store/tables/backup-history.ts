@@ -75,8 +75,13 @@ export const backupHistoryStore = (database: Database) => ({
       .execute()
   },
   /** By the id of the storage, which includes the node unless it is shared. */
-  async listings(cluster: string): Promise<Map<string, BackupListing>> {
-    const rows = await database.selectFrom('backup_listings').selectAll().where('cluster', '=', cluster).execute()
+  async listings(cluster: string, storage?: string): Promise<Map<string, BackupListing>> {
+    const rows = await database
+      .selectFrom('backup_listings')
+      .selectAll()
+      .where('cluster', '=', cluster)
+      .$if(storage !== undefined, (query) => query.where('storage', '=', storage ?? ''))
+      .execute()
     return new Map(rows.map((row) => [row.storage, { listedAt: row.listed_at, backups: JSON.parse(row.backups) }]))
   },
   /** A listing that took long does not replace one that began later. */

@@ -2,6 +2,7 @@ import type { FindingRow, GuestBackup, GuestRow } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
 import type { ReactNode } from 'react'
+import { backupVerdict } from '@steward/verdicts'
 import { apiQuery, pveQuery, useNow } from '../../../api/index.ts'
 import { useCluster, useClusterId, useGuests } from '../../../cluster/index.ts'
 import { formatDateTime } from '../../../format/index.ts'
@@ -27,13 +28,7 @@ function ForGuest({ row, guest }: { row: FindingRow; guest: GuestRow }) {
   const config = useQuery(pveQuery(cluster, 'guestConfig', { node, kind, vmid })).data?.data
   const enabled = useOfferedRunbooks().has('backup-restore') && row.rule === 'guest-start-failed'
   const backups = useQuery({ ...apiQuery('listBackups', { params: { cluster, vmid: guest.id } }), enabled }).data?.rows
-  const backup = backups?.find(
-    (candidate) =>
-      candidate.takenAt < row.since &&
-      candidate.verified !== 'failed' &&
-      !candidate.failedRestoreTest &&
-      !candidate.isOfFormerGuest,
-  )
+  const backup = backups?.find((candidate) => candidate.takenAt < row.since && backupVerdict(candidate).isGood)
   return (
     <>
       <Report row={row} settings={reportedSettings(config ?? {})} />

@@ -11,7 +11,7 @@ import { useRecentBackups } from './use-recent-backups.ts'
 const days = 14
 const daySec = 86_400
 
-/** One cell for each of the last days: filled if a backup of that day still exists. */
+/** One cell for each of the last days: filled if that day has a backup that is not known to be damaged or gone. */
 export function BackupStrip({ guest }: { guest: GuestRow }) {
   const { t, locale } = useLocale()
   const cluster = useClusterId()
