@@ -47,5 +47,4 @@ function create(context: Context): Record<string, (node: ImportNode) => void> {
   }
 }
 
-// oxlint-disable-next-line import/no-default-export -- oxlint loads a plugin by its default export
-export default { meta: { name: 'steward' }, rules: { layers: { create } } }
+export const layersRule = { create }

@@ -14,6 +14,8 @@ export {
   acceptsData,
   dependentStoragesOf,
   hasStorageFailed,
+  isStorageActive,
+  isStorageMeasured,
   storageVerdict,
   type DependentStorage,
   type StorageFacts,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { dependentStoragesOf, storageVerdict } from './storage.ts'
+import { acceptsData, isStorageActive, isStorageMeasured, dependentStoragesOf, storageVerdict } from './storage.ts'
 
 const fault = (reason: string) => ({ fault: { reason, since: 5, error: null } })
 
@@ -15,6 +15,17 @@ test.each<[object, string]>([
 ])('a storage with %j is: %s', (values, expected) => {
   const { state, reason, since } = storageVerdict({ state: 'available', unknown: null, fault: null, ...values })
   expect([state, reason, since].join(' ').trim()).toBe(expected)
+})
+
+test.each<[object, boolean[]]>([
+  [{}, [true, true, true]],
+  [{ unknown: 'statistics-stalled' }, [true, true, true]],
+  [fault('data-full'), [true, true, false]],
+  [fault('hangs'), [true, false, false]],
+  [{ state: 'unknown', unknown: 'not-read-yet' }, [false, false, false]],
+])('a storage with %j is measured, active, and accepts data: %j', (values, expected) => {
+  const storage = { state: 'available', unknown: null, fault: null, ...values } as const
+  expect([isStorageMeasured(storage), isStorageActive(storage), acceptsData(storage)]).toEqual(expected)
 })
 
 test('a storage rests on its base and on the share that it lies in, but not on one with a similar name', () => {

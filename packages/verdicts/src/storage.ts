@@ -28,6 +28,13 @@ export function hasStorageFailed(storage: StorageFacts): boolean {
   return state === 'unusable' && reason !== 'node-offline'
 }
 
+/** Whether PVE reports a storage's usage. It goes on doing so for one that hangs, so this does not say that it works. */
+export const isStorageMeasured = ({ state }: Pick<StorageFacts, 'state'>): boolean => state === 'available'
+
+/** Whether a storage can be read. It may be full. */
+export const isStorageActive = (storage: StorageFacts): boolean =>
+  isStorageMeasured(storage) && !hasStorageFailed(storage)
+
 /** Whether a storage should be suggested for new data. PVE also calls a hanging or full one available. */
 export const acceptsData = (storage: StorageFacts): boolean =>
   storage.state === 'available' && storageVerdict(storage).reason === null

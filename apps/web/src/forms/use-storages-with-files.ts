@@ -1,5 +1,6 @@
 import type { RunbookId, StorageRow } from '@steward/contracts'
 import { useQueries } from '@tanstack/react-query'
+import { isStorageActive } from '@steward/verdicts'
 import { pveQuery } from '../api/index.ts'
 import { useClusterId } from '../cluster/index.ts'
 
@@ -15,7 +16,7 @@ const maxListed = 12
 export function useStoragesWithFiles(runbook: RunbookId, storages: readonly StorageRow[]): string[] {
   const cluster = useClusterId()
   const content = contentOf[runbook] ?? ''
-  const usable = storages.filter((row) => row.state === 'available' && row.content.includes(content))
+  const usable = storages.filter((row) => isStorageActive(row) && row.content.includes(content))
   const groups = [...Map.groupBy(usable, ({ shared, storage, id }) => (shared ? storage : id)).values()]
   return useQueries({
     queries: (groups.length > maxListed ? [] : groups).map(([row]) =>

@@ -1,6 +1,7 @@
 import type { RunCheck } from '@steward/contracts'
 import { formatDisplaySize } from '@steward/pve-format'
 import * as z from 'zod'
+import { isStorageActive } from '@steward/verdicts'
 import { deletionChecks, printRetention } from '../backup-job/preview.ts'
 import { block, defineRunbook, listChecks, ok, warn } from '../define-runbook.ts'
 import type { FormContext } from '../form/field-types.ts'
@@ -18,7 +19,7 @@ const maxDeleted = 200
 const keep = (label: RunMessageKey, first = '0', advanced = false) =>
   number({ label, min: 0, max: 9999, initial: () => first, advanced }).default(0)
 const placesOf = ({ storages }: FormContext) =>
-  storages.filter(({ content, state }) => state === 'available' && content.includes('backup'))
+  storages.filter((row) => isStorageActive(row) && row.content.includes('backup'))
 const chosenPlaces = (about: FormContext) =>
   placesOf(about).filter((row) => row.storage === fieldValueOf(about, 'storage'))
 

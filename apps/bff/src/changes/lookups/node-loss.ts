@@ -1,8 +1,8 @@
 import type { GuestRow, LostGuest, NodeLoss, StorageRow } from '@steward/contracts'
 import type { PveApi } from '@steward/pve-client'
-import { isDamagedBackup } from '@steward/verdicts'
+import { isStorageActive, isDamagedBackup } from '@steward/verdicts'
 import type { ConfiguredDisk, ReplicaNow } from '@steward/runbooks'
-import { diskAccessOn, hasStorageFailed } from '@steward/verdicts'
+import { diskAccessOn } from '@steward/verdicts'
 import { disksOfConfig, createWasRunningLookup, readNodeLiveness, readReplicas } from '../runs/reader/offline-nodes.ts'
 import { readGuestConfigSummaries } from '../../pve/readers/sources/job-volumes.ts'
 import type { RenumberedGuest } from '../../pve/clusters/renumbered.ts'
@@ -44,9 +44,7 @@ export async function readNodeRecoveryOptions({
   const alive = (others.every(({ maintenance }) => maintenance) ? others : others.filter((other) => !other.maintenance))
     .toSorted((a, b) => free(b) - free(a))
     .map(({ name }) => name)
-  const storages = [...clusterState.storages.values()].filter(
-    (row) => row.state === 'available' && !hasStorageFailed(row),
-  )
+  const storages = [...clusterState.storages.values()].filter(isStorageActive)
   const [life, filed, replicas, backups] = await Promise.all([
     readNodeLiveness(api, node, clusterState.quorum.views, endpoints),
     readGuestConfigSummaries(api),

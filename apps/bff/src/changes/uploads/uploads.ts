@@ -4,7 +4,7 @@ import type { TranslatableMessage, Upload } from '@steward/contracts'
 import { PveError, uploadFile, waitForTask } from '@steward/pve-client'
 import { isValidUploadName, normalizeUploadName, type UploadContent } from '@steward/pve-format'
 import { say } from '@steward/runbooks'
-import { hasStorageFailed } from '@steward/verdicts'
+import { isStorageActive } from '@steward/verdicts'
 import { createSettingsAuditor } from '../../data/store/tables/settings-auditor.ts'
 import { hasPrivilege, type Actor } from '../../users/access/actor.ts'
 import { inEnglish } from '../runs/english-messages.ts'
@@ -234,8 +234,7 @@ async function checkPlace(actor: Actor, { node, storage, content, name, bytes }:
   const row = clusterState.storages.get(`${node}/${storage}`)
   const seen = row && clusterView.view.access.row.storages(row)
   if (!seen) throw refused('storage', say('upload.no-storage', { storage, node }))
-  if (seen.state !== 'available' || hasStorageFailed(seen))
-    throw refused('storage', say('upload.away', { storage, node }))
+  if (!isStorageActive(seen)) throw refused('storage', say('upload.away', { storage, node }))
   if (!seen.content.includes(content)) throw refused('storage', say('upload.no-content', { storage, content }))
   const free = seen.free ?? (await readUsage(cluster.api(auth), node)).get(storage)?.free ?? null
   if (free !== null && free < bytes) throw refused('storage', say('upload.full', { storage }))

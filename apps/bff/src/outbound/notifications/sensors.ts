@@ -1,6 +1,6 @@
 import type { ClusterStatus, FindingRow, GuestRow, NodeRow, NotificationFilter, StorageRow } from '@steward/contracts'
 import type { Locale } from '@steward/messages'
-import { nodeVerdict } from '@steward/verdicts'
+import { isStorageMeasured, nodeVerdict } from '@steward/verdicts'
 import { toPrintableText } from '../../pve/diagnosis/printable-text.ts'
 import { sensorNames } from './strings.ts'
 
@@ -118,12 +118,12 @@ function sensorsOf(
       device: 'running',
       value: onOff(guest.unknown === null ? guest.state === 'running' : null),
     })),
-    ...[...storages].map(([id, { used, max, state }]): Sensor => ({
+    ...[...storages].map(([id, row]): Sensor => ({
       kind: 'sensor',
       key: `storage/${id}`,
       name: `${strings.storage} ${id}`,
       unit: '%',
-      value: state === 'available' ? percent(used, max) : null,
+      value: isStorageMeasured(row) ? percent(row.used, row.max) : null,
     })),
   ]
 }

@@ -1,5 +1,6 @@
 import type { GuestBackup } from '@steward/contracts'
 import { parseGuestConfigFile, type ConfigValues } from '@steward/pve-format'
+import { isStorageActive } from '@steward/verdicts'
 import { daySec } from '../../runtime/clock.ts'
 import { forbiddenRetryMs } from '../readers/scheduler/backoff.ts'
 import type { PollingRound, RoundContext } from '../readers/scheduler/round.ts'
@@ -61,7 +62,8 @@ async function openArchive(backup: GuestBackup, { api, backupViewerOf, clusterSt
   let config: ConfigValues | null = null
   try {
     // A call to a storage that is off would hang.
-    if (clusterState.storages.get(`${node}/${storage}`)?.state !== 'available') return
+    const row = clusterState.storages.get(`${node}/${storage}`)
+    if (!row || !isStorageActive(row)) return
     const { data } = await (backupViewerOf(storage) ?? api).call('backupConfig', { node, volume }, { signal })
     config = parseGuestConfigFile(data)
   } finally {

@@ -2,6 +2,7 @@ import type { GuestAgentStatus, NodeDisk, InputReading } from '@steward/diagnost
 import { usableCapacityOf } from '@steward/pve-format'
 import type { Temperature } from '@steward/runbooks'
 import type { ClusterState } from '@steward/cluster-state'
+import { isStorageMeasured } from '@steward/verdicts'
 import { historyKeyOf, type HistoryMeasurement } from '../../data/store/tables/history.ts'
 import { storageHistoryId } from './track-objects.ts'
 
@@ -12,7 +13,7 @@ type Reads<Value> = ReadonlyMap<string, InputReading<Value>>
 export function measureStorageUsage({ storages }: ClusterState, { at, step }: Moment): HistoryMeasurement[] {
   const byId = new Map([...storages.values()].map((row) => [storageHistoryId(row), row]))
   return [...byId].flatMap(([id, row]) =>
-    row.used === null || row.state !== 'available'
+    row.used === null || !isStorageMeasured(row)
       ? []
       : [
           {

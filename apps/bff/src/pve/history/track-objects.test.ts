@@ -1,6 +1,6 @@
 import { emptyClusterState, type ClusterState } from '@steward/cluster-state'
 import type { GuestRow } from '@steward/contracts'
-import { guestRow } from '@steward/contracts/testing'
+import { guestRow, storageRow } from '@steward/contracts/testing'
 import { expect, test } from 'vitest'
 import type { TrackedObject } from '../../data/store/tables/history.ts'
 import { areObjectStatesSettled, goneAfterSec, trackObjectStates } from './track-objects.ts'
@@ -145,4 +145,19 @@ test('time alone changes nothing, except for a missing object and after a backup
   const backedUp = trackObjectStates(next, clusterState(guest({ lock: 'backup' })), t0 + 10).next
   expect(areObjectStatesSettled(backedUp, t0 + 10)).toBe(false)
   expect(areObjectStatesSettled(backedUp, t0 + 60)).toBe(true)
+})
+
+test.each([
+  [['alder', 'beech'], 'unknown'],
+  [['alder'], 'available'],
+  [['beech'], 'available'],
+])('a shared storage that hangs on %j is recorded as %s', (hanging, state) => {
+  const fault = { reason: 'hangs', since: t0, error: null } as const
+  const rows = ['alder', 'beech'].map((node) =>
+    storageRow(node, 'nas', { shared: true, ...(hanging.includes(node) && { fault }) }),
+  )
+  const storages = new Map(rows.map((row) => [row.id, row]))
+  expect([...trackObjectStates(new Map(), { ...emptyClusterState, storages }, t0).next.values()]).toMatchObject([
+    { state },
+  ])
 })

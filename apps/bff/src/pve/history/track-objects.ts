@@ -1,5 +1,6 @@
 import type { GuestRow, NodeRow, StorageRow } from '@steward/contracts'
 import type { ClusterState } from '@steward/cluster-state'
+import { isStorageActive } from '@steward/verdicts'
 import { historyKeyOf, type TrackedObject, type ObjectChange } from '../../data/store/tables/history.ts'
 
 type Now = Pick<TrackedObject, 'kind' | 'id' | 'name' | 'state' | 'node' | 'startedAt'> & {
@@ -48,7 +49,7 @@ const ofStorage = (row: StorageRow): Now => ({
   kind: 'storage',
   id: storageHistoryId(row),
   name: row.storage,
-  state: row.state,
+  state: isStorageActive(row) ? 'available' : 'unknown',
   node: null,
   startedAt: null,
   fellWithNode: false,
@@ -62,7 +63,7 @@ function* rowsOf({ guests, nodes, storages }: ClusterState): Generator<Now> {
     const now = ofStorage(row)
     if (!row.shared) yield now
     // A shared storage is available while at least one node can reach it.
-    else if (shared.get(now.id)?.state !== 'available') shared.set(now.id, now)
+    else if (!shared.has(now.id) || isStorageActive(row)) shared.set(now.id, now)
   }
   yield* shared.values()
 }

@@ -27,6 +27,7 @@ export async function readBackups(request: RequestOptions): Promise<BackupListin
   const filters = of === undefined ? [{}] : [...new Set([of, ...former])].map((vmid) => ({ vmid }))
   const places = new Map<string, StorageRow>()
   for (const row of storages)
+    // oxlint-disable-next-line steward/storage-state -- one that has failed is still asked, and so reported as unread
     if (row.state === 'available' && row.content.includes('backup') && alive.includes(row.node))
       places.set(row.shared ? row.storage : row.id, places.get(row.storage) ?? row)
   const unread = new Set<string>()

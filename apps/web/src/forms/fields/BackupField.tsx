@@ -1,5 +1,5 @@
 import { parseBackupName } from '@steward/pve-format'
-import { isDamagedBackup } from '@steward/verdicts'
+import { isStorageActive, isDamagedBackup } from '@steward/verdicts'
 import type { FormContext } from '@steward/runbooks/forms'
 import { useQueries } from '@tanstack/react-query'
 import { type ReactNode, useState } from 'react'
@@ -26,9 +26,7 @@ export function BackupField({ node, storages, guests, value, onChange, ...frame 
   const { t, locale } = useLocale()
   const cluster = useClusterId()
   const [vmid] = useState(() => parseBackupName(value)?.vmid)
-  const places = storages.filter(
-    (row) => row.node === node && row.content.includes('backup') && row.state === 'available',
-  )
+  const places = storages.filter((row) => row.node === node && row.content.includes('backup') && isStorageActive(row))
   const lists = useQueries({
     queries: places.map(({ storage }) =>
       pveQuery(

@@ -1,7 +1,7 @@
 import type { GuestRow, NodeRow, StorageRow } from '@steward/contracts'
 import { type ConfigValues, availableSpaceOf, isDataDisk, parseDisks, parseNetworks } from '@steward/pve-format'
 import type { FormContext, Choice, FormField } from '@steward/runbooks/forms'
-import { hasStorageFailed } from '@steward/verdicts'
+import { isStorageActive, hasStorageFailed } from '@steward/verdicts'
 import { formatSize } from '../../format/index.ts'
 import type { T } from '../../messages/index.ts'
 import { translateRunMessage } from '../../runs/index.ts'
@@ -25,7 +25,7 @@ export const nodeOptions = ({ fits }: Picky<NodeRow>, about: FormContext, t: T):
 export const storageOptions = ({ fits }: Picky<StorageRow>, about: FormContext, t: T): Option[] => {
   const fitting = about.storages.filter((row) => fits?.(row, about) ?? true)
   return [...Map.groupBy(fitting, ({ storage }) => storage).values()]
-    .flatMap((rows) => rows.findLast(({ state }) => state === 'available') ?? rows.slice(-1))
+    .flatMap((rows) => rows.findLast(isStorageActive) ?? rows.slice(-1))
     .map((row) => ofStorage(row, t))
 }
 
@@ -65,8 +65,8 @@ function ofNode({ name, state, memory, memoryMax }: NodeRow, t: T): Option {
 }
 
 function ofStorage(row: StorageRow, t: T): Option {
-  const { storage, state } = row
-  const free = state === 'available' ? availableSpaceOf(row) : null
+  const { storage } = row
+  const free = isStorageActive(row) ? availableSpaceOf(row) : null
   if (hasStorageFailed(row)) return { value: storage, label: `${sanitizeInlineName(storage)} · ${t('run:targetAway')}` }
   const room = free === null ? t('run:storageUnknown') : t('run:storageFree', { free: formatSize(free) })
   return { value: storage, label: `${sanitizeInlineName(storage)} · ${room}` }

@@ -1,4 +1,5 @@
 import type { GuestBackup, GuestRow } from '@steward/contracts'
+import { isStorageActive } from '@steward/verdicts'
 import { useClusterId, useStorages } from '../../cluster/index.ts'
 import { paths } from '../../routes/index.ts'
 import { toPlanSearch, useOfferedRunbooks } from '../../runs/index.ts'
@@ -12,7 +13,7 @@ export function useRestoreLinks({ volid: archive, node, storage, formerVmid }: G
   const offered = useOfferedRunbooks()
   // A shared backup is listed by any node; the copy belongs beside its original.
   const near = useStorages().rows.find(
-    (row) => row.node === guest?.node && row.storage === storage && row.shared && row.state === 'available',
+    (row) => row.node === guest?.node && row.storage === storage && row.shared && isStorageActive(row),
   )
   const from = near?.node ?? node
   // A guest is only replaced by a backup with its own VMID.

@@ -1,7 +1,7 @@
 import { freeStorageSpace } from '@steward/causes/repairs'
 import type { StorageRow } from '@steward/contracts'
 import { usageRatio } from '@steward/pve-format'
-import { storageVerdict } from '@steward/verdicts'
+import { isStorageMeasured, storageVerdict } from '@steward/verdicts'
 import { defineRule, type ProblemSubject } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { isMissingInput, type RuleInputs } from '../../engine/rule-input.ts'
@@ -56,7 +56,7 @@ export const storageFilling = defineRule({
   },
   check: ({ storages, guests, guestConfigs }, { settings }) =>
     uniqueStorages(storages.value).flatMap((row) => {
-      const percent = row.state === 'available' ? percentOf(usageRatio(row), 1) : null
+      const percent = isStorageMeasured(row) ? percentOf(usageRatio(row), 1) : null
       if (percent === null || percent < settings.filling) return []
       return [
         {

@@ -1,5 +1,6 @@
 import { freeStorageSpace } from '@steward/causes/repairs'
 import { usableCapacityOf } from '@steward/pve-format'
+import { isStorageMeasured } from '@steward/verdicts'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { forecastDaysUntilFull } from '../../helpers/growth.ts'
@@ -20,7 +21,7 @@ export const storageFullSoon = defineRule({
     uniqueStorages(storages.value).flatMap((row) => {
       const points = observed.value.storageUsed.get(row.shared ? row.storage : row.id) ?? []
       const capacity = usableCapacityOf(row)
-      const full = row.state === 'available' && capacity !== null ? forecastDaysUntilFull(points, capacity) : null
+      const full = isStorageMeasured(row) && capacity !== null ? forecastDaysUntilFull(points, capacity) : null
       if (full === null || full.days > settings.within) return []
       const { days, from, to } = full
       return [

@@ -1,5 +1,6 @@
 import { plan, valueOf } from '@steward/causes/repairs'
 import type { TaskRow } from '@steward/contracts'
+import { isStorageActive } from '@steward/verdicts'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { nodeSubject, onlineNodesOf } from '../../helpers/nodes.ts'
@@ -46,7 +47,7 @@ export const storageLateAtBoot = defineRule({
       ).flatMap((task) => {
         const storage = offline.exec(task.exit ?? '')?.[1]
         if (storage === undefined) return []
-        const isBack = storages.value.some((row) => row.id === `${node}/${storage}` && row.state === 'available')
+        const isBack = storages.value.some((row) => row.id === `${node}/${storage}` && isStorageActive(row))
         const isOff = guests.value.some(
           (row) => row.id === task.subject && row.node === node && row.state === 'stopped',
         )

@@ -1,6 +1,6 @@
 import { PveError, type PveApi } from '@steward/pve-client'
 import { isSameGuest, parseGuestConfigFile, type ConfigValues, type StorageVolume } from '@steward/pve-format'
-import { isDamagedBackup } from '@steward/verdicts'
+import { isStorageActive, isDamagedBackup } from '@steward/verdicts'
 import type { BackupNow, FileNow } from '@steward/runbooks'
 import { isOfOtherType } from '../../../pve/backup-catalog/ownership.ts'
 import type { ReaderView } from './reader-context.ts'
@@ -57,7 +57,7 @@ export function backupReads({ api, clusterView, owner, user }: Deps) {
   /** A guest's backups, the newest first and damaged ones last. */
   async function listed(vmid: number, node: string | undefined): Promise<BackupNow[]> {
     const stores = [...clusterState().storages.values()].filter(
-      (storage) => storage.node === node && storage.content.includes('backup') && storage.state === 'available',
+      (storage) => storage.node === node && storage.content.includes('backup') && isStorageActive(storage),
     )
     const found = await Promise.all(
       stores.map(async ({ storage }) => {

@@ -1,13 +1,13 @@
 import { parseNodeInterface } from '@steward/pve-format'
 import type { FailoverFacts } from '@steward/runbooks'
-import { hasStorageFailed } from '@steward/verdicts'
+import { isStorageActive } from '@steward/verdicts'
 import type { ReaderView } from './reader-context.ts'
 
 /** What the failover forecast needs from the last poll, without the guests that the user may not see. */
 export function polledFailoverFacts({ poller, view }: Pick<ReaderView, 'poller' | 'view'>): FailoverFacts {
   const { nodes, guests, storages, quorum } = poller.clusterState()
   const { nodeNetwork, guestConfigs, nodeReplication } = poller.gathered().inputs
-  const usable = [...storages.values()].filter((row) => row.state === 'available' && !hasStorageFailed(row))
+  const usable = [...storages.values()].filter(isStorageActive)
   const spareVotes = quorum.present === null || quorum.needed === null ? null : quorum.present - quorum.needed
   const jobs = [...nodeReplication.read.values()].flatMap(({ value }) => value)
   return {

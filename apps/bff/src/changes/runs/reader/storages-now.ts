@@ -1,7 +1,7 @@
 import type { PveApi } from '@steward/pve-client'
 import { usageRatio } from '@steward/pve-format'
 import type { StorageWithUsage } from '@steward/runbooks'
-import { hasStorageFailed } from '@steward/verdicts'
+import { isStorageActive, isStorageMeasured, hasStorageFailed } from '@steward/verdicts'
 import type { StuckView } from '../../../pve/diagnosis/stuck.ts'
 import type { ClusterPoller } from '../../../pve/readers/cluster-poller.ts'
 
@@ -18,7 +18,7 @@ export async function readStoragesNow({ view, poller }: Sight, node: string, api
   )
   // In the first minutes after a start the usage is not known yet, but a plan must check the free space.
   const isNew = ({ unknown }: (typeof rows)[number]) => unknown === 'not-read-yet'
-  const isUnsure = rows.some((row) => isNew(row) || (row.state === 'available' && !row.unknown && row.free === null))
+  const isUnsure = rows.some((row) => isNew(row) || (isStorageMeasured(row) && !row.unknown && row.free === null))
   const usage = isUnsure ? await readUsage(api, node) : new Map<string, Usage>()
   return rows.map((row) => ({
     storage: row.storage,
@@ -26,7 +26,7 @@ export async function readStoragesNow({ view, poller }: Sight, node: string, api
     content: row.content,
     shared: row.shared,
     ...(usage.get(row.storage) ?? { free: row.free, filled: usageRatio(row) }),
-    active: (row.state === 'available' && !hasStorageFailed(row)) || (isNew(row) && usage.has(row.storage)),
+    active: isStorageActive(row) || (isNew(row) && usage.has(row.storage)),
     kind: row.kind,
     ...(hasStorageFailed(row) && { hasFailed: true }),
   }))

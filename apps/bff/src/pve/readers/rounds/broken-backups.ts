@@ -1,6 +1,7 @@
 import type { StorageRow } from '@steward/contracts'
 import type { BrokenBackup } from '@steward/diagnostics'
 import type { ClusterState } from '@steward/cluster-state'
+import { isStorageActive } from '@steward/verdicts'
 import { hasPrivilegeAt } from '../../permissions/visibility.ts'
 import { NotReadableYetError } from '../reading-store.ts'
 import type { RoundContext, PollTarget } from '../scheduler/round.ts'
@@ -9,8 +10,7 @@ import type { RoundContext, PollTarget } from '../scheduler/round.ts'
 export function backupServers({ storages }: Pick<ClusterState, 'storages'>): Map<string, StorageRow | null> {
   const servers = new Map<string, StorageRow | null>()
   for (const row of storages.values())
-    if (row.kind === 'pbs' && !servers.get(row.storage))
-      servers.set(row.storage, row.state === 'available' ? row : null)
+    if (row.kind === 'pbs' && !servers.get(row.storage)) servers.set(row.storage, isStorageActive(row) ? row : null)
   return servers
 }
 

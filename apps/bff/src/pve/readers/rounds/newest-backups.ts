@@ -1,6 +1,7 @@
 import type { StorageRow } from '@steward/contracts'
 import { storageId, type NewestBackups } from '@steward/diagnostics'
 import type { ClusterState } from '@steward/cluster-state'
+import { isStorageActive } from '@steward/verdicts'
 import { toGuestBackups } from '../../lookups/backups.ts'
 import type { RoundContext, PollTarget } from '../scheduler/round.ts'
 import { listAllBackups } from './broken-backups.ts'
@@ -10,7 +11,7 @@ export function backupStorages({ storages }: Pick<ClusterState, 'storages'>): Ma
   const found = new Map<string, StorageRow | null>()
   for (const row of storages.values())
     if (row.content.includes('backup') && !found.get(storageId(row)))
-      found.set(storageId(row), row.state === 'available' && row.unknown === null ? row : null)
+      found.set(storageId(row), isStorageActive(row) && row.unknown === null ? row : null)
   return found
 }
 

@@ -1,6 +1,7 @@
 import type { StorageRow } from '@steward/contracts'
 import { isServiceDown, type PvestatdStatus } from '@steward/diagnostics'
 import { PveError } from '@steward/pve-client'
+import { isStorageMeasured } from '@steward/verdicts'
 import { clusterWideKey, recordReading } from '../reading-store.ts'
 import type { RoundResults } from '../round-results.ts'
 import { CallPausedError } from '../scheduler/hang-guard.ts'
@@ -141,7 +142,7 @@ const storageMs = 2000
  */
 async function hangingStorage(node: string, context: RoundContext): Promise<string | null> {
   const rows = [...context.clusterState.storages.values()].filter((row) => row.node === node)
-  const own = rows.find((row) => !row.shared && row.state === 'available')
+  const own = rows.find((row) => !row.shared && isStorageMeasured(row))
   const ownMs = own ? await tookMs({ node, storage: own.storage, answerMs: storageMs }, context) : 0
   if (typeof ownMs !== 'number') return null
   for (const { storage } of rows.filter((row) => row.shared)) {

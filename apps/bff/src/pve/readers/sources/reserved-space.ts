@@ -1,3 +1,4 @@
+import { isStorageMeasured } from '@steward/verdicts'
 import { forbiddenRetryMs } from '../scheduler/backoff.ts'
 import type { PollingRound, RoundContext } from '../scheduler/round.ts'
 import { readableNodes, pvestatdLastWroteAt } from './pvestatd.ts'
@@ -12,7 +13,7 @@ const wroteJustNow = (context: RoundContext) => (node: string) =>
 
 const storagesOn = (node: string, { clusterState }: RoundContext): string =>
   [...clusterState.storages.values()]
-    .flatMap((row) => (row.node === node && row.state === 'available' ? [row.storage] : []))
+    .flatMap((row) => (row.node === node && isStorageMeasured(row) ? [row.storage] : []))
     .toSorted()
     .join()
 

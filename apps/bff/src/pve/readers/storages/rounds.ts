@@ -1,5 +1,6 @@
 import type { StorageRow } from '@steward/contracts'
 import { storageId } from '@steward/diagnostics'
+import { isStorageMeasured } from '@steward/verdicts'
 import { forbiddenRetryMs } from '../scheduler/backoff.ts'
 import type { PollingRound, RoundContext } from '../scheduler/round.ts'
 import { pvestatdSilenceSec, readableNodes } from '../sources/pvestatd.ts'
@@ -49,7 +50,7 @@ export const quietStorageRound: PollingRound = {
   targets(context) {
     const rows = probeable(context)
       // `local` is on the node's root file system.
-      .filter(({ state, storage }) => state === 'available' && storage !== 'local')
+      .filter((row) => isStorageMeasured(row) && row.storage !== 'local')
       .toSorted((a, b) => Number(b.shared) - Number(a.shared) || (a.id < b.id ? -1 : 1))
     return [...Map.groupBy(rows, storageId).values()]
       .slice(0, maxProbed)

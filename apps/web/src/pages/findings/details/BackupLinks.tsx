@@ -1,5 +1,6 @@
 import type { FindingRow } from '@steward/contracts'
 import { useQueries } from '@tanstack/react-query'
+import { isStorageActive } from '@steward/verdicts'
 import { pveQuery } from '../../../api/index.ts'
 import { useClusterId, useGuests, useStorages } from '../../../cluster/index.ts'
 import { formatDateTime } from '../../../format/index.ts'
@@ -17,7 +18,7 @@ export function BackupLinks({ params: { name, archive, node, vmid } }: Pick<Find
   const isTaken = useGuests().rows.some((row) => row.vmid === vmid)
   const at = String(node)
   const storages = useStorages().rows.filter(
-    (row) => row.node === at && row.state === 'available' && row.content.includes('backup'),
+    (row) => row.node === at && isStorageActive(row) && row.content.includes('backup'),
   )
   const queries = useQueries({
     queries: storages.map(({ storage }) => ({

@@ -3,6 +3,7 @@ import { storageId } from '@steward/diagnostics'
 import { PveError, type CallReply } from '@steward/pve-client'
 import { parseBackupName } from '@steward/pve-format'
 import type { VmidReference, VmidReferences } from '@steward/runbooks'
+import { isStorageActive } from '@steward/verdicts'
 import { AppError } from '../../../../runtime/app-error.ts'
 import { clusterWideKey } from '../../../../pve/readers/reading-store.ts'
 import type { ReaderContext } from '../reader-context.ts'
@@ -40,7 +41,7 @@ function nullIfFailed(error: unknown): null {
   throw error
 }
 
-const isUsable = (row?: StorageRow): boolean => row?.state === 'available' && row.unknown === null
+const isUsable = (row?: StorageRow): boolean => row?.unknown === null && isStorageActive(row)
 
 async function readStorages(sources: ReferenceSources, vmid: number | undefined): Promise<VmidReferences[]> {
   const places = new Map<string, StorageRow>()

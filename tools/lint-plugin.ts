@@ -1,0 +1,5 @@
+import { layersRule } from './lint-layers.ts'
+import { storageStateRule } from './lint-storage-state.ts'
+
+// oxlint-disable-next-line import/no-default-export -- oxlint loads a plugin by its default export
+export default { meta: { name: 'steward' }, rules: { layers: layersRule, 'storage-state': storageStateRule } }
