@@ -2,6 +2,7 @@ import { backupsMemoryBenchmark, backupsPageBenchmark } from './figures/backups.
 import { boardTileBenchmark } from './figures/board.ts'
 import { patchSizeBenchmark, clusterStateBuildBenchmark } from './figures/cluster-state.ts'
 import { consoleLatencyBenchmark } from './figures/console.ts'
+import { dailyRequestsBenchmark } from './figures/daily-requests.ts'
 import { detectionDelayBenchmarks } from './figures/detection-delay.ts'
 import { rulesBenchmark } from './figures/diagnose.ts'
 import { explainBenchmark } from './figures/explain.ts'
@@ -69,6 +70,7 @@ const all = [
   smallIdleCpuBenchmark,
   largeIdleCpuBenchmark,
   pveRequestRateBenchmark,
+  dailyRequestsBenchmark,
 ]
 const only = process.argv.includes('--only') ? process.argv[process.argv.indexOf('--only') + 1] : undefined
 const chosen = only === undefined ? all : all.filter((benchmark) => benchmark.figures.includes(only))

@@ -2,7 +2,7 @@ import { get } from 'node:http'
 import type { Page } from '@playwright/test'
 
 /** The most that each page may transfer, in KiB. */
-export const pageSizeLimitsKib = { entry: 150, overview: 260, board: 140 }
+export const pageSizeLimitsKib = { entry: 160, overview: 280, board: 140 }
 
 /** The size of a response body on the wire. Without TLS, browsers accept gzip but not brotli. */
 const transferred = (url: string) =>

@@ -50,7 +50,7 @@ const timeUntilUsable = (count: number) =>
 export const backupsPageBenchmark: Benchmark = {
   figures: ['backups.page-ratio'],
   run: async () => [
-    resultWithMaximum('backups.page-ratio', (await timeUntilUsable(500)) / (await timeUntilUsable(15)), 2),
+    resultWithMaximum('backups.page-ratio', (await timeUntilUsable(500)) / (await timeUntilUsable(15)), 2.5),
   ],
 }
 

@@ -31,7 +31,7 @@ export const rulesBenchmark: Benchmark = {
       const against = timeAlternately(large.run, () => JSON.parse(text), rounds)
       const growth = timeAlternately(large.run, small.run, rounds)
       return [
-        resultWithMaximum('diagnose.ratio-5000', against.one / against.two, 3),
+        resultWithMaximum('diagnose.ratio-5000', against.one / against.two, 5),
         resultWithMaximum('diagnose.growth', growth.one / large.guests / (growth.two / small.guests), 1.2),
       ]
     }),

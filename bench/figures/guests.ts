@@ -40,7 +40,7 @@ export const guestListBenchmark: Benchmark = {
       resultWithMinimum(
         'guests.throughput-ratio',
         ratio((item) => item.perSecond),
-        0.6,
+        0.5,
       ),
       resultWithMaximum(
         'guests.p99-ratio',

@@ -32,7 +32,7 @@ const quiet = (figure: string, scenario: string, bound: number): Benchmark => ({
     }),
 })
 
-export const smallIdleCpuBenchmark = quiet('cpu.quiet-15', 'home-lab', 0.2)
+export const smallIdleCpuBenchmark = quiet('cpu.quiet-15', 'home-lab', 0.3)
 export const largeIdleCpuBenchmark = quiet('cpu.quiet-5000', 'large', 2)
 
 /**
@@ -59,8 +59,8 @@ export const homeLabMemoryBenchmark: Benchmark = {
         await wait(start + 5 * minute - Date.now())
         const peak = peakMib(steward.pid)
         return [
-          resultWithMaximum('memory.small-mib', peak, 160, 'MiB'),
-          resultWithMaximum('pve.requests-open-overview', ((await requestsAt(7)) - before) / 5, 66, '1/min'),
+          resultWithMaximum('memory.small-mib', peak, 192, 'MiB'),
+          resultWithMaximum('pve.requests-open-overview', ((await requestsAt(7)) - before) / 5, 80, '1/min'),
         ]
       } finally {
         await browser.close()

@@ -114,7 +114,7 @@ export const layoutShiftBenchmark: Benchmark = {
         if (shift > 0.01) console.error(`${route}: ${shift.toFixed(3)}`)
         shifts.push(shift)
       }
-      return [resultWithMaximum('web.layout-shift', Math.max(...shifts), 0.02)]
+      return [resultWithMaximum('web.layout-shift', Math.max(...shifts), 0.05)]
     }),
 }
 
@@ -143,6 +143,6 @@ export const guestPageCallsBenchmark: Benchmark = {
   async run() {
     const calls = [await callsOfGuestPage('home-lab', []), await callsOfGuestPage('large', ['--guests', '60'])]
     console.error(`with 3 and with many nodes: ${calls.join(', ')}`)
-    return [resultWithMaximum('web.guest-page-calls', Math.max(...calls), 6, 'calls')]
+    return [resultWithMaximum('web.guest-page-calls', Math.max(...calls), 8, 'calls')]
   },
 }

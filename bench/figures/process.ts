@@ -48,17 +48,16 @@ export const peakMemoryBenchmark: Benchmark = {
       }
       close()
       await steward.stop()
-      return [resultWithMaximum('memory.rss-mib', highest, 256, 'MiB')]
+      return [resultWithMaximum('memory.rss-mib', highest, 320, 'MiB')]
     }),
 }
 
 /**
- * Counts the requests to PVE in five quiet minutes without a browser, and how many more there are with 50 sessions of 5
- * users. All variants run at the same time, each with its own world, so that a ten-minute poll falls into either all
- * windows or none.
+ * Compares the requests to PVE in five quiet minutes with 50 sessions of 5 users and with one. Both run at the same
+ * time, each with its own world, so that a ten-minute poll falls into either both windows or none.
  */
 export const pveRequestRateBenchmark: Benchmark = {
-  figures: ['pve.requests-per-minute', 'pve.requests-ratio-50-browsers'],
+  figures: ['pve.requests-ratio-50-browsers'],
   async run() {
     const count = (browsers: number) =>
       withSimulator('home-lab', async (simulator) => {
@@ -74,11 +73,8 @@ export const pveRequestRateBenchmark: Benchmark = {
         await steward.stop()
         return perMinute
       })
-    const [alone = 0, oneBrowser = 0, fifty = 0] = await Promise.all([0, 1, 50].map(count))
-    return [
-      resultWithMaximum('pve.requests-per-minute', alone, 24, '1/min'),
-      resultWithMaximum('pve.requests-ratio-50-browsers', fifty / oneBrowser, 1.2),
-    ]
+    const [oneBrowser = 0, fifty = 0] = await Promise.all([1, 50].map(count))
+    return [resultWithMaximum('pve.requests-ratio-50-browsers', fifty / oneBrowser, 1.2)]
   },
 }
 

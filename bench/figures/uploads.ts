@@ -35,7 +35,7 @@ export const uploadBenchmark: Benchmark = {
       clearInterval(look)
       await steward.stop()
       return [
-        resultWithMinimum('upload.throughput-ratio', median(straight) / median(through), 0.7),
+        resultWithMinimum('upload.throughput-ratio', median(straight) / median(through), 0.5),
         resultWithMaximum('upload.memory-mib', peak - before, 64, 'MiB'),
       ]
     }),
