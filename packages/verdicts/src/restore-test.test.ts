@@ -12,3 +12,19 @@ test.each([
   ]
   expect(decidingTest(tests as never)?.result).toBe(result)
 })
+
+test.each(['skipped', 'unchecked'])('a later test that is %s does not hide a failure', (result) => {
+  const tests = [
+    { backupAt: 300, result },
+    { backupAt: 200, result: 'failed' },
+  ]
+  expect(decidingTest(tests as never)?.result).toBe('failed')
+})
+
+test('the latest test counts if it has failed, although a newer archive passed before', () => {
+  const tests = [
+    { backupAt: 100, result: 'failed' },
+    { backupAt: 200, result: 'proven' },
+  ]
+  expect(decidingTest(tests as never)?.result).toBe('failed')
+})

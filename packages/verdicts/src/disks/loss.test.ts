@@ -62,3 +62,54 @@ test.each([
   const nas = { ...web, vmid: 102, config: { ...web.config, ...more }, serves: ['nas'] }
   expect(forecastLoss(layout, ['A'], [{ ...web, backups: [onNas] }, nas]).guests[0]?.state).toBe(state)
 })
+
+const twoDisks = (options: string) => ({ ...web.config, scsi1: `fast:vm-101-disk-1,${options}` })
+
+test.each<[string, Partial<GuestData>, object]>([
+  ['two safe backups', { backups: [onNas, { ...onNas, takenAt: 12 }] }, { state: 'backup', takenAt: 12 }],
+  ['an older replica', { backups: [{ ...onNas, takenAt: 16 }], replica }, { state: 'backup' }],
+  ['a replica of one of two lost disks', { replica, config: twoDisks('replicate=0') }, { state: 'lost' }],
+  [
+    'a backup that cannot be traced',
+    { backups: [onSameDisk, { volid: 'gone:backup/a', takenAt: 5 }] },
+    { state: 'unknown' },
+  ],
+  ['one lost and one untraced disk', { config: { ...web.config, scsi1: 'gone:vm-101-disk-1' } }, { state: 'lost' }],
+  [
+    'only its EFI disk there',
+    { config: { scsi0: 'tank:vm-101-disk-0', efidisk0: 'fast:vm-101-disk-1' } },
+    { state: 'lost' },
+  ],
+])('what is left of a guest with %s', (_, more, expected) => {
+  expect(forecastLoss(layout, ['A'], [{ ...web, ...more }]).guests).toMatchObject([expected])
+})
+
+test.each<[string, Partial<GuestData>, string[]]>([
+  ['a disk outside the backup', { config: twoDisks('backup=0') }, ['lost']],
+  ['the same with a replica', { config: twoDisks('backup=0'), replica }, []],
+  [
+    'detached volumes',
+    { config: { unused0: 'fast:vm-101-disk-1', unused1: 'tank:vm-101-disk-2', unused2: 'gone:vm-101-disk-3' } },
+    ['lost', 'unknown'],
+  ],
+])('the files of %s', (_, more, fates) => {
+  expect(forecastLoss(layout, ['A'], [{ ...web, ...more }]).files.map(({ fate }) => fate)).toEqual(fates)
+})
+
+test.each([{ backups: [onSameDisk, onNas] }, { backups: [onSameDisk], mayHaveOtherBackups: true }])(
+  'not all backups are lost with %j',
+  (more) => {
+    expect(forecastLoss(layout, ['A'], [{ ...web, ...more }]).backups).toMatchObject([{ count: 1, areAll: false }])
+  },
+)
+
+test.each([
+  [null, 'unknown'],
+  [{ ...web.config, hostpci0: '01:00' }, 'unknown'],
+  [{ scsi0: 'tank:vm-101-disk-0' }, 'safe'],
+])('a storage that a guest with %j serves is %s', (config, fate) => {
+  expect(forecastLoss(layout, ['A'], [{ ...web, config, serves: ['nas'] }]).storages).toContainEqual({
+    id: 'nas',
+    fate,
+  })
+})
