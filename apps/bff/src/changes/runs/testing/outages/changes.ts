@@ -26,23 +26,25 @@ export async function drawGuestChange(lab: OutageLab, draw: SeededRandom): Promi
 const byId = <Row extends { id: string }>(rows: readonly Row[]): Row[] =>
   rows.toSorted((a, b) => (a.id < b.id ? -1 : 1))
 
-type NodeChange = (node: string, lab: OutageLab, draw: SeededRandom) => LabRequest | Promise<LabRequest>
+type DrawInput = (node: string, lab: OutageLab, draw: SeededRandom) => object | Promise<object>
 
-const nodeChanges: readonly NodeChange[] = [
-  (node) => ({ runbook: 'node-power', input: { node, command: 'reboot' } }),
-  (node) => ({ runbook: 'node-maintenance', input: { node, on: true } }),
-  (node, _, draw) => ({ runbook: 'node-update', input: { node, guests: draw.one(['migrate', 'shutdown']) } }),
-  (_node, _lab, draw) => ({ runbook: 'cluster-update', input: { guests: draw.one(['migrate', 'shutdown']) } }),
-  async (node, lab) => {
+const nodeChanges: Readonly<Record<string, DrawInput>> = {
+  'node-power': (node) => ({ node, command: 'reboot' }),
+  'node-maintenance': (node) => ({ node, on: true }),
+  'node-update': (node, _, draw) => ({ node, guests: draw.one(['migrate', 'shutdown']) }),
+  'cluster-update': (_node, _lab, draw) => ({ guests: draw.one(['migrate', 'shutdown']) }),
+  async 'network-apply'(node, lab) {
     await lab.simulator.event('network-stage', { node, iface: 'vmbr9', set: { type: 'bridge', autostart: 1 } })
-    return { runbook: 'network-apply', input: { node } }
+    return { node }
   },
-  async (node, lab) => {
+  async 'corosync-edit'(node, lab) {
     const { nodes } = await lab.truth()
-    const members = nodes.map(({ name, ip }) => ({ name, votes: name === node ? 2 : 1, links: { 0: ip } }))
-    return { runbook: 'corosync-edit', input: { members } }
+    return { members: nodes.map(({ name, ip }) => ({ name, votes: name === node ? 2 : 1, links: { 0: ip } })) }
   },
-]
+}
+
+/** The runbooks that are drawn here, besides those of `offers.ts`. */
+export const outageRunbookIds = ['node-empty', 'cluster-join', ...Object.keys(nodeChanges)]
 
 /**
  * Draws a change to a node. A reboot, an update, a change of the network or of corosync.conf, or a join, after what it
@@ -52,7 +54,10 @@ export async function drawNodeChange(lab: OutageLab, draw: SeededRandom): Promis
   const { nodes } = await lab.truth()
   // If the only other member dies, no cluster is left to repair.
   if (nodes.length > 2 && draw.chance(0.25)) return prepareJoin(lab, draw.one(nodes).name)
-  return firstPossible(lab, () => draw.one(nodeChanges)(draw.one(nodes).name, lab, draw))
+  return firstPossible(lab, async () => {
+    const [runbook, drawInput] = draw.one(Object.entries(nodeChanges))
+    return { runbook, input: await drawInput(draw.one(nodes).name, lab, draw) }
+  })
 }
 
 async function prepareJoin(lab: OutageLab, node: string): Promise<RunPlan> {

@@ -19,15 +19,23 @@ export type WorldSession = {
 
 type Signed = { transport: PveTransport; api: PveApi }
 
-export async function openRandomWorld(simulator: Simulator, { pve, user, world }: RandomWorld): Promise<WorldSession> {
+export async function openRandomWorld(
+  simulator: Simulator,
+  { pve, user, world }: RandomWorld,
+  longestSleepMs?: number,
+): Promise<WorldSession> {
   await simulator.ask('/world', { world, pve, speed: 200, name: 'random' })
-  return signInToWorld(simulator, user)
+  return signInToWorld(simulator, user, longestSleepMs)
 }
 
 /** Signs in to the world that the simulator plays. */
-export async function signInToWorld(simulator: Simulator, user: string): Promise<WorldSession> {
+export async function signInToWorld(
+  simulator: Simulator,
+  user: string,
+  longestSleepMs?: number,
+): Promise<WorldSession> {
   const { nodes, readingToken } = await simulator.ask<Simulator>('/state')
-  const clock: Clock = simulatorDrivenClock(simulator)
+  const clock: Clock = simulatorDrivenClock(simulator, longestSleepMs)
   const open = () => createTransport({ endpoints: nodes, now: () => clock.now() })
   const reading = open()
   const reader: Signed = { transport: reading, api: createApi(reading, { kind: 'token', token: readingToken }) }

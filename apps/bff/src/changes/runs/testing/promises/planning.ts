@@ -1,4 +1,12 @@
-import { findRunbook, makePlan, nullIfUnreadable, ReadRefused, reportSpace, type BuiltPlan } from '@steward/runbooks'
+import {
+  findRunbook,
+  makePlan,
+  nullIfUnreadable,
+  ReadRefused,
+  reportSpace,
+  type BuiltPlan,
+  type PveReader,
+} from '@steward/runbooks'
 import { openCase } from '../harness-rig.ts'
 import type { SimulatorState } from './broken-promises.ts'
 import type { TestContext } from './context.ts'
@@ -23,7 +31,7 @@ export async function readWorldFor(runbook: string, { rig, rows }: TestContext, 
   const world = worldOf(rows, truth)
   if (runbook.startsWith('disk-')) return { ...world, disks: await readDisks({ rig, rows }) }
   if (runbook !== 'free-space') return world
-  const { pve } = await openCase(rig, anyCase)
+  const pve = await readerOf({ rig })
   const space = []
   for (const { node, storage } of new Map(rows.storages.map((row) => [row.storage, row])).values()) {
     const report = await reportSpace(pve, { node, storage }, async () => []).catch(nullIfUnreadable)
@@ -33,7 +41,7 @@ export async function readWorldFor(runbook: string, { rig, rows }: TestContext, 
 }
 
 async function readDisks({ rig, rows }: Pick<TestContext, 'rig' | 'rows'>): Promise<NonNullable<World['disks']>> {
-  const { pve } = await openCase(rig, anyCase)
+  const pve = await readerOf({ rig })
   const disks = []
   for (const { name: node } of rows.nodes)
     for (const { serial } of (await pve.get('/nodes/{node}/disks/list', { node }).catch(nullIfUnreadable)) ?? [])
@@ -42,3 +50,6 @@ async function readDisks({ rig, rows }: Pick<TestContext, 'rig' | 'rows'>): Prom
 }
 
 const anyCase = { runbook: 'guest-power', input: { vmid: 101, action: 'start' }, scenario: '' }
+
+export const readerOf = async ({ rig }: Pick<TestContext, 'rig'>): Promise<PveReader> =>
+  (await openCase(rig, anyCase)).pve
