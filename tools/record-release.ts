@@ -70,7 +70,8 @@ const record = {
   answers,
   files,
 }
-const target = join(import.meta.dirname, '../apps/bff/src/testing/compatibility/releases', `${name}.json.gz`)
+const { version } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'))
+const target = join(import.meta.dirname, '../apps/bff/src/testing/compatibility/releases', `${version}-${name}.json.gz`)
 writeFileSync(target, gzipSync(JSON.stringify(record), { level: 9 }))
 rmSync(dataDir, { recursive: true, force: true })
 console.log(`${target}: ${statSync(target).size} bytes`)

@@ -72,8 +72,8 @@ jobs:
       - run: npx -y pnpm@12 install --frozen-lockfile
       - run: npx -y pnpm@12 package:check
       - name: Update from the previous release, and roll back
-        # Version 0.6.0 has no tag.
-        run: npx -y pnpm@12 update:check "$(git describe --tags --abbrev=0 --match 'v*' HEAD^ || echo 2dd7c124)"
+        # Version 0.13.0 has no tag.
+        run: npx -y pnpm@12 update:check "$(git describe --tags --abbrev=0 --match 'v*' HEAD^ || echo c3a36022a)"
 
   image:
     needs: [check, packages, installation]
