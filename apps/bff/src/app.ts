@@ -92,6 +92,11 @@ function periodicJobsOf(services: Services): PeriodicJob[] {
     { everyMs: second, quietMs: idleIntervalMs, work: () => notifications.notifier.round() },
     { everyMs: second, quietMs: idleIntervalMs, work: () => notifications.pveMessages.settle() },
     { everyMs: second, quietMs: idleIntervalMs, work: () => access.round() },
+    {
+      everyMs: second,
+      quietMs: idleIntervalMs,
+      work: () => Promise.all(registry.all().map((cluster) => services.accounts.checkIfDue(cluster))),
+    },
     { everyMs: second, quietMs: idleIntervalMs, work: () => Promise.all(registry.all().map(learn)) },
     { everyMs: 4 * second, quietMs: idleIntervalMs, work: () => runs.wake() },
     {

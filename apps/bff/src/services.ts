@@ -59,7 +59,7 @@ import { settingsChangedByRun } from './pve/versions/related.ts'
 import { createPageMonitor } from './pve/web-pages/monitor.ts'
 import { type Clock } from './runtime/clock.ts'
 import type { Log } from './runtime/log.ts'
-import { createPermissionRefresher } from './users/access/permission-refresher.ts'
+import { createAccessServices } from './users/access/services.ts'
 import { createBoardDeviceService, type BoardDeviceService } from './users/boards/devices.ts'
 import { createBoardServices } from './changes/boards/services.ts'
 import { createBoardTokens } from './users/boards/tokens.ts'
@@ -166,6 +166,7 @@ export async function createServices(deps: AppDeps) {
     },
     registry: () => registry,
     boardTokens: () => boardTokens,
+    accessChanges: () => accessServices.accessChanges,
     checkRollback: () => ownData.checkRollback(),
   })
   const freezes = freezeStore(database)
@@ -254,6 +255,18 @@ export async function createServices(deps: AppDeps) {
     },
   })
   const signIn = createSignInService({ clock, registry, sessions, log })
+  const scripts = createScriptTokens(clock)
+  const accessServices = createAccessServices({
+    ...deps,
+    note,
+    registry,
+    hub,
+    sessions,
+    consoles,
+    signIn,
+    scripts,
+    onEnded: runs.onAccessEnded,
+  })
   const demo: Demo | null =
     config.demoControlUrl === null
       ? null
@@ -281,7 +294,6 @@ export async function createServices(deps: AppDeps) {
   )
   const jar = cookies(certificate !== null || config.trustedProxy.length > 0)
   const { privateHosts } = config
-  const scripts = createScriptTokens(clock)
   followRuns({ log, runs, registry, service, channel, versionKeeper })
   return {
     ...deps,
@@ -295,7 +307,7 @@ export async function createServices(deps: AppDeps) {
       tokens: boardTokens,
       pages,
     }),
-    access: createPermissionRefresher({ clock, log, registry, hub, sessions }),
+    ...accessServices,
     audit,
     backupHistory,
     backupRecorder: createBackupRecorder({

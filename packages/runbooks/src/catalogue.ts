@@ -5,7 +5,7 @@ export { permissionCreate, permissionEdit, permissionRemove } from './access/per
 export { poolMembers } from './access/pool-members.ts'
 export { readingAccess } from './access/reading-access.ts'
 export { guestShare } from './access/share.ts'
-export { userPassword, userUnlock } from './access/sign-in.ts'
+export { userPassword, userSignOut, userUnlock } from './access/sign-in.ts'
 export { tokenCreate, tokenEdit, tokenRegenerate, tokenRemove } from './access/token.ts'
 export { userCreate, userEdit, userRemove } from './access/user.ts'
 export { backupNote, backupProtect } from './backup-file/attributes.ts'

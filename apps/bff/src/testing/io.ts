@@ -22,7 +22,11 @@ function end(io: unknown) {
 
 const field = (message: unknown, name: string): unknown => Reflect.get(Object(message), name)
 
-subscribe('undici:request:create', (message) => begin(field(message, 'request')))
+subscribe('undici:request:create', (message) => {
+  const request = field(message, 'request')
+  // A console stays open while nothing happens.
+  if (!field(request, 'upgrade')) begin(request)
+})
 subscribe('undici:request:trailers', (message) => end(field(message, 'request')))
 subscribe('undici:request:error', (message) => end(field(message, 'request')))
 // SSH, MQTT and mail use one connection for each exchange.

@@ -204,6 +204,7 @@ export type RunbookInputs = {
   'user-edit': { userid: string; enable?: boolean | undefined; groups?: ReadonlyArray<string> | null | undefined; expire?: number | null | undefined; firstname?: string | null | undefined; lastname?: string | null | undefined; email?: string | null | undefined; comment?: string | null | undefined }
   'user-password': { userid: string; password: string | { secret: string; id: string }; ownPassword?: string | { secret: string; id: string } | undefined }
   'user-remove': { userid: string }
+  'user-sign-out': { userid: string }
   'user-unlock': { userid: string }
   'vm-create': { system?: "linux" | "windows" | "other" | undefined; node: string; from?: "iso" | "url" | "nothing" | undefined; source?: string | undefined; url?: string | undefined; checksum?: string | undefined; iso?: string | undefined; drivers?: string | undefined; name: string; newid?: number | undefined; cores?: number | undefined; memory?: number | undefined; storage: string; gib: number; bridge: string; firmware?: "bios" | "uefi" | "secure-boot" | undefined; kvm?: boolean | undefined; start?: boolean | undefined }
   'zfs-clear-errors': { node: string; pool: string }

@@ -36,6 +36,23 @@ test.each([
   const step = await plannedStep('user-password', 'password', office({ userid: mia, password, ownPassword: password }))
   expect(step.explainFailure?.({ outcome: 'failed', words, warnings: 0 })?.key).toBe(key)
 })
+testChecks('user-sign-out', office({ userid: mia }), [
+  ['it is the user’s own account', { input: { userid: 'lena@pve' } }, 'access.sign-out-own'],
+])
+test.each([
+  ['user-sign-out', {}],
+  ['user-password', { password, ownPassword: password }],
+  ['user-edit', { enable: false }],
+] as const)('%s names the scheduled and running changes of that account', async (id, input) => {
+  const dependents = [mia, 'root@pam'].flatMap((holder) =>
+    (['change', 'run'] as const).map((kind) => ({ kind, id: holder, holder, params: { name: 'R-1' } })),
+  )
+  const { plan } = await planIn(id, { ...office({ userid: mia, ...input }), 'access.dependents': dependents })
+  expect(plan.checks.filter(({ level }) => level === 'warning')).toMatchObject([
+    { id: `change-${mia}` },
+    { id: `run-${mia}`, advisory: true },
+  ])
+})
 testChecks('api-token-regenerate', office({ id: 'mia@pve!app' }), [
   ['PVE is too old', { 'GET /version': { release: '8.4' } }, 'access.cannot-regenerate'],
 ])

@@ -1,4 +1,5 @@
 import * as z from 'zod'
+import type { RunCheck } from '@steward/contracts'
 import { pveshAct } from '../acts.ts'
 import { defineRunbook, noImpact } from '../define-runbook.ts'
 import { secret } from '../form/fields.ts'
@@ -10,10 +11,26 @@ import { existingUser, newPassword } from './fields.ts'
 import { isToken, realmOf, rootUser } from './model/config.ts'
 import { readLockedUsers } from './model/read.ts'
 import { modifyPermission, realmPermission, userResource } from './user.ts'
+import { upgradeWithDefaults } from '../stored-readings.ts'
+import type { AccessDependent, PveReader } from '../pve-reader.ts'
+import { stopChecks } from './guard/lock-out.ts'
 
 const subject = ({ userid }: { userid: string }) => subjectOfEntry(userResource, userid)
 const userChecks = (readings: EntryReadings) =>
   listChecks(quorateCheck(readings), !readings.entry && missingEntryCheck(userResource, readings.id))
+
+type SessionReadings = EntryReadings & { actor: string; dependents: AccessDependent[] }
+
+/** The user's tokens are left out, because they stay valid. */
+const readSessionOwner = async ({ userid }: { userid: string }, pve: PveReader): Promise<SessionReadings> => ({
+  ...(await readResource(userResource, userid, pve)),
+  actor: pve.user,
+  dependents: (await pve.access.dependents()).filter(({ holder }) => holder === userid),
+})
+
+/** Advisory, so that a user cannot hold back their own scheduled sign-out by scheduling a change. */
+const signOutChecks = ({ dependents }: SessionReadings): RunCheck[] =>
+  dependents.flatMap(stopChecks).map((check) => ({ ...check, advisory: true }))
 
 const PasswordInput = z.object({
   userid: existingUser(),
@@ -21,12 +38,13 @@ const PasswordInput = z.object({
   ownPassword: secret({ label: 'access.own-password', help: 'access.own-password-help', max: 64 }).optional(),
 })
 
-export const userPassword = defineRunbook<z.infer<typeof PasswordInput>, EntryReadings & { actor: string }>({
+export const userPassword = defineRunbook<z.infer<typeof PasswordInput>, SessionReadings>({
   id: 'user-password',
   input: PasswordInput,
   form: { title: 'access.password-form' },
   subject,
-  read: async ({ userid }, pve) => ({ ...(await readResource(userResource, userid, pve)), actor: pve.user }),
+  read: readSessionOwner,
+  stored: upgradeWithDefaults(2, { dependents: [] }),
   title: ({ userid }) => say('access.password-title', { id: userid }),
   checks({ userid, ownPassword }, readings) {
     const { actor } = readings
@@ -40,7 +58,9 @@ export const userPassword = defineRunbook<z.infer<typeof PasswordInput>, EntryRe
           ? warn('pam', say('access.pam-password'))
           : block('pam', say('access.pam-by-root'))),
       actor !== rootUser && !ownPassword && block('own-password', say('access.own-password-needed')),
-      actor === userid && warn('own', say('access.password-is-own')),
+      actor === userid
+        ? warn('own', say('access.password-is-own'))
+        : [ok('sessions', say('access.signs-out', { id: userid })), ...signOutChecks(readings)],
     )
   },
   steps: ({ userid, password, ownPassword }) => [
@@ -69,6 +89,36 @@ export const userPassword = defineRunbook<z.infer<typeof PasswordInput>, EntryRe
   permissions: [
     ({ userid }, { actor, entry }) => (actor === userid ? [] : [modifyPermission(entry), realmPermission(userid)]),
   ],
+})
+
+export const userSignOut = defineRunbook<{ userid: string }, SessionReadings>({
+  id: 'user-sign-out',
+  input: z.object({ userid: existingUser() }).describe('End all sessions and consoles of a user in Steward'),
+  subject,
+  read: readSessionOwner,
+  title: ({ userid }) => say('access.sign-out-title', { id: userid }),
+  checks: ({ userid }, readings) =>
+    listChecks(
+      !readings.entry && missingEntryCheck(userResource, userid),
+      readings.actor === userid && block('own', say('access.sign-out-own')),
+      signOutChecks(readings),
+    ),
+  steps: ({ userid }) => [
+    {
+      id: 'sign-out',
+      title: say('access.sign-out-title', { id: userid }),
+      // Sessions are Steward's own, and PVE cannot revoke a ticket.
+      act: null,
+      isNeeded: async (pve) => (await pve.access.countSessions(userid)) > 0,
+      async verify(pve) {
+        await pve.access.endSessions(userid)
+        return (await pve.access.countSessions(userid)) === 0 ? null : say('access.still-signed-in', { id: userid })
+      },
+      undo: 'nothing-to-undo',
+    },
+  ],
+  impact: () => ({ ...noImpact, says: say('access.sign-out-impact') }),
+  permissions: [{ privilege: 'User.Modify' }, (_, { entry }) => [modifyPermission(entry)]],
 })
 
 export const userUnlock = defineRunbook<{ userid: string }, EntryReadings & { isLocked: boolean }>({

@@ -43,6 +43,7 @@ function actionsOf(
   userid: string,
   obstacle: 'disabled' | 'expired' | 'locked' | null,
   unshare: readonly ResourceAction[],
+  canSignOut: boolean,
 ): ResourceAction[] {
   const isRoot = userid === rootUser
   return [
@@ -53,6 +54,7 @@ function actionsOf(
     !isRoot && editAction('permission-create', { holder: userid }, 'access.permission-add'),
     editAction('api-token-create', { userid }, 'access.token-add'),
     ['pve', 'pam'].includes(realmOf(userid)) && editAction('user-password', { userid }, 'access.password-form'),
+    canSignOut && rowAction('access.verb-sign-out', 'user-sign-out', { userid }),
     obstacle !== 'disabled' && rowAction('access.verb-disable', 'user-edit', { userid, enable: false }),
     !isRoot && rowAction('resource.verb-remove', 'user-remove', { userid }),
   ].flatMap((action) => action || [])
@@ -102,7 +104,12 @@ export const userListView: ListView = {
         : isOwnHolder(id)
           ? null
           : signIn,
-      actions: actionsOf(id, obstacle, unshareActions(id, config, context)),
+      actions: actionsOf(
+        id,
+        obstacle,
+        unshareActions(id, config, context),
+        until >= context.now() && id !== context.user && !isOwnHolder(id),
+      ),
     }
   },
 }

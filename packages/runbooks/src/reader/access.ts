@@ -1,6 +1,6 @@
 /** A part of Steward that works with a user's or token's permissions. */
 export type AccessDependent = {
-  kind: 'reader' | 'schedule' | 'change' | 'board' | 'restore-tests'
+  kind: 'reader' | 'schedule' | 'change' | 'run' | 'board' | 'restore-tests'
   id: string
   holder: string
   /** The user on whose behalf the holder acts. */
@@ -15,6 +15,10 @@ export type AccessDependent = {
 
 export type AccessReader = {
   dependents(): Promise<readonly AccessDependent[]>
+  /** A user's sessions in Steward. Only for steps. */
+  countSessions(user: string): Promise<number>
+  /** Changes nothing in PVE. Only for steps. */
+  endSessions(user: string): Promise<void>
   /** The guests that the user may see, from the last poll. */
   guests(): Promise<readonly { vmid: number; name: string | null }[]>
 }

@@ -71,7 +71,7 @@ export type Resource<Context = unknown, Path extends EntryPath = EntryPath> = Pv
 }
 
 /** What the user may see of the last poll, and PVE's API. Equal calls for one list are sent once. */
-export type ListContext = Pick<PveReader, 'get' | 'may' | 'now'> & {
+export type ListContext = Pick<PveReader, 'get' | 'may' | 'now' | 'user'> & {
   guests: readonly GuestRow[]
   nodes: readonly NodeRow[]
   failover(): FailoverFacts

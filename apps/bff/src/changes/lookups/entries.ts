@@ -26,6 +26,7 @@ export function listContextOf(actor: Actor, clock: Clock, scope?: string): ListC
   }
   return {
     get,
+    user: actor.user,
     may: (path, privilege) => hasPrivilege(actor, { path, privilege }),
     now: () => unixSeconds(clock),
     scope,

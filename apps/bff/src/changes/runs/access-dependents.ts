@@ -1,5 +1,5 @@
 import type { ScheduleAction } from '@steward/contracts'
-import type { AccessDependent } from '@steward/runbooks'
+import type { RunRecord, AccessDependent } from '@steward/runbooks'
 import type { Schedule } from '../../data/store/tables/schedules.ts'
 import type { Cluster } from '../../pve/clusters/cluster.ts'
 import { hasPrivilegeAt } from '../../pve/permissions/visibility.ts'
@@ -8,7 +8,12 @@ import type { RestoreTestToken } from '../restore-tests/token.ts'
 import { targetOf } from '../schedules/guests.ts'
 
 export type DependentsOf = (cluster: Cluster, user: string) => Promise<AccessDependent[]>
-type Deps = { schedules: () => readonly Schedule[]; boardTokens: () => BoardTokens; testToken: RestoreTestToken }
+type Deps = {
+  schedules: () => readonly Schedule[]
+  runs: () => readonly RunRecord[]
+  boardTokens: () => BoardTokens
+  testToken: RestoreTestToken
+}
 
 /** A message cannot contain another, so these are passed as parameters in both languages. */
 const actionNames: Record<ScheduleAction['kind'], readonly [en: string, zh: string]> = {
@@ -50,7 +55,7 @@ function toDependent(
 
 /** Lists what in Steward relies on a user or token of PVE. Only administrators learn what the others' are about. */
 export const createDependentsOf =
-  ({ schedules, boardTokens, testToken }: Deps): DependentsOf =>
+  ({ schedules, runs, boardTokens, testToken }: Deps): DependentsOf =>
   async (cluster, user) => {
     const { id, token } = cluster.record
     const isAdmin = hasPrivilegeAt(cluster.userAccess.get(user)?.permissions ?? {}, '/', 'Sys.Modify')
@@ -63,6 +68,14 @@ export const createDependentsOf =
       ...schedules().flatMap((schedule) =>
         schedule.cluster === id ? toDependent(schedule, cluster, isAdmin || schedule.recurring?.owner === user) : [],
       ),
+      ...runs()
+        .filter((run) => run.cluster === id && run.parent === null && run.user !== user)
+        .map((run): AccessDependent => ({
+          kind: 'run',
+          id: String(run.id),
+          holder: run.user,
+          params: { name: `R-${run.id}` },
+        })),
     ]
   }
 

@@ -44,6 +44,8 @@ import { createScheduler, type Scheduler } from './schedule/scheduler.ts'
 import { createStartCheck } from './schedule/start-check.ts'
 import { createRunSecrets } from './secrets.ts'
 import { createRunService } from './service.ts'
+import type { AccessChanges } from '../../users/access/access-changes.ts'
+import type { Account, RevocationReason } from '../../users/access/revocation.ts'
 
 type Deps = {
   clock: Clock
@@ -61,6 +63,7 @@ type Deps = {
   /** The registry is passed as a function, because it is created after the runs. */
   registry: () => ClusterRegistry
   boardTokens: () => BoardTokens
+  accessChanges: () => AccessChanges
   /** Looks for a rollback of Steward's own guest. Returns false while it is too early to tell. */
   checkRollback: () => Promise<boolean>
 }
@@ -88,7 +91,12 @@ export async function createRuns(deps: Deps) {
     liveRun: (id): RunRecord | null => executor.live(id),
   })
   const guestUpdatesOf = createSourcesOf(updateRecords, deps.isDemo)
-  const dependentsOf = createDependentsOf({ schedules: () => scheduler.all(), boardTokens, testToken })
+  const dependentsOf = createDependentsOf({
+    schedules: () => scheduler.all(),
+    runs: (): RunRecord[] => executor.all(),
+    boardTokens,
+    testToken,
+  })
   const newSecrets = createNewSecrets(clock)
   const makePlan = createPlanner({
     dependentsOf,
@@ -119,6 +127,8 @@ export async function createRuns(deps: Deps) {
     guestUpdatesOf,
     dependentsOf,
     newSecrets,
+    sessions,
+    accessChanges: deps.accessChanges,
     authOf: credentials.authOf,
     releaseSignIn: (run) => sessions.release(run),
     startChild: (parent, child, shared) =>
@@ -238,6 +248,11 @@ export async function createRuns(deps: Deps) {
     /** Checks waiting runs and schedules again: their time may have come, a user signed in, or PVE be back. */
     wake() {
       executor.wake()
+      scheduler.wake()
+    },
+    onAccessEnded: ({ user }: Account, reason: RevocationReason) => {
+      // Other users may have entered root's password for their runs.
+      if (user === 'root@pam' && reason === 'new-password') roots.clear()
       scheduler.wake()
     },
     renewRootTickets: () =>

@@ -26,6 +26,7 @@ import { createRefusalRecorder } from './refusals.ts'
 import { installReplyTexts } from './reply-texts.ts'
 import { installTokenScope } from './token-scope.ts'
 import { installUserRateLimit } from './user-rate-limit.ts'
+import type { AccountMonitor } from '../../users/access/account-monitor.ts'
 
 type Deps = {
   config: Config
@@ -36,6 +37,7 @@ type Deps = {
   requestAuth: RequestAuth
   registry: ClusterRegistry
   access: PermissionRefresher
+  accounts: AccountMonitor
   ownAddresses: OwnAddresses
   ownData: Pick<OwnDataServices, 'disk'>
 }
@@ -45,7 +47,7 @@ type Deps = {
  * permissions.
  */
 export async function installPlugins(app: FastifyInstance, deps: Deps): Promise<void> {
-  const { config, clock, certificate, requestAuth, registry, access, ownAddresses } = deps
+  const { config, clock, certificate, requestAuth, ownAddresses } = deps
   installErrorHandler(app, createRefusalRecorder(deps), config.dataDir)
   await app.register(cookie)
   await app.register(rateLimit, {
@@ -66,5 +68,5 @@ export async function installPlugins(app: FastifyInstance, deps: Deps): Promise<
   installDepthLimit(app)
   installUserRateLimit(app, { requestAuth, clock })
   installBaseUrlRecorder(app, { requestAuth, ownAddresses, addressOf: baseUrlWithPath(config.path) })
-  installPermissionRefresh(app, { requestAuth, registry, access })
+  installPermissionRefresh(app, deps)
 }

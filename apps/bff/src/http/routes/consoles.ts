@@ -11,9 +11,16 @@ type Deps = { requestAuth: RequestAuth; consoles: ConsoleProxy }
 export function consoleHandlers({ requestAuth, consoles }: Deps): Pick<Handlers, 'openConsole'> {
   return {
     openConsole({ params, body }, { request }) {
-      const { cluster, auth } = requestAuth.ticket(request, params.cluster)
+      const { cluster, user, auth } = requestAuth.ticket(request, params.cluster)
       const session = requestAuth.require(request).idHash
-      const requested = { api: cluster.api(auth), session, isText: body.mode === 'text', serial: body.serial }
+      const requested = {
+        api: cluster.api(auth),
+        session,
+        cluster: params.cluster,
+        user,
+        isText: body.mode === 'text',
+        serial: body.serial,
+      }
       if (body.node !== undefined) return consoles.open({ ...requested, subject: { kind: 'node', node: body.node } })
       const { clusterView } = requestAuth.clusterView(request, params.cluster)
       const guest = clusterView.view.rows('guests').find(({ vmid }) => vmid === body.vmid)

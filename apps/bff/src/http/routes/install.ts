@@ -70,6 +70,7 @@ import { templateHandlers } from './templates.ts'
 import { installUploadRoute, uploadHandlers } from './uploads.ts'
 import { versionHandlers } from './versions.ts'
 import { worldFileHandlers } from './world-file.ts'
+import type { Revocation } from '../../users/access/revocation.ts'
 
 type Parts = {
   config: Config
@@ -81,6 +82,7 @@ type Parts = {
   cookies: Cookies
   registry: ClusterRegistry
   sessions: Sessions
+  revocation: Revocation
   signIn: SignInService
   door: SetupGate
   terminal: ReadOnlyAccessCode

@@ -19,6 +19,7 @@ import type { Cookies } from '../plugins/cookies.ts'
 import type { RequestAuth } from './auth.ts'
 import { readOpenIdAnswer } from './openid.ts'
 import type { HandlerContext, Handlers } from './register-handlers.ts'
+import type { Revocation } from '../../users/access/revocation.ts'
 
 type Deps = {
   config: Pick<Config, 'setupNode'>
@@ -26,6 +27,7 @@ type Deps = {
   openSession: SessionOpener
   registry: ClusterRegistry
   sessions: Sessions
+  revocation: Revocation
   signIn: SignInService
   openId: OpenIdService
   addressOf: BaseUrlOf
@@ -120,7 +122,7 @@ export function sessionHandlers(deps: Deps): Pick<Handlers, Names> {
     },
     async signOutEverywhere(_args, { request, reply }) {
       const session = requestAuth.require(request)
-      for (const holder of session.holders.values()) await sessions.endAllOf(holder.cluster, holder.user)
+      for (const holder of session.holders.values()) await deps.revocation.endAccess(holder, 'signed-out')
       await sessions.end(session)
       cookies.clearSession(reply)
       return { ok: true }

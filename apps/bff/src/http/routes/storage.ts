@@ -16,6 +16,7 @@ import type { Clock } from '../../runtime/clock.ts'
 import { TooManyAttempts } from '../../runtime/app-error.ts'
 import { actorOf, credentialsOf, type RequestAuth } from './auth.ts'
 import type { Handlers } from './register-handlers.ts'
+import type { Revocation } from '../../users/access/revocation.ts'
 
 type Deps = { requestAuth: RequestAuth; clock: Clock; audit: AuditLog }
 type Names = 'readSpace' | 'readDisks' | 'refreshDiskHealth' | 'scanStorage' | 'createBackupKey' | 'listBackupFiles'
@@ -58,7 +59,10 @@ export const storageHandlers = ({
 const maxDownloads = { perUser: 2, inAll: 4 }
 
 /** Registers the download of a file from a backup, which is streamed and never stored here. */
-export function installBackupFileRoute(app: FastifyInstance, { requestAuth, clock, audit }: Deps) {
+export function installBackupFileRoute(
+  app: FastifyInstance,
+  { requestAuth, clock, audit, revocation }: Deps & { revocation: Revocation },
+) {
   const auditor = createSettingsAuditor({ clock, audit })
   type Args = HandlerArgs<'downloadBackupFile'>
   const { params, query: querystring } = contract.downloadBackupFile
@@ -78,6 +82,7 @@ export function installBackupFileRoute(app: FastifyInstance, { requestAuth, cloc
       const download = { user }
       const ending = new AbortController()
       active.add(download)
+      revocation.trackTransfer({ cluster: cluster.record.id, user }, reply.raw)
       reply.raw.once('close', () => {
         active.delete(download)
         ending.abort()

@@ -4,9 +4,10 @@ import type { FastifyInstance } from 'fastify'
 import type { UploadService } from '../../changes/uploads/uploads.ts'
 import { signedInActor, type RequestAuth } from './auth.ts'
 import type { Handlers } from './register-handlers.ts'
+import type { Revocation } from '../../users/access/revocation.ts'
 
 type Names = 'announceUpload' | 'readUpload' | 'cancelUpload'
-type Deps = { requestAuth: RequestAuth; uploads: UploadService }
+type Deps = { requestAuth: RequestAuth; uploads: UploadService; revocation: Revocation }
 
 export const uploadHandlers = (deps: Deps): Pick<Handlers, Names> => ({
   announceUpload: ({ params, body }, { request }) =>
@@ -25,9 +26,11 @@ export async function installUploadRoute(app: FastifyInstance, deps: Deps) {
     scope.put<{ Params: { cluster: string; upload: string } }>(
       routes.sendFile.path,
       { schema: { params: contract.sendFile.params } },
-      (request) => {
+      (request, reply) => {
         const { cluster, upload } = request.params
-        return deps.uploads.receive(signedInActor(deps.requestAuth, request, cluster), upload, request.raw)
+        const actor = signedInActor(deps.requestAuth, request, cluster)
+        deps.revocation.trackTransfer({ cluster, user: actor.user }, reply.raw)
+        return deps.uploads.receive(actor, upload, request.raw)
       },
     )
   })

@@ -6,7 +6,14 @@ import { accessFilterOf, type AccessFilter, type PermissionMap } from '../permis
  * The session's user in one cluster. Without `auth` only the name is known: the ticket has expired or was lost in a
  * restart.
  */
-export type ClusterSignIn = { cluster: string; user: string; auth: TicketAuth | null; ticketAtMs: number }
+export type ClusterSignIn = {
+  cluster: string
+  user: string
+  auth: TicketAuth | null
+  ticketAtMs: number
+  /** When the user last proved to know the password, by PVE's clock. Unlike a ticket's time, no renewal changes it. */
+  signedInAt?: number | undefined
+}
 
 /** One user's permissions in a cluster, as PVE reported them at `readAtMs`. */
 export type UserAccess = {

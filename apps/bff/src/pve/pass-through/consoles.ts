@@ -14,10 +14,10 @@ const normalClosure = 1000
 const unsentBytes = 32 * 1024 * 1024
 
 export type ConsoleSubject = { node: string } & ({ kind: 'qemu' | 'lxc'; vmid: number } | { kind: 'node' })
-type RequestOptions = {
+type ConsoleOwner = { session: string; cluster: string; user: string; subject: ConsoleSubject }
+export type OpenConsole = ConsoleOwner & { end: () => void }
+type RequestOptions = ConsoleOwner & {
   api: PveApi
-  session: string
-  subject: ConsoleSubject
   isText: boolean
   serial?: SerialPort | undefined
 }
@@ -26,13 +26,14 @@ export type ConsoleProxy = {
   open(request: RequestOptions): Promise<ConsoleReply>
   /** Connects the browser to a console that was opened, and forwards the data of both sides. */
   connect(id: string, session: string, browser: WebSocket): void
+  /** The connected consoles, and those that wait for their browser. */
+  all(): OpenConsole[]
   endSession(session: string): void
   endAll(): void
 }
 
-type Offered = {
+type Offered = ConsoleOwner & {
   api: PveApi
-  session: string
   via: string
   path: string
   port: number
@@ -42,23 +43,24 @@ type Offered = {
   untilMs: number
 }
 
+const ofSession = (consoles: OpenConsole[], session: string) => consoles.filter((open) => open.session === session)
+
 /** Proxies guest consoles and node shells, opened with the user's own ticket. Steward does not inspect the traffic. */
 export function createConsoleProxy(clock: Clock): ConsoleProxy {
   const offered = new Map<string, Offered>()
-  /** Functions that close both sides, by session. */
-  const shown = new Map<string, Set<() => void>>()
-
-  const close = (session: string) => {
-    for (const end of shown.get(session) ?? []) end()
-    shown.delete(session)
-  }
+  const connected = new Set<OpenConsole>()
+  const all = (): OpenConsole[] => [
+    ...connected,
+    ...[...offered].flatMap(([id, offer]) =>
+      offer.untilMs < clock.monotonic() ? [] : { ...offer, end: () => void offered.delete(id) },
+    ),
+  ]
 
   return {
     async open(request) {
-      const { api, session, subject } = request
+      const { api, session, cluster, user, subject } = request
       for (const [id, { untilMs }] of offered) if (untilMs < clock.monotonic()) offered.delete(id)
-      const waiting = [...offered.values()].filter((other) => other.session === session)
-      if ((shown.get(session)?.size ?? 0) + waiting.length >= perSession)
+      if (ofSession(all(), session).length >= perSession)
         throw new AppError('too-many-requests', `At most ${perSession} consoles can be open at a time. Close one.`, {
           reason: { key: 'too-many-consoles', params: { max: perSession } },
         })
@@ -67,23 +69,24 @@ export function createConsoleProxy(clock: Clock): ConsoleProxy {
       const path = subject.kind === 'node' ? `/nodes/${node}` : `/nodes/${node}/${subject.kind}/${subject.vmid}`
       const id = randomBytes(18).toString('hex')
       // The port is open on the node that answered, not on the guest's node.
-      offered.set(id, { api, session, path, ...offer, untilMs: clock.monotonic() + offeredMs })
+      offered.set(id, { api, session, cluster, user, subject, path, ...offer, untilMs: clock.monotonic() + offeredMs })
       return { console: id, password }
     },
     connect(id, session, browser) {
       const offer = offered.get(id)
       offered.delete(id)
       if (offer?.session !== session) return browser.close(1008, 'there is no such console')
-      const all = shown.get(session) ?? new Set()
       // Check the limit again: several consoles may have been opened at the same moment.
-      if (all.size >= perSession) return browser.close(1013, 'too many consoles')
-      const { api, via, path, port, ticket, login } = offer
+      if (ofSession([...connected], session).length >= perSession) return browser.close(1013, 'too many consoles')
+      const { api, via, path, port, ticket, login, cluster, user, subject } = offer
       const pve = api.socket(via, `${path}/vncwebsocket`, { port: String(port), vncticket: ticket })
       const end = () => {
+        connected.delete(open)
         pve.close(normalClosure)
         browser.close(1001, 'the session has ended')
       }
-      shown.set(session, all.add(end))
+      const open = { session, cluster, user, subject, end }
+      connected.add(open)
       pve.binaryType = 'arraybuffer'
       if (login !== null) pve.addEventListener('open', () => pve.send(Buffer.from(login)))
       pve.addEventListener('message', ({ data }: { data: unknown }) => {
@@ -97,13 +100,16 @@ export function createConsoleProxy(clock: Clock): ConsoleProxy {
         if (pve.readyState === pve.OPEN && Buffer.isBuffer(data)) pve.send(data)
       })
       browser.on('close', () => {
-        all.delete(end)
+        connected.delete(open)
         pve.close(normalClosure)
       })
     },
-    endSession: close,
+    all,
+    endSession(session) {
+      for (const { end } of ofSession(all(), session)) end()
+    },
     endAll() {
-      for (const session of shown.keys()) close(session)
+      for (const { end } of all()) end()
     },
   }
 }

@@ -1,10 +1,9 @@
-import type { JsonSchema, OpenApiDocument } from '@steward/contracts/openapi'
+import type { OpenApiDocument } from '@steward/contracts/openapi'
 import { openApiPath, routes } from '@steward/contracts'
-import fc from 'fast-check'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import type { Simulator } from '@steward/testing/start-simulator'
 import { cluster, openWorld, type RunWorld } from '../../changes/runs/testing/world.ts'
-import { checkResponse } from '../check-response.ts'
+import { requestEveryOperation, type OperationFilter as Filter } from '../every-operation.ts'
 import { openSimulator } from '../simulator.ts'
 
 let world: RunWorld
@@ -15,64 +14,8 @@ beforeAll(async () => {
 })
 afterAll(() => world.end())
 
-/** Values that the document cannot supply: they must exist, or pass a check that JSON Schema does not express. */
-const known: Record<string, unknown> = {
-  cluster,
-  node: 'alder',
-  vmid: '103',
-  path: '/version',
-  until: 4_000_000_000,
-  runbook: 'guest-migrate',
-  timeZone: 'UTC',
-}
-
-/** The smallest value that a schema accepts. Any address in it points to this machine. */
-function sampleOf(schema: JsonSchema | JsonSchema['items'], name = ''): unknown {
-  if (typeof schema !== 'object' || Array.isArray(schema)) return null
-  if (schema.$ref) return sampleOf(document.components.schemas[schema.$ref.split('/').at(-1) ?? ''])
-  if (schema.allOf) return Object.assign({}, ...schema.allOf.map((member) => sampleOf(member)))
-  const [option] = schema.oneOf ?? schema.anyOf ?? []
-  if (option) return sampleOf(option)
-  if (schema.enum || 'const' in schema) return schema.enum?.[0] ?? schema.const
-  if (schema.type === 'object')
-    return Object.fromEntries((schema.required ?? []).map((key) => [key, sampleOf(schema.properties?.[key], key)]))
-  if (name in known) return schema.type === 'integer' ? Number(known[name]) : known[name]
-  if (schema.type === 'array') return Array.from({ length: schema.minItems ?? 0 }, () => sampleOf(schema.items))
-  if (schema.type === 'boolean') return false
-  if (schema.type === 'integer') return schema.minimum ?? 1
-  if (schema.pattern) return fc.sample(fc.stringMatching(new RegExp(schema.pattern)), { seed: 1, numRuns: 1 })[0]
-  return schema.format === 'uri' ? 'http://127.0.0.1:9/' : '127.0.0.1'
-}
-
-type Filter = (method: string, path: string) => boolean
-let clients = 0
-/** Sends a well-formed request to each operation with this access, and returns the operations by response status. */
-async function statusesOf(access: readonly string[], headers: Record<string, string>, include: Filter = () => true) {
-  const found: Record<number, string[]> = {}
-  clients += 1
-  for (const [template, operations] of Object.entries(document.paths))
-    for (const [method, operation] of Object.entries(operations)) {
-      if (!access.includes(operation['x-access']) || !include(method, template)) continue
-      const values = operation.parameters
-        .filter(({ required }) => required)
-        .map((parameter) => ({ ...parameter, value: String(sampleOf(parameter.schema, parameter.name)) }))
-      const path = template.replaceAll(/\{(\w+)\}/g, (_, key) => values.find(({ name }) => name === key)?.value ?? '')
-      const query = values
-        .filter((parameter) => parameter.in === 'query')
-        .map(({ name, value }) => [name, value] as [string, string])
-      const body = sampleOf(operation.requestBody?.content['application/json']?.schema)
-      const response = await world.steward.app.inject({
-        method: method as 'get',
-        url: `${path}?${new URLSearchParams(query).toString()}`,
-        remoteAddress: `127.2.0.${clients}`,
-        headers: { 'x-steward': 'used', ...headers },
-        ...(body !== null && { payload: body as object }),
-      })
-      checkResponse(method, path, response)
-      ;(found[response.statusCode] ??= []).push(operation.operationId)
-    }
-  return found
-}
+const statusesOf = (access: readonly string[], headers: Record<string, string>, include?: Filter) =>
+  requestEveryOperation(world.steward, document, { access, headers, ...(include && { include }) })
 
 const withToken = () => ({ authorization: `PVEAPIToken=${world.simulator.readingToken}` })
 

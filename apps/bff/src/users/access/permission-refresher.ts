@@ -111,6 +111,8 @@ export type PermissionRefresher = {
   freshen(cluster: Cluster, user: string): Promise<void>
   /** Called every second or so for users with a page open, whose view may change without a request. */
   round(): Promise<void>
+  /** Call when Steward has changed permissions in this cluster. */
+  invalidate(cluster: Cluster): void
 }
 
 type Deps = {
@@ -125,6 +127,7 @@ type Judged = {
   count: number
   /** The paths with rules of their own when the user's list was last read; null if it has to be read again. */
   paths: string | null
+  isInvalid: boolean
   failedAtMs: number
   busy: Promise<void> | null
 }
@@ -136,7 +139,7 @@ export function createPermissionRefresher({ clock, log, registry, hub, sessions 
   function judgedOf(cluster: Cluster, user: string): Judged {
     const users = known.get(cluster) ?? new Map<string, Judged>()
     known.set(cluster, users)
-    const judged = users.get(user) ?? { count: 0, paths: null, failedAtMs: -retryMs, busy: null }
+    const judged = users.get(user) ?? { count: 0, paths: null, isInvalid: false, failedAtMs: -retryMs, busy: null }
     users.set(user, judged)
     return judged
   }
@@ -163,11 +166,13 @@ export function createPermissionRefresher({ clock, log, registry, hub, sessions 
     const judged = judgedOf(cluster, user)
     const viewer = cluster.userAccess.get(user)
     // Without PVE nothing new can appear, so the last known permissions stay with the last known state.
-    if (cluster.sharedPoller()?.status().connection.state !== 'connected') return false
+    const poller = cluster.sharedPoller() ?? cluster.clusterView(user)?.poller
+    if (poller?.status().connection.state !== 'connected') return false
     if (clock.monotonic() - judged.failedAtMs < retryMs) return false
     // Root may do everything, whatever the access list contains.
     if (viewer && user === 'root@pam') return false
-    return !viewer || judged.count !== cluster.newObjects.count || ageMs(clock, viewer.readAtMs) >= lifeMs
+    if (!viewer || judged.isInvalid) return true
+    return judged.count !== cluster.newObjects.count || ageMs(clock, viewer.readAtMs) >= lifeMs
   }
 
   /** The user's own list is long, and cannot change while neither their permissions nor the paths have changed. */
@@ -189,6 +194,7 @@ export function createPermissionRefresher({ clock, log, registry, hub, sessions 
 
   async function refreshAccess(cluster: Cluster, user: string, judged: Judged) {
     const { count } = cluster.newObjects
+    judged.isInvalid = false
     const auth = sessions.ticketOf(cluster.record.id, user)
     try {
       if (auth) await refreshWithTicket(cluster, user, judged, auth)
@@ -251,6 +257,13 @@ export function createPermissionRefresher({ clock, log, registry, hub, sessions 
 
   return {
     freshen: (cluster, user) => freshen(cluster, user),
+    invalidate(cluster) {
+      shared.delete(cluster)
+      for (const judged of known.get(cluster)?.values() ?? []) {
+        judged.isInvalid = true
+        judged.paths = null
+      }
+    },
     async round() {
       const users = hub.users()
       await Promise.all(

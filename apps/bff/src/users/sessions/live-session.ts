@@ -33,6 +33,12 @@ export type SignInOrigin = { address: string | null; device: string | null }
 /** The lifetime of a PVE ticket, which restarts with each renewal. */
 export const ticketLifetimeMs = 2 * 60 * minute
 
+/** When PVE issued a ticket, by its own clock (pve-common: src/PVE/Ticket.pm, assemble_rsa_ticket). */
+export function ticketTime(auth: ClusterSignIn['auth']): number | undefined {
+  const hex = /:([\dA-F]{8})::/.exec(auth?.ticket ?? '')?.[1]
+  return hex === undefined ? undefined : Number.parseInt(hex, 16)
+}
+
 export function newRunSession(
   run: number,
   untilMs: number,
@@ -88,7 +94,7 @@ export async function loadSessions(
   for (const { run, until, holders } of await keptStore.list()) {
     const signIns = holders.map(({ cluster, user, ticket, ticketAt }) => {
       const isOld = clock.now() - ticketAt * 1000 >= ticketLifetimeMs
-      return { cluster, user, auth: isOld ? null : ticket, ticketAtMs: ticketAt * 1000 }
+      return { cluster, user, auth: isOld ? null : ticket, ticketAtMs: ticketAt * 1000, signedInAt: ticketTime(ticket) }
     })
     sessions.push(newRunSession(run, until * 1000, signIns, clock.now()))
   }
@@ -96,7 +102,7 @@ export async function loadSessions(
 }
 
 export async function saveBrowserSession(store: SessionStore, session: LiveSession): Promise<void> {
-  const holders = [...session.holders.values()].map(({ cluster, user }) => ({ cluster, user }))
+  const holders = [...session.holders.values()].map(({ cluster, user, signedInAt }) => ({ cluster, user, signedInAt }))
   await store.save({
     idHash: session.idHash,
     createdAt: sec(session.createdAtMs),

@@ -26,6 +26,8 @@ export type ScriptTokens = {
   permissions(request: FastifyRequest, cluster: Cluster): Promise<UserAccess['permissions'] | null>
   /** The token as the actor of runs; null if the request has no token. */
   actor(request: FastifyRequest, cluster: Cluster): Promise<Actor | null>
+  /** Makes the next request of each token ask PVE again. */
+  invalidate(): void
 }
 
 /** `count` is the value of `cluster.newObjects.count` when the token's permissions were read. */
@@ -99,6 +101,9 @@ export function createScriptTokens(clock: Clock): ScriptTokens {
   }
 
   return {
+    invalidate() {
+      for (const held of remembered.values()) held.untilMs = -Infinity
+    },
     async clusterView(request, cluster) {
       const token = apiTokenOf(request)
       return token === null ? null : viewFor(cluster, await accessFor(cluster, token, request.ip))

@@ -34,7 +34,11 @@ test.each<[string, (setup: Setup) => Promise<unknown>, number[]]>([
     ({ sessions, session }) => Promise.all(sessions.others(session).map((other) => sessions.end(other))),
     [1],
   ],
-  ['signing out everywhere', ({ sessions }) => sessions.endAllOf('lab', 'ann'), [0, 1]],
+  [
+    'signing out everywhere',
+    ({ sessions }) => Promise.all(sessions.ofUser('lab', 'ann').map((session) => sessions.end(session))),
+    [0, 1],
+  ],
   ['signing in again', ({ sessions, session }) => sessions.open(null, session, place), [0]],
   ['removing the cluster', ({ sessions }) => sessions.forgetCluster('lab', 'ending'), [0, 1, 2]],
 ])('%s ends only the affected sessions, and a restart does not bring them back', async (_, end, ended) => {
@@ -73,6 +77,6 @@ test('a kept ticket serves only its run, expires, and is removed by signing out 
   expect([1, 2].map((run) => restarted.ticketOf('lab', 'ann', run))).toEqual([{ ticket: 'ann' }, null])
   time.ms = ticketLifetimeMs
   expect((await restart()).kept(1)).toBe('signed-out')
-  await sessions.endAllOf('lab', 'ann')
+  await Promise.all(sessions.ofUser('lab', 'ann').map((session) => sessions.end(session)))
   expect((await restart()).kept(1)).toBe('ended')
 })

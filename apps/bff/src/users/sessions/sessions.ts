@@ -13,6 +13,7 @@ import {
   saveBrowserSession,
   saveRunSession,
   sessionLimits,
+  ticketTime,
   type LiveSession,
   type SignInOrigin,
 } from './live-session.ts'
@@ -37,8 +38,7 @@ export type Sessions = {
   /** Whether the session was ended because its user opened too many. */
   wasReplaced(id: string | undefined): boolean
   end(session: LiveSession): Promise<void>
-  /** Ends all sessions of this user on this cluster. */
-  endAllOf(cluster: string, user: string): Promise<void>
+  ofUser(cluster: string, user: string): readonly LiveSession[]
   /** The other sessions of the same user. */
   others(session: LiveSession): readonly LiveSession[]
   all(): readonly LiveSession[]
@@ -92,10 +92,10 @@ export async function createSessions(deps: {
   }
 
   /** The newest ticket is valid longest, and replaces one that PVE may already refuse. */
-  async function renewKept({ cluster, user, auth, ticketAtMs }: ClusterSignIn) {
-    for (const session of ofUser(cluster, user))
+  async function renewKept(holder: ClusterSignIn) {
+    for (const session of ofUser(holder.cluster, holder.user))
       if (session.run !== null) {
-        session.holders.set(cluster, { cluster, user, auth, ticketAtMs })
+        session.holders.set(holder.cluster, withSignInTime(holder))
         await api.save(session)
       }
   }
@@ -119,7 +119,7 @@ export async function createSessions(deps: {
         place,
         run: null,
       }
-      if (holder) session.holders.set(holder.cluster, holder)
+      if (holder) session.holders.set(holder.cluster, withSignInTime(holder))
       sessions.set(session.idHash, session)
       if (previous) await drop([previous])
       if (holder) {
@@ -142,7 +142,7 @@ export async function createSessions(deps: {
       return session
     },
     end: (session) => drop([session]),
-    endAllOf: (cluster, user) => drop(ofUser(cluster, user)),
+    ofUser,
     others(session) {
       const own = new Set([...session.holders.values()].map((holder) => `${holder.cluster}/${holder.user}`))
       return [...sessions.values()].filter(
@@ -214,6 +214,8 @@ export async function createSessions(deps: {
   }
   return api
 }
+
+const withSignInTime = (holder: ClusterSignIn): ClusterSignIn => ({ ...holder, signedInAt: ticketTime(holder.auth) })
 
 function oldestBeyondLimit(sessions: readonly LiveSession[]): LiveSession[] {
   const own = sessions.filter(({ run }) => run === null).toSorted((a, b) => a.lastSeenAtMs - b.lastSeenAtMs)

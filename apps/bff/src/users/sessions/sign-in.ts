@@ -34,6 +34,8 @@ export type SignInService = {
     address: string,
   ): Promise<SignInOutcome>
   answer(challenge: string, method: SecondFactorMethod, response: string, address: string): Promise<SignInOutcome>
+  /** Cancels a user's sign-ins that wait for the second factor: PVE would finish them despite a new password. */
+  cancel(cluster: string, user: string): void
   /** Renews old tickets; called once a minute. */
   keepAlive(): Promise<void>
 }
@@ -125,6 +127,9 @@ export function createSignInService(deps: {
         if (failure instanceof AppError && failure.code === 'second-factor-refused') challenges.set(id, held)
         throw failure
       }
+    },
+    cancel(cluster, user) {
+      for (const [id, held] of challenges) if (held.cluster === cluster && held.user === user) challenges.delete(id)
     },
     async keepAlive() {
       await sessions.expire()

@@ -58,6 +58,7 @@ const known = [
   'nightly-backup-disabled',
   'key-replaced',
   'data-rolled-back',
+  'sessions-ended',
   'notification-target-saved',
   'notification-target-removed',
   'notification-target-tested',

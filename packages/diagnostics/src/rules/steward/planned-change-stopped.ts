@@ -16,9 +16,9 @@ export const plannedChangeStopped = defineRule({
   fix: 'continue-planned-change',
   repairs: [page(['Open change', '打开操作'], 'runs/{{part}}')],
   check: ({ plannedChanges }) =>
-    plannedChanges.value.map(({ id, state }) => ({
+    plannedChanges.value.map(({ id, state, share }) => ({
       subject: { kind: 'steward', id: `runs/${id}` },
-      params: { id, ...(context[state] && { context: context[state] }) },
+      params: { id, ...(context[state] && { context: context[state] }), ...(share && { ...share, context: 'share' }) },
       evidence: [evidenceFrom(plannedChanges, 'state', state)],
     })),
 })

@@ -83,14 +83,27 @@ function mayCostPermissions(config: AccessConfig, change: AccessChange, actor: s
   )
 }
 
-export const stopCheck = ({ kind, id, params }: AccessDependent): RunCheck =>
-  warn(`${kind}-${id}`, say(`access.stops-${kind}`, params))
+/** Runs come and go between a plan and its start, so naming one must not count as a change of the plan. */
+export const stopCheck = ({ kind, id, params }: AccessDependent): RunCheck => ({
+  ...warn(`${kind}-${id}`, say(`access.stops-${kind}`, params)),
+  ...(kind === 'run' && { advisory: true }),
+})
+
+/** Also says who keeps a permission because its scheduled removal stops. */
+export function stopChecks(dependent: AccessDependent): RunCheck[] {
+  const { id, params, removes } = dependent
+  if (removes === undefined) return [stopCheck(dependent)]
+  const { holder, path } = parsePermissionId(removes)
+  const says = say('access.stops-share-end', { ...params, holder, path })
+  return [stopCheck(dependent), { ...warn(`share-${id}`, says), advisory: true }]
+}
 
 /** Names Steward's token, and each schedule and board, that would stop or lose permissions. */
 export const dependentChecks = (context: GuardContext, dependents: readonly AccessDependent[]): RunCheck[] =>
   dependents.flatMap((dependent) => {
     const { kind, id, params, holder, owner = holder } = dependent
-    if (endsEarlier(context, holder) || endsEarlier(context, owner)) return stopCheck(dependent)
+    if (endsEarlier(context, holder) || endsEarlier(context, owner)) return stopChecks(dependent)
+    if (kind === 'run') return []
     // A shared token only acts where the schedule's owner could.
     const losses = [...lossesOf(context, holder), ...(userOf(holder) === userOf(owner) ? [] : lossesOf(context, owner))]
     return losses.length === 0

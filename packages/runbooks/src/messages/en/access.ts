@@ -48,6 +48,7 @@ export const access = {
   'access.verb-enable': 'Enable',
   'access.verb-disable': 'Disable',
   'access.verb-extend': 'Extend',
+  'access.verb-sign-out': 'Sign out',
   'access.verb-unlock': 'Unlock',
   'access.verb-regenerate': 'Regenerate secret',
   'access.verb-no-expiry': 'Remove expiry',
@@ -153,6 +154,8 @@ export const access = {
   'access.stops-reader': 'Steward reads with {{name}}. Its data, problems and notifications stop updating.',
   'access.stops-schedule': 'The schedule “{{action}}: {{name}}” stops working',
   'access.stops-change': 'The scheduled change {{name}} may not start',
+  'access.stops-run': 'The running change {{name}} stops before its next step',
+  'access.stops-share-end': '{{holder}} keeps access to {{path}} unless somebody takes over {{name}}',
   'access.stops-board': 'The buttons of the board {{name}} stop working',
   'access.stops-restore-tests': 'Restore tests use {{name}}, and stop working',
   'access.still-ends':
@@ -191,7 +194,15 @@ export const access = {
   'access.no-linux-account': 'The node has no Linux account {{name}}. Create it in a shell with adduser first.',
   'access.own-password-needed': 'Enter your own password: PVE requires it for this change',
   'access.password-is-own': 'This is your own account. Save the new password before you sign out.',
-  'access.password-no-undo': 'The old password cannot be restored. Open login sessions stay valid.',
+  'access.password-no-undo':
+    'The old password cannot be restored. API tokens and sessions in PVE’s own interface stay valid.',
+  'access.signs-out': '{{id}} is signed out of Steward',
+  'access.sign-out-title': 'Sign out {{id}}',
+  'done.access.sign-out-title': '{{id}} is signed out of Steward',
+  'access.sign-out-impact':
+    'Ends their sessions and consoles in Steward. Their password, API tokens and sessions in PVE’s own interface stay valid.',
+  'access.sign-out-own': 'This is your own account. Use Sign out everywhere instead.',
+  'access.still-signed-in': '{{id}} has signed in again',
   'access.disable-instead': 'Disabling the user also ends their access, and can be undone',
   'access.user-no-undo': 'PVE deletes the user with their password, second factors, tokens and permissions',
   'access.unlock-risk':

@@ -7,6 +7,7 @@ import {
   ReadRefused,
   callTargetOf,
   TicketExpired,
+  toWireRequest,
   type Act,
   type GuestNow,
   type ExternalClient,
@@ -43,6 +44,8 @@ import { createTargetConnector, userConnection, type DirectConnections } from '.
 import type { createTaskWatch } from './task-watch.ts'
 import { findTaskOfIntent } from './wait-task.ts'
 import { responseText, callText, shellText, type WireLog } from './wire-log.ts'
+import type { AccessChanges } from '../../../users/access/access-changes.ts'
+import type { Sessions } from '../../../users/sessions/sessions.ts'
 
 export type PortDeps = {
   clock: Clock
@@ -56,6 +59,8 @@ export type PortDeps = {
   guestUpdatesOf: GuestUpdateSourcesOf
   dependentsOf: DependentsOf
   newSecrets: NewSecrets
+  sessions: Pick<Sessions, 'ofUser'>
+  accessChanges: () => AccessChanges
   watch: ReturnType<typeof createTaskWatch>
   findCluster(id: string): Cluster | null
   authOf: Credentials['authOf']
@@ -219,6 +224,10 @@ function readersOf(deps: PortDeps, cluster: Cluster, { taken, ways }: { taken: T
     saveScreenshot: (mark: string, png: Buffer) => deps.saveScreenshot(record.cluster, mark, png),
     guestUpdates: deps.guestUpdatesOf(cluster, record),
     dependents: () => deps.dependentsOf(cluster, record.user),
+    sessions: {
+      count: async (user: string) => deps.sessions.ofUser(record.cluster, user).length,
+      end: (user: string) => deps.accessChanges().signOut(cluster, user),
+    },
     promised: () => store.heldGuests(record.cluster),
     hide: secrets.hide,
     onGuest: (guest: GuestNow) => void seen.set(guest.vmid, guest),
@@ -251,6 +260,11 @@ async function send(deps: PortDeps, cluster: Cluster, { run, act, taken, ways }:
   const { status, ...sent } = await sendCall(api, act, taken.secrets, (text) => deps.newSecrets.keep(run, text))
   const guest = /^\S+ \S*?\/nodes\/[^/]+\/(?:qemu|lxc)\/(\d+)/.exec(callText(act))?.[1]
   if (guest !== undefined) cluster.noteWritten(guest)
+  const at = callTargetOf(act)
+  if (sent.kind !== 'refused' && (!at || 'node' in at))
+    await deps
+      .accessChanges()
+      .afterWrite(cluster, { by: run.user, method: act.method, ...toWireRequest(act, () => '') })
   await wire.answer(run, status, responseText(sent))
   return sent
 }

@@ -30,7 +30,7 @@ import type { DirectConnections } from './target-connections.ts'
 import { createTaskWatch } from './task-watch.ts'
 import { createWireLog } from './wire-log.ts'
 
-export type ExecutorDeps = {
+export type ExecutorDeps = Pick<PortDeps, 'sessions' | 'accessChanges'> & {
   clock: Clock
   log: Log
   store: RunStore

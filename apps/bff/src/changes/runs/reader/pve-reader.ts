@@ -43,6 +43,7 @@ export function createPveReader({
   promised = () => Promise.resolve(new Set()),
   savedWith = () => Promise.resolve({ networks: {}, running: [] }),
   dependents = () => Promise.resolve([]),
+  sessions = noSessions,
   changesOf = () => Promise.resolve([]),
   saveScreenshot = () => Promise.reject(new ReadRefused('a plan takes no screenshot')),
   guestUpdates = noGuestUpdates,
@@ -75,6 +76,8 @@ export function createPveReader({
   const groups = {
     access: {
       dependents,
+      countSessions: sessions.count,
+      endSessions: sessions.end,
       guests: async () =>
         [...clusterState().guests.values()].flatMap((guest) => clusterView().view.access.row.guests(guest) ?? []),
     },
@@ -118,4 +121,9 @@ function catchRejections(group: object, onError: (error: unknown) => never): voi
       return result instanceof Promise ? result.catch(onError) : result
     })
   }
+}
+
+const noSessions = {
+  count: () => Promise.resolve(0),
+  end: () => Promise.reject(new ReadRefused('a plan ends no session')),
 }

@@ -59,6 +59,7 @@ export type ReaderDeps = {
   saveScreenshot?: (mark: string, png: Buffer) => Promise<void>
   guestUpdates?: GuestUpdateSources
   dependents?: PveReader['access']['dependents']
+  sessions?: { count: PveReader['access']['countSessions']; end: PveReader['access']['endSessions'] }
   savedWith?: PveReader['cluster']['savedWith']
   changesOf?: PveReader['cluster']['changesOf']
 }

@@ -4,6 +4,7 @@ import { createStableInputs } from '../../stable-inputs.ts'
 import { previewRunOf } from './next-run.ts'
 import type { Scheduler } from './scheduler.ts'
 import type { InternalRuleInput } from '@steward/diagnostics'
+import { z } from 'zod'
 import type { RunStore } from '../../../data/store/tables/runs.ts'
 
 /** Rule input: the one-time scheduled changes of each cluster that wait for a user or have failed. */
@@ -18,6 +19,13 @@ const reportedSec = 86_400
 
 const waitsForUser = new Set<RunRecord['pausedFor']>(['person', 'confirmation', 'sign-in', 'root-sign-in'])
 const failures = new Set<RunRecord['state']>(['failed', 'partly'])
+
+const PermissionRemoval = z.object({ runbook: z.literal('permission-remove'), input: z.object({ id: z.string() }) })
+
+function shareEndedBy(record: RunRecord) {
+  const [holder, path] = PermissionRemoval.safeParse(record).data?.input.id.split(' ') ?? []
+  return holder && path ? { share: { holder, path } } : {}
+}
 
 export function createScheduleProblems(
   clock: Clock,
@@ -38,7 +46,7 @@ export function createScheduleProblems(
   return {
     of: found.of,
     async check() {
-      const now = new Map<string, { id: number; state: string }[]>()
+      const now = new Map<string, InternalRuleInput['plannedChanges']['value']>()
       const previews = scheduler.all().flatMap((schedule) => (schedule.recurring ? [] : previewRunOf(schedule)))
       const started = await store.fromSchedules(unixSeconds(clock) - reportedSec)
       // A schedule may have fired between the two reads.
@@ -47,7 +55,10 @@ export function createScheduleProblems(
         const { record } = run
         const state = await troubleOf(record)
         if (state !== null && !(await store.hasSucceededAfter(run)))
-          now.set(record.cluster, [...(now.get(record.cluster) ?? []), { id: record.id, state }])
+          now.set(record.cluster, [
+            ...(now.get(record.cluster) ?? []),
+            { id: record.id, state, ...shareEndedBy(record) },
+          ])
       }
       for (const cluster of new Set([...now.keys(), ...found.clusters()])) found.set(cluster, now.get(cluster) ?? [])
     },

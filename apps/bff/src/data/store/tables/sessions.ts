@@ -8,12 +8,12 @@ export type StoredSession = {
   createdAt: number
   lastSeenAt: number
   absoluteEnd: number
-  holders: { cluster: string; user: string }[]
+  holders: { cluster: string; user: string; signedInAt?: number | undefined }[]
   address: string | null
   device: string | null
 }
 
-const Holders = z.array(z.object({ cluster: z.string(), user: z.string() }))
+const Holders = z.array(z.object({ cluster: z.string(), user: z.string(), signedInAt: z.number().optional() }))
 
 export type SessionStore = {
   list(): Promise<StoredSession[]>

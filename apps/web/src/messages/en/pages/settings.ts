@@ -119,6 +119,7 @@ export const settings = {
   'action-nightly-backup-set': 'password for nightly backups set',
   'action-nightly-backup-disabled': 'nightly backup disabled',
   'action-key-replaced': 'lost key replaced',
+  'action-sessions-ended': 'sessions of a user ended',
   'action-data-rolled-back': 'rollback of Steward’s data detected',
   'action-backup-made': 'backup of Steward downloaded',
   'action-connection-created': 'cluster added',

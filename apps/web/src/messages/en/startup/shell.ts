@@ -57,7 +57,7 @@ export const shell = {
   lost: 'disconnected for {{age}}',
   paused: 'paused',
   connecting: 'connecting',
-  bannerKnown: 'Steward has restarted. Sign in to see details and make changes.',
+  bannerKnown: 'Your sign-in to PVE has ended. Sign in to see details and make changes.',
   bannerTerminal:
     'Read-only: last known data, opened with a terminal code. Only a changed certificate can be confirmed.',
   bannerSteward: 'Steward unreachable for {{age}}. Data from {{time}}.',

@@ -118,6 +118,7 @@ export const settings = translationOf<typeof english>()({
   'action-nightly-backup-set': '已设置每夜备份的密码',
   'action-nightly-backup-disabled': '已禁用每夜备份',
   'action-key-replaced': '已替换丢失的密钥',
+  'action-sessions-ended': '已结束用户的会话',
   'action-data-rolled-back': '检测到 Steward 的数据已回滚',
   'action-backup-made': '已下载 Steward 备份',
   'action-connection-created': '添加集群',

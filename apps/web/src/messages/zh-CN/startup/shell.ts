@@ -56,7 +56,7 @@ export const shell = translationOf<typeof english>()({
   lost: '已断开 {{age}}',
   paused: '已暂停',
   connecting: '正在连接',
-  bannerKnown: 'Steward 已重启，登录后可查看详情和执行操作。',
+  bannerKnown: 'PVE 登录已失效，重新登录后可查看详情和执行操作。',
   bannerTerminal: '只读：通过终端代码显示最后已知数据，只能确认已变更的证书。',
   bannerSteward: 'Steward 已 {{age}}无法连接，数据截至 {{time}}。',
   bannerAway: '集群已 {{age}}无法连接，{{next}}后重试。',

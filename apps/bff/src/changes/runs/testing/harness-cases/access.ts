@@ -9,6 +9,7 @@ const inHomeLab: Omit<HarnessCase, 'scenario'>[] = [
   { runbook: 'user-edit', input: { userid: 'tom@pve', groups: [], comment: null, expire: 4_000_000_000 } },
   { runbook: 'user-remove', input: { userid: 'automation@pve' } },
   { runbook: 'user-password', input: { userid: 'tom@pve', password } },
+  { runbook: 'user-sign-out', input: { userid: 'tom@pve' } },
   { runbook: 'user-unlock', input: { userid: 'tom@pve' } },
   { runbook: 'group-members', input: { groupid: 'household', users: ['tom@pve', 'mia@pve'] } },
   { runbook: 'api-token-create', input: { userid: 'mia@pve', tokenid: 'phone', privsep: false } },

@@ -1,0 +1,71 @@
+import type { JsonSchema, OpenApiDocument } from '@steward/contracts/openapi'
+import fc from 'fast-check'
+import { checkResponse } from './check-response.ts'
+import type { TestSteward } from './steward.ts'
+
+/** Values that the document cannot supply: they must exist, or pass a check that JSON Schema does not express. */
+const known: Record<string, unknown> = {
+  cluster: 'cluster',
+  node: 'alder',
+  vmid: '103',
+  path: '/version',
+  until: 4_000_000_000,
+  runbook: 'guest-migrate',
+  timeZone: 'UTC',
+}
+
+/** The smallest value that a schema accepts. Any address in it points to this machine. */
+function sampleOf(document: OpenApiDocument, schema: JsonSchema | JsonSchema['items'], name = ''): unknown {
+  if (typeof schema !== 'object' || Array.isArray(schema)) return null
+  if (schema.$ref) return sampleOf(document, document.components.schemas[schema.$ref.split('/').at(-1) ?? ''])
+  if (schema.allOf) return Object.assign({}, ...schema.allOf.map((member) => sampleOf(document, member)))
+  const [option] = schema.oneOf ?? schema.anyOf ?? []
+  if (option) return sampleOf(document, option)
+  if (schema.enum || 'const' in schema) return schema.enum?.[0] ?? schema.const
+  if (schema.type === 'object')
+    return Object.fromEntries(
+      (schema.required ?? []).map((key) => [key, sampleOf(document, schema.properties?.[key], key)]),
+    )
+  if (name in known) return schema.type === 'integer' ? Number(known[name]) : known[name]
+  if (schema.type === 'array')
+    return Array.from({ length: schema.minItems ?? 0 }, () => sampleOf(document, schema.items))
+  if (schema.type === 'boolean') return false
+  if (schema.type === 'integer') return schema.minimum ?? 1
+  if (schema.pattern) return fc.sample(fc.stringMatching(new RegExp(schema.pattern)), { seed: 1, numRuns: 1 })[0]
+  return schema.format === 'uri' ? 'http://127.0.0.1:9/' : '127.0.0.1'
+}
+
+export type OperationFilter = (method: string, path: string) => boolean
+type Options = { access: readonly string[]; headers: Record<string, string>; include?: OperationFilter }
+let clients = 0
+/** Sends a well-formed request to each operation with this access, and returns the operations by response status. */
+export async function requestEveryOperation(
+  { app }: TestSteward,
+  document: OpenApiDocument,
+  { access, headers, include = () => true }: Options,
+) {
+  const found: Record<number, string[]> = {}
+  clients += 1
+  for (const [template, operations] of Object.entries(document.paths))
+    for (const [method, operation] of Object.entries(operations)) {
+      if (!access.includes(operation['x-access']) || !include(method, template)) continue
+      const values = operation.parameters
+        .filter(({ required }) => required)
+        .map((parameter) => ({ ...parameter, value: String(sampleOf(document, parameter.schema, parameter.name)) }))
+      const path = template.replaceAll(/\{(\w+)\}/g, (_, key) => values.find(({ name }) => name === key)?.value ?? '')
+      const query = values
+        .filter((parameter) => parameter.in === 'query')
+        .map(({ name, value }) => [name, value] as [string, string])
+      const body = sampleOf(document, operation.requestBody?.content['application/json']?.schema)
+      const response = await app.inject({
+        method: method as 'get',
+        url: `${path}?${new URLSearchParams(query).toString()}`,
+        remoteAddress: `127.2.0.${clients}`,
+        headers: { 'x-steward': 'used', ...headers },
+        ...(body !== null && { payload: body as object }),
+      })
+      checkResponse(method, path, response)
+      ;(found[response.statusCode] ??= []).push(operation.operationId)
+    }
+  return found
+}
