@@ -98,11 +98,7 @@ function isSame(wanted: string, stored: string): boolean {
 }
 
 /** Guests that were interrupted although the plan announced no downtime. */
-export function disturbed(
-  { impact }: Pick<Announced, 'impact'>,
-  before: SimulatorState,
-  after: SimulatorState,
-): string[] {
+function disturbed({ impact }: Announced, before: SimulatorState, after: SimulatorState): string[] {
   if (impact.downtime !== 'none') return []
   return before.guests.flatMap(({ vmid, state, pid, node }) => {
     const now = after.guests.find((guest) => guest.vmid === vmid)

@@ -37,7 +37,7 @@ export type BrokenPromise = {
 /** What the trials have found so far. `succeeded` and `refusedByPve` have the runbook of each such request. */
 export type Tally = { succeeded: string[]; refusedByPve: string[]; exempted: Exemption[]; broken: BrokenPromise[] }
 
-type Trial = TestContext & { before: SimulatorState; draw: SeededRandom; tally: Tally }
+type Trial = TestContext & { before: SimulatorState; draw: SeededRandom; tally: Tally; settleSec?: number | undefined }
 type Outcome = { kind: BrokenPromise['kind']; broken: string[] } | null
 
 /** Carries out some changes in one random world, and compares each plan with PVE's behaviour. */
@@ -127,6 +127,7 @@ async function tryRandomRequest(place: Trial, request: RandomRequest): Promise<O
     }
     if (draw.chance(0.2)) return { kind: 'half', broken: await breakOff(place, one, draw.one([0, 1, 2, 3])) }
     const { record } = await playTrial(rig, { ...one, scenario: '' }, {})
+    if (place.settleSec) await rig.simulator.advance(place.settleSec)
     const after = await rig.simulator.ask<SimulatorState>('/world')
     if (record.state === 'succeeded') {
       tally.succeeded.push(request.runbook)

@@ -12,8 +12,10 @@ export type Area = {
   extend(random: RandomWorld, draw: SeededRandom): RandomWorld | null
   /** Draws each runbook's input. They are tried in this order, so what creates comes before what removes. */
   inputs: Partial<Record<RunbookId, (context: AreaContext) => Json | Promise<Json>>>
+  /** How long PVE goes on acting on a change after its run has ended. */
+  settleSec?: number
   /** Reads the state before a run. The returned function lists what the run has broken. */
-  watch(context: AreaContext, plan: BuiltPlan): Promise<() => Promise<string[]>>
+  watch?(context: AreaContext, plan: BuiltPlan): Promise<() => Promise<string[]>>
 }
 
 export const someOf = <Value>(draw: SeededRandom, values: readonly Value[]): Value[] =>

@@ -56,10 +56,10 @@ async function trySeries(area: Area, seed: number, tally: Tally): Promise<boolea
       const accepted = await drawAccepted(runbook, drawInput, context, place)
       if (!accepted) continue
       const { request, plan } = accepted
-      const findBroken = await area.watch(context, plan)
+      const findBroken = await area.watch?.(context, plan)
       const before = await simulator.ask<SimulatorState>('/world')
-      await tryAndRecord({ ...place, before, draw, tally }, request, { seed, pve })
-      const what = await findBroken()
+      await tryAndRecord({ ...place, before, draw, tally, settleSec: area.settleSec }, request, { seed, pve })
+      const what = (await findBroken?.()) ?? []
       if (what.length > 0) tally.broken.push({ kind: 'green', what, request, user, pve, seed })
     }
   } finally {

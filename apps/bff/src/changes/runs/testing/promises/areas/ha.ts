@@ -1,4 +1,3 @@
-import { disturbed, type SimulatorState } from '../broken-promises.ts'
 import { someOf, type Area, type AreaContext } from './area.ts'
 
 const readSids = async ({ pve }: AreaContext) =>
@@ -38,12 +37,6 @@ export const ha: Area = {
     'ha-rule-remove': () => ({ rule: 'main' }),
     'ha-group-remove': () => ({ group: 'main' }),
   },
-  async watch({ simulator }, plan) {
-    const before = await simulator.ask<SimulatorState>('/world')
-    return async () => {
-      // HA's manager acts after the run has ended.
-      await simulator.advance(300)
-      return disturbed(plan, before, await simulator.ask<SimulatorState>('/world'))
-    }
-  },
+  // The general promises cover downtime, once HA's manager has moved and stopped what it is going to.
+  settleSec: 300,
 }
