@@ -47,6 +47,28 @@ test('the writes lead from any version to any other, and their undos back', () =
   )
 })
 
+test.each<[Record<string, string>, Record<string, string>, string]>([
+  [
+    { rules: 'IN SSH(ACCEPT)\nIN SSH(DROP)' },
+    { rules: 'IN Web(REJECT)\nIN Web(ACCEPT)' },
+    '-DROP +ACCEPT +REJECT -ACCEPT',
+  ],
+  [{}, { rules: 'IN DROP', policy_in: 'ACCEPT' }, 'policy_in +DROP'],
+  [{}, { rules: 'IN ACCEPT', policy_out: 'DROP', enable: '1' }, '+ACCEPT policy_out enable'],
+  [{ enable: '1' }, { rules: 'IN DROP', policy_out: 'DROP', enable: '0' }, 'enable +DROP policy_out'],
+])('from %j to %j, what opens comes before what closes', (first, second, expected) => {
+  const writes = writesBetween(
+    fromVersionSettings(first) ?? {},
+    fromVersionSettings(second) ?? {},
+    second['enable'] === '1',
+  )
+  const order = writes.flatMap(({ section, from, to }) => {
+    if (section === 'options') return Object.keys(to ?? {})
+    return from && to ? [] : `${to ? '+' : '-'}${(to ?? from)?.action}`
+  })
+  expect(order.join(' ')).toBe(expected)
+})
+
 test('a damaged line is refused, or is a rule that survives another round', () => {
   fc.assert(
     fc.property(fc.constantFrom(...lines), fc.nat(40), fc.string({ maxLength: 4 }), (line, at, noise) => {
