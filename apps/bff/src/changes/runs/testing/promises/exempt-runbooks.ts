@@ -101,6 +101,7 @@ export const exemptRunbooks: Readonly<Record<string, readonly RunbookId[]>> = {
     'replication-run',
   ],
   'hides a storage’s files without deleting them, which the property would count as a loss': ['storage-remove'],
+  'ends sessions of the server, and a trial has none': ['user-sign-out'],
   'writes only a guest’s notes': ['guest-notes', 'guest-web-page'],
   'would fit, but nothing draws its input': ['guest-device-remove', 'guest-wanted'],
 }
