@@ -177,6 +177,51 @@ table('10.9.0.1 10.9.0.2 udp 5406 5406', [
   ['but has no allowance for output', { dc: { policy_out: 'DROP' } }, 'no policy'],
 ])
 
+const dropIf = (condition: string, more: Settings = {}) => ({ dc: { ...more, ...rules(`IN DROP ${condition}`) } })
+table('10.0.0.50 10.0.0.2 tcp 8006', [
+  ...['8006:9000', '8000:8006', '22,8006'].map((ports): [string, Files, string] => [
+    `${ports} includes the port`,
+    dropIf(`-proto tcp -dport ${ports}`),
+    'no datacenter#0',
+  ]),
+  ['ranges end beside the port', dropIf('-proto tcp -dport 1:8005,8007:9000'), 'yes management'],
+  ['some source ports are dropped', dropIf('-proto tcp -sport 40000:50000'), 'unknown datacenter#0'],
+  ['a rule is for UDP', dropIf('-proto udp'), 'yes management'],
+  ['a rule is for all of IP', dropIf('-proto ip'), 'no datacenter#0'],
+  ['the sender is second in a list', dropIf('-source 10.0.0.9,10.0.0.50'), 'no datacenter#0'],
+  ['the node is the destination', dropIf('-dest 10.0.0.2'), 'no datacenter#0'],
+  ['the sender is the destination', dropIf('-dest 10.0.0.50'), 'yes management'],
+  ['a rule is for its interface', dropIf('-i vmbr0'), 'no datacenter#0'],
+  [
+    'a set has the sender by an alias',
+    dropIf('-source +lab', { 'alias.pc': '10.0.0.50', 'ipset.lab': '[lab]\npc' }),
+    'no datacenter#0',
+  ],
+  ['a set excepts the sender', dropIf('-source +lab', nested), 'yes management'],
+  ['an allowance is disabled', { dc: rules('|IN ACCEPT', 'IN REJECT') }, 'no datacenter#1'],
+  ['the datacenter was not read', { dc: null }, 'unknown unread'],
+])
+table('10.0.0.1 10.0.0.2 tcp 8006', [
+  ['the sender was not read', { node: null }, 'unknown unread'],
+  ['the receiver drops it in any case', { node: null, dc: rules('IN DROP') }, 'no datacenter#0'],
+])
+table('10.0.0.1 10.7.0.1 tcp 8006', [
+  [
+    'output is only allowed to the local network',
+    { dc: { policy_out: 'DROP', 'ipset.management': '[m]\n10.7.0.1' } },
+    'no policy',
+  ],
+  ['the blacklist is not for output', { dc: { 'ipset.blacklist': '[b]\n10.0.0.1' } }, 'yes policy'],
+])
+for (const question of [
+  '10.0.0.1 10.0.0.2 udp 8006',
+  '10.0.0.1 10.0.0.2 tcp 5405',
+  '10.0.0.1 10.9.0.2 udp 5405',
+  '10.9.0.1 10.9.0.2 udp 5406 9',
+  '10.9.0.1 10.9.0.2 udp 5407 5407',
+])
+  table(question, [['no built-in rule allows it', {}, 'no policy']])
+
 test('the proposed rule names one sender and port, and stands above the deciding rule or its group', () => {
   const files = { dc: { 'group.no': '[no]\nIN DROP', ...rules('IN DROP') }, web: rules('IN SSH(ACCEPT)', 'GROUP no') }
   const rule = { type: 'in', action: 'ACCEPT', source: '10.0.0.50', proto: 'tcp', dport: '80' }
