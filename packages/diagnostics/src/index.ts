@@ -47,3 +47,4 @@ export { repairingRunbooks, repairsOf, uniqueRepairs } from './engine/repairs.ts
 export { repairsOfStuckGuide, stuckFixes } from './stuck/fixes.ts'
 export { knowledgeOf, type FailurePlace } from './helpers/knowledge.ts'
 export { isConsoleTask, isGuestTask, isStartTask } from './helpers/task-kinds.ts'
+export { isGoodBackupEntry } from './helpers/newest-backups.ts'

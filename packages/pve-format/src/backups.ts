@@ -23,6 +23,13 @@ export function parseBackupName(volid: string): BackupName | null {
 }
 
 /**
+ * A Backup Server lists a backup from its start, but without a size until it is complete. PVE reports that as one byte
+ * (pve-storage: src/PVE/Storage/PBSPlugin.pm, list_volumes).
+ */
+export const isUnfinishedBackup = (volid: string, bytes: number | null | undefined): boolean =>
+  bytes === 1 && snapshot.test(volid)
+
+/**
  * When a backup was made by the local clock, treated as UTC. A file's name has the node's time, but a Backup Server's
  * name has UTC, which stays if the time zone is not known.
  */

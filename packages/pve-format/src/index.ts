@@ -24,7 +24,9 @@ export {
   parseRetentionRules,
   type BackupName,
   type RetentionRules,
+  isUnfinishedBackup,
 } from './backups.ts'
+export { lacksKey, readBackupKey, shortFingerprint, unknownFingerprint } from './backup-key.ts'
 export { backupJobSelection, guestsOfBackupJob, parseVmidList } from './backup-jobs.ts'
 export { parseBackupLog, type BackupLog, type GuestBackupResult } from './backup-log.ts'
 export { notInBackup } from './guest/not-in-backup.ts'

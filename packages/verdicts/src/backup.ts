@@ -9,10 +9,14 @@ type BackupFacts = BackupMarks & {
   ctime?: number | undefined
 }
 
-type BackupVerdict = Verdict<'damaged' | 'verified' | 'unverified', 'restore-test' | 'verification'> & {
+/** Why a backup cannot be restored here. With `other-key` its data may well be intact. */
+export type BackupFault = 'damaged' | 'unfinished' | 'other-key'
+
+type BackupVerdict = Verdict<BackupFault | 'verified' | 'unverified', 'restore-test' | 'verification'> & {
+  fault: BackupFault | null
   /** Whether it is of the guest that has its VMID now. */
   isOwn: boolean
-  /** Whether it counts as a backup of that guest: its own, and not known to be damaged. */
+  /** Whether it counts as a backup of that guest: its own, and without a known fault. */
   isGood: boolean
 }
 
@@ -21,13 +25,15 @@ export function backupVerdict(backup: BackupFacts): BackupVerdict {
   const verification = backup.verified ?? backup.verification?.state
   const reason = backup.failedRestoreTest ? 'restore-test' : verification === 'failed' ? 'verification' : null
   const isOwn = !backup.isOfFormerGuest
+  const fault = backup.isUnfinished ? 'unfinished' : reason ? 'damaged' : backup.missingKey ? 'other-key' : null
   return {
-    state: reason ? 'damaged' : verification === 'ok' ? 'verified' : 'unverified',
+    state: fault ?? (verification === 'ok' ? 'verified' : 'unverified'),
     reason,
+    fault,
     since: backup.takenAt ?? backup.ctime ?? null,
     isOwn,
-    isGood: isOwn && reason === null,
+    isGood: isOwn && fault === null,
   }
 }
 
-export const isDamagedBackup = (backup: BackupFacts): boolean => backupVerdict(backup).state === 'damaged'
+export const isRestorable = (backup: BackupFacts): boolean => backupVerdict(backup).fault === null

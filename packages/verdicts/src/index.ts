@@ -1,5 +1,5 @@
 export type { Verdict } from './verdict.ts'
-export { backupVerdict, isDamagedBackup } from './backup.ts'
+export { backupVerdict, isRestorable, type BackupFault } from './backup.ts'
 export { jobVerdict, type JobResult, type JobTarget, type JobVerdict } from './job.ts'
 export {
   guestStartVerdict,

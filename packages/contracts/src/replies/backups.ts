@@ -11,6 +11,12 @@ export const GuestBackup = z.object({
   notes: z.string(),
   isProtected: z.boolean(),
   isEncrypted: z.boolean(),
+  keyFingerprint: z.string().exactOptional().describe('Of its encryption key; `1` if the key has none.'),
+  missingKey: z.string().exactOptional().describe('The same, but only present if its storage does not have that key.'),
+  isUnfinished: z
+    .literal(true)
+    .exactOptional()
+    .describe('Present if it is still being written, or was never completed.'),
   verified: z
     .string()
     .nullable()

@@ -88,7 +88,7 @@ export type CephStatus = {
 export type PvestatdStatus = { node: string; runs: boolean; waitsFor: readonly string[] }
 /** A backup that Proxmox Backup Server has verified and found to be damaged. */
 export type BrokenBackup = { volid: string; vmid: number | null; takenAt: number | null }
-/** The time of each guest's newest backup on one storage that is not damaged (Unix seconds). */
+/** The time of each guest's newest backup on one storage that can be restored (Unix seconds). */
 export type NewestBackups = readonly {
   vmid: number
   takenAt: number
@@ -97,6 +97,8 @@ export type NewestBackups = readonly {
    * guest's type, which PVE prunes together with its own.
    */
   former?: { unprotected: number; prunable: number; isUnsure: boolean }
+  /** Marks a further entry, for the backups with one key that the storage does not have. */
+  missingKey?: { fingerprint: string; count: number }
 }[]
 /** `error` is the task's status, and `line` the line of its log that explains one guest's failure. */
 export type FailedBackupTask = {

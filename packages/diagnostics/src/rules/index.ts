@@ -3,6 +3,7 @@ import type { AnyRule } from '../engine/define-rule.ts'
 import { backupFailed } from './backup/backup-failed.ts'
 import { backupJobDisabled } from './backup/backup-job-disabled.ts'
 import { backupJobMissing } from './backup/backup-job-missing.ts'
+import { backupKeyMissing } from './backup/backup-key-missing.ts'
 import { backupKeyNotSaved } from './backup/backup-key-not-saved.ts'
 import { backupMissed } from './backup/backup-missed.ts'
 import { backupRetentionMissing } from './backup/backup-retention-missing.ts'
@@ -227,6 +228,7 @@ export const rules: readonly AnyRule[] = [
   backupFailed,
   backupJobDisabled,
   backupJobMissing,
+  backupKeyMissing,
   backupKeyNotSaved,
   backupMissed,
   backupRetentionMissing,

@@ -1,5 +1,5 @@
 import type { Config, Guest } from '../world/guest.ts'
-import type { Volume } from '../world/storage.ts'
+import type { Storage, Volume } from '../world/storage.ts'
 import type { World } from '../world/world.ts'
 
 /** The guest configuration stored in a backup. Backups that a scenario describes contain the current configuration. */
@@ -23,4 +23,13 @@ export function pinBackupConfigs(world: World, vmid: number): void {
         ? { archived: { ...guest.config }, system: guest.system, ...volume }
         : volume,
     )
+}
+
+/** A Backup Server lists every backup, but its client only opens a finished one, and only with its key. */
+export function whyUnopenable({ type, config }: Storage, { size, encrypted }: Volume): string | null {
+  if (type !== 'pbs') return null
+  if (size === 1) return 'unable to load blob index.json.blob - No such file or directory'
+  const [needed, present] = [encrypted, config['encryption-key']].map((key) => key?.toString().slice(0, 23))
+  if (needed === undefined || needed === present) return null
+  return `${present ? 'wrong' : 'missing'} key - manifest was created with key ${needed}`
 }

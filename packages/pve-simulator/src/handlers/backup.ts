@@ -1,5 +1,5 @@
 import { runBackupTask, type BackupOptions } from '../guests/backup.ts'
-import { configInBackup } from '../guests/backup-config.ts'
+import { configInBackup, whyUnopenable } from '../guests/backup-config.ts'
 import { sha1OfJson } from '../guests/digest.ts'
 import { backupLimitOf, parseRetentionRules } from '../guests/retention.ts'
 import { notifyAllTargets } from '../notifications/send.ts'
@@ -126,6 +126,8 @@ function extractConfig(call: ApiCall): string {
   const vmid = volume?.vmid ?? Number(/-(\d+)-/.exec(name)?.[1])
   if (!call.may(`/storage/${id}`, 'Datastore.Allocate')) call.need(`/storage/${id}`, 'Datastore.AllocateSpace')
   call.need(`/vms/${vmid}`, 'VM.Backup')
+  const refusal = volume && whyUnopenable(storage, volume)
+  if (refusal) throw serverError(refusal)
   const config = volume && configInBackup(call.world, volume)
   if (!config) throw serverError(`unable to extract configuration from '${volid}'`)
   return Object.entries(config)

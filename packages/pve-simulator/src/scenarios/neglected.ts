@@ -14,6 +14,8 @@ import { neglectedCloudInit } from './builders/neglected-cloud-init.ts'
 import { neglectedGuests } from './builders/neglected-guests.ts'
 import type { Scenario } from './scenario.ts'
 
+const backupKey = `8c:2f:5e:0d:41:7a:93:b6${':5a'.repeat(24)}`
+
 const card = { type: 'eth', active: 1, exists: 1, method: 'manual', method6: 'manual' } as const
 const bridge = {
   type: 'bridge',
@@ -125,12 +127,12 @@ export const neglectedClusterScenario: Scenario = () => ({
         server: '192.168.1.9',
         datastore: 'home',
         username: 'pve@pbs',
-        'encryption-key': `8c:2f:5e:0d:41:7a:93:b6${':5a'.repeat(24)}`,
+        'encryption-key': backupKey,
       },
       volumes: [
-        verifiedBackup(109, { age: 30 * day, state: 'ok' }),
-        verifiedBackup(109, { age: 2 * day, state: 'failed' }),
-        verifiedBackup(113, { age: 2 * day, state: 'failed' }),
+        verifiedBackup(109, { age: 30 * day, state: 'ok', key: backupKey }),
+        verifiedBackup(109, { age: 2 * day, state: 'failed', key: backupKey }),
+        verifiedBackup(113, { age: 2 * day, state: 'failed', key: backupKey }),
       ],
     },
     { id: 'old-usb', type: 'dir', path: '/mnt/usb', content: 'images', total: 900 * gib, disabled: true },

@@ -23,7 +23,7 @@ export type BackupReadings = {
   file: BackupFile | null
   /** The name of the backup's guest; null if it has been removed. */
   name: string | null
-  /** How many other undamaged backups of this guest the storage has. */
+  /** How many other restorable backups of this guest the storage has. */
   others: number
 }
 
@@ -47,7 +47,7 @@ export async function readBackup(place: BackupPlace, pve: PveReader): Promise<Ba
   return {
     file,
     name: file?.former ? null : (guests.find(({ vmid }) => vmid === locate(place).vmid)?.name ?? null),
-    others: files.filter(({ volid, damaged, former }) => volid !== place.volid && !damaged && former === file?.former)
+    others: files.filter(({ volid, fault, former }) => volid !== place.volid && !fault && former === file?.former)
       .length,
   }
 }

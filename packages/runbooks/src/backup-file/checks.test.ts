@@ -8,7 +8,7 @@ testChecks('backup-delete', { input: { node: 'alder', volid: archive } }, [
   ['the backup is protected', { files: [backup(19, { protected: true })] }, 'backup-file.protected'],
 ])
 
-const damaged = (day: number) => backup(day, { damaged: true })
+const damaged = (day: number) => backup(day, { fault: 'damaged' })
 
 const oldest = backup(17)
 
@@ -35,6 +35,21 @@ testChecks('backup-prune', prune, [
   [
     'one of the deleted backups is the last intact one',
     { files: [damaged(19), damaged(18), oldest], 'backup.toPrune': [backup(18).volid, oldest.volid] },
+    'prune.only-damaged',
+  ],
+  [
+    'only an unfinished backup would stay',
+    { files: [backup(19, { fault: 'unfinished' }), oldest] },
+    'prune.only-damaged',
+  ],
+  [
+    'only one with another key would stay',
+    { files: [backup(19, { fault: 'other-key' }), oldest] },
+    'prune.only-damaged',
+  ],
+  [
+    'the only intact one needs another key',
+    { files: [damaged(19), backup(17, { fault: 'other-key' })] },
     'prune.only-damaged',
   ],
   ['one intact backup stays', { files: [damaged(19), backup(18), oldest] }, null],

@@ -10,7 +10,7 @@ const beside = (other: Parameters<typeof backup>[1]) => ({ files: [backup(19), b
 testWarning('backup-file.last')('backup-delete', deletion, [
   ['it is the only one', {}, true],
   ['another one stays', beside({}), false],
-  ['the other one is damaged', beside({ damaged: true }), true],
+  ['the other one is damaged', beside({ fault: 'damaged' }), true],
   ['the other one is of a former guest', beside({ former: 'same-type' }), true],
   ['the other one is of another guest', beside({ vmid: 102 }), true],
 ])

@@ -133,7 +133,7 @@ export function groupPruned(
       name: names.get(vmid) ?? String(vmid),
       deleted: deleted.toReversed().map(({ volid, takenAt, bytes }) => ({ volid, takenAt, bytes })),
       kept: kept.map(({ volid }) => volid),
-      keepsOnlyDamaged: kept.every(({ damaged }) => damaged) && deleted.some(({ damaged }) => !damaged),
+      keepsOnlyDamaged: losesBest(deleted, kept),
     }
   })
   return {
@@ -174,7 +174,13 @@ export const pruneSteps = ({ node: at, storage: name }: Pick<Input, 'node' | 'st
       const now = await pve.backup.files({ node: at, storage: name, vmid: guest.vmid })
       const isAsPlanned = guest.kept.every((kept) => now.some((file) => file.volid === kept))
       if (!isAsPlanned) return say('prune.kept-gone', { name: guest.name })
-      const isIntact = (id: string) => now.some((file) => file.volid === id && !file.damaged)
-      return isIntact(volid) && !guest.kept.some(isIntact) ? say('prune.only-damaged', { name: guest.name }) : null
+      const listed = (volids: readonly string[]) => now.filter((file) => volids.includes(file.volid))
+      return losesBest(listed([volid]), listed(guest.kept)) ? say('prune.only-damaged', { name: guest.name }) : null
     },
   }))
+
+/** A backup that needs another key is worth less than a good one, but can still be restored once that key is found. */
+const worthOf = ({ fault }: BackupFile): number => (fault === undefined ? 2 : Number(fault === 'other-key'))
+
+const losesBest = (deleted: readonly BackupFile[], kept: readonly BackupFile[]): boolean =>
+  Math.max(0, ...deleted.map(worthOf)) > Math.max(0, ...kept.map(worthOf))

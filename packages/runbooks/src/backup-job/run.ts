@@ -196,7 +196,7 @@ function backupStep(backup: NodeBackup, readings: Readings): Step {
   const newest = async (pve: PveReader) => {
     if (storage === null || script !== undefined) return null
     const files = await pve.backup.files({ node, storage })
-    return vmids.map((vmid) => files.find((file) => file.vmid === vmid)?.volid ?? null)
+    return vmids.map((vmid) => files.find((file) => file.vmid === vmid && file.fault !== 'unfinished')?.volid ?? null)
   }
   return {
     id: `backup-${node}`,

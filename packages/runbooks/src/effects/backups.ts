@@ -1,6 +1,6 @@
 import type { RunRequest, RunCheck } from '@steward/contracts'
 import { parseVolume, type Disk } from '@steward/pve-format'
-import { listChecks, ok, warn } from '../define-runbook.ts'
+import { block, listChecks, ok, warn } from '../define-runbook.ts'
 import type { BackupNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { EffectGuest, ReliesOnBackup } from '../effect.ts'
@@ -29,7 +29,8 @@ export async function lastBackupChecks(
 function backupCheck(backup: BackupNow | null, now: number): RunCheck {
   if (!backup) return warn('backup', say('check.no-backup'))
   const params = { day: new Date(backup.takenAt * 1000).toISOString().slice(0, 10), storage: backup.storage }
-  if (backup.damaged) return warn('backup', say('check.backup-damaged', params))
+  if (backup.fault === 'other-key') return warn('backup', say('check.backup-other-key', params))
+  if (backup.fault) return warn('backup', say('check.backup-damaged', params))
   return now - backup.takenAt > recentDays * daySec
     ? warn('backup', say('check.backup-old', params))
     : ok('backup', say('check.backup', params))
@@ -46,9 +47,14 @@ export async function checkBackup(
   const storage = parseVolume(volid ?? '')?.storage
   if (volid === null || storage === undefined) return { checks: [] }
   const files = await pve.storage.files({ node, storage, content: 'backup' })
-  const isDamaged = files.some((file) => file.volid === volid && file.damaged)
+  const { fault, missingKey } = files.find((file) => file.volid === volid) ?? {}
   const result = { storages: [storage], replaces: rules }
-  if (!isDamaged) return { ...result, checks: [] }
+  if (!fault) return { ...result, checks: [] }
+  if (fault !== 'damaged') {
+    const says =
+      fault === 'unfinished' ? say('safety.unfinished') : say('safety.other-key', { storage, key: missingKey ?? '?' })
+    return { ...result, checks: [replaces === undefined ? warn('restorable', says) : block('restorable', says)] }
+  }
   if (replaces === undefined) return { ...result, checks: [{ ...warn('verified', say('safety.damaged')), rules }] }
   const instead: RunRequest = {
     runbook: 'guest-restore',

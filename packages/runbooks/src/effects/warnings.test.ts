@@ -43,14 +43,14 @@ testFindings(removal, [
   ['the backup is eight days old', { files: [backup(12)] }],
   ['it is older', { files: [backup(12)], elapsedSec: 1 }, 'check.backup-old'],
   ['there is none', { files: [] }, 'check.no-backup'],
-  ['it is damaged', { files: [backup(19, { damaged: true })] }, 'check.backup-damaged'],
+  ['it is damaged', { files: [backup(19, { fault: 'damaged' })] }, 'check.backup-damaged'],
   ['it leaves out a disk', { config: { scsi0: `${disk},backup=0` } }, 'backup.left-out'],
   ['the shared disk is another guest’s', { config: { scsi0: 'fast:vm-102-disk-0' }, 'storage.usersOf': [101, 102] }],
   ['a rule lacks its inputs', { 'safety.problems': { open: [], unchecked: ['storage-filling'] } }, 'safety.unchecked'],
 ])
 
 const restore = { kind: 'relies-on-backup', node, volid: archive } as const
-const damaged: Situation = { files: [backup(18), backup(19, { damaged: true })] }
+const damaged: Situation = { files: [backup(18), backup(19, { fault: 'damaged' })] }
 testFindings(restore, [['it is damaged', damaged, 'safety.damaged']])
 testFindings({ ...restore, replaces: 101 }, [['it is the only damaged one', damaged, '!safety.damaged-replaces']])
 

@@ -3,7 +3,7 @@ import type { FileNow } from './storage.ts'
 
 export type ListedGuest = { vmid: number; name: string; node: string; pool: string | null; isRunning: boolean }
 
-export type BackupFile = Pick<FileNow, 'volid' | 'bytes' | 'protected' | 'damaged' | 'former'> & {
+export type BackupFile = Pick<FileNow, 'volid' | 'bytes' | 'protected' | 'fault' | 'missingKey' | 'former'> & {
   vmid: number
   takenAt: number
 }

@@ -1,5 +1,6 @@
 import type { GuestKind } from '@steward/contracts'
 import type { ConfigValues } from '@steward/pve-format'
+import type { BackupFault } from '@steward/verdicts'
 import type { LiveTask } from './task.ts'
 
 /** A guest's current state, read from its node (`status/current`). */
@@ -48,7 +49,7 @@ export type SnapshotNow = {
 }
 
 /** A backup of a guest. `damaged`: it has failed verification or a restore test. */
-export type BackupNow = { storage: string; volid: string; takenAt: number; damaged?: true }
+export type BackupNow = { storage: string; volid: string; takenAt: number; fault?: BackupFault }
 
 /** A file system inside a guest. `disk`: PVE's name of the disk, `device`: the partition's name inside the guest. */
 export type FileSystemNow = {

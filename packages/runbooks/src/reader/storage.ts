@@ -1,4 +1,5 @@
 import type { ConfigValues, StoredSettings } from '@steward/pve-format'
+import type { BackupFault } from '@steward/verdicts'
 
 /** A storage as one node has it. */
 export type StorageNow = {
@@ -40,8 +41,10 @@ export type FileNow = {
   vmid: number | null
   /** A backup that PVE does not delete by itself. */
   protected: boolean
-  /** A backup that has failed verification or a restore test. */
-  damaged?: true
+  /** Why a backup cannot be restored here. */
+  fault?: BackupFault
+  /** The fingerprint of a backup's key, if its storage does not have it. */
+  missingKey?: string
   /** A backup of a former guest with this VMID. PVE prunes it with the current guest's if their types are the same. */
   former?: 'same-type' | 'other-type'
 }

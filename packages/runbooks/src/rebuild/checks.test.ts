@@ -135,7 +135,7 @@ testGuard('node-rebuild', 'start-onboot-101', { ...singleNode, ...wasOff, atStep
 testVerify('node-rebuild', 'backups-choose-101', singleNode, [
   ['there is a newer backup', { files: [backup(19)] }, 'succeeds'],
   ['only an older one is left', { files: [backup(17)] }, 'fails'],
-  ['it is damaged', { files: [backup(18, { damaged: true })] }, 'fails'],
+  ['it is damaged', { files: [backup(18, { fault: 'damaged' })] }, 'fails'],
   ['it is another guest’s', { 'storage.backupConfig': otherIdentity }, 'fails'],
 ])
 testVerify('node-rebuild', 'backups-check-101', singleNode, [

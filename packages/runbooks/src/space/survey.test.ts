@@ -105,7 +105,7 @@ test.each<[string, Situation, string[]]>([
   ],
   [
     'only damaged backups would stay',
-    holding(...week.map((file, at) => listed(at < 3 ? { ...file, damaged: true } : file))),
+    holding(...week.map((file, at) => listed(at < 3 ? { ...file, fault: 'damaged' } : file))),
     [],
   ],
   [

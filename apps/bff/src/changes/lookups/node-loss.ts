@@ -1,6 +1,6 @@
 import type { GuestRow, LostGuest, NodeLoss, StorageRow } from '@steward/contracts'
 import type { PveApi } from '@steward/pve-client'
-import { isStorageActive, isDamagedBackup } from '@steward/verdicts'
+import { isStorageActive, isRestorable } from '@steward/verdicts'
 import type { ConfiguredDisk, ReplicaNow } from '@steward/runbooks'
 import { diskAccessOn } from '@steward/verdicts'
 import { disksOfConfig, createWasRunningLookup, readNodeLiveness, readReplicas } from '../runs/reader/offline-nodes.ts'
@@ -92,7 +92,7 @@ export async function readNodeRecoveryOptions({
 /** The list starts with the newest backup. Like the restore, this takes a damaged one only if there is no other. */
 function newestOf({ rows }: BackupListing, vmid: number): Backup | null {
   const own = rows.filter((backup) => backup.vmid === vmid)
-  const found = own.find((backup) => !isDamagedBackup(backup)) ?? own[0]
+  const found = own.find((backup) => isRestorable(backup)) ?? own.find(({ isUnfinished }) => !isUnfinished)
   if (!found) return null
   const { node, storage, takenAt, volid, formerVmid } = found
   return { node, storage, takenAt, ...(formerVmid !== undefined && { archive: volid }) }

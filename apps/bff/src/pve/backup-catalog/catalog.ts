@@ -1,22 +1,27 @@
 import type { ClusterState } from '@steward/cluster-state'
 import type { GuestBackup } from '@steward/contracts'
 import type { NewestBackups } from '@steward/diagnostics'
-import { parseBackupName, parseProperty, type BackupMarks, type ConfigValues } from '@steward/pve-format'
+import {
+  parseBackupName,
+  parseProperty,
+  type BackupMarks,
+  type ConfigValues,
+  type StorageConfig,
+} from '@steward/pve-format'
 import { backupVerdict } from '@steward/verdicts'
 import { serializeGuestIdentity } from '../../data/store/tables/guest-identities.ts'
 import type { DamagedBackups } from '../../data/store/tables/restore-tests.ts'
-import { recordReading, type ReadingStore } from '../readers/reading-store.ts'
+import { clusterWideKey, recordReading, type ReadingStore } from '../readers/reading-store.ts'
 import { isOfFormerGuest, isOfOtherType, nextArchiveToOpen, type CurrentGuest } from './ownership.ts'
-
-/** A file in Steward's lists, which have `takenAt`, or in PVE's, which have `ctime`. */
-type ListedFile = { volid: string; vmid?: number | undefined; takenAt?: number; ctime?: number | undefined }
+import { listedMarksOf, type ListedFile } from './listed-marks.ts'
 
 /**
  * What Steward knows about backups beyond PVE's lists. Plans, lists and rules all ask here, so that they agree about
  * each archive.
  */
 export type BackupCatalog = {
-  marksOf(file: ListedFile): BackupMarks
+  /** `storages`: their settings, if the caller has newer ones than the last poll. */
+  marksOf(file: ListedFile, storages?: readonly StorageConfig[]): BackupMarks
   /** A guest's own damaged archives, and its newest good one on each storage. */
   decidingArchives(vmid: number): { volid: string; takenAt: number; isGood: boolean }[]
   /** Backup tasks of this VMID that began earlier belong to a former guest. */
@@ -68,6 +73,8 @@ export function createBackupCatalog(inputs: ReadingStore, sources: CatalogSource
   /** VMIDs with a backup that only its age assigns to a former guest, and that is about to be opened. */
   let undecided = new Set<number>()
   let version = 0
+  const polledStorages = () => inputs.storageConfig.read.get(clusterWideKey)?.value
+  let storageKeys: string | undefined
 
   function currentGuest(vmid: number): CurrentGuest | null {
     const row = guests.get(String(vmid))
@@ -87,7 +94,12 @@ export function createBackupCatalog(inputs: ReadingStore, sources: CatalogSource
   }
 
   function refresh() {
-    let hasChanged = damaged !== damagedBackups?.()
+    const keys = polledStorages()
+      ?.map((row) => `${row.storage} ${row['encryption-key']}`)
+      .toSorted()
+      .join()
+    let hasChanged = damaged !== damagedBackups?.() || keys !== storageKeys
+    storageKeys = keys
     damaged = damagedBackups?.()
     const waiting = new Set<number>()
     for (const [vmid, backups] of byVmid) {
@@ -108,6 +120,7 @@ export function createBackupCatalog(inputs: ReadingStore, sources: CatalogSource
   const verdictOf = (backup: GuestBackup) =>
     backupVerdict({
       verified: backup.verified,
+      ...listedMarksOf(backup, polledStorages()),
       ...(damaged?.has(backup.volid) && { failedRestoreTest: true }),
       ...(verdicts.get(backup.vmid)?.former.has(backup) && { isOfFormerGuest: true }),
     })
@@ -116,7 +129,13 @@ export function createBackupCatalog(inputs: ReadingStore, sources: CatalogSource
     [...Map.groupBy(listings.get(storage) ?? [], ({ vmid }) => vmid)].flatMap(([vmid, backups]) => {
       const { guest, former } = verdicts.get(vmid) ?? {}
       const good = backups.filter((backup) => verdictOf(backup).isGood)
-      const own = good.length > 0 ? [{ vmid, takenAt: newestOf(good) }] : []
+      const byMissingKey = Map.groupBy(backups, (backup) => listedMarksOf(backup, polledStorages()).missingKey)
+      const own: NewestBackups = [
+        ...(good.length > 0 ? [{ vmid, takenAt: newestOf(good) }] : []),
+        ...[...byMissingKey].flatMap(([fingerprint, some]) =>
+          fingerprint ? { vmid, takenAt: newestOf(some), missingKey: { fingerprint, count: some.length } } : [],
+        ),
+      ]
       const unprotected = backups.filter((backup) => former?.has(backup) && !backup.isProtected)
       if (!guest || unprotected.length === 0) return own
       const prunable = unprotected.filter((backup) => !isOfOtherType(backup, guest)).length
@@ -125,9 +144,11 @@ export function createBackupCatalog(inputs: ReadingStore, sources: CatalogSource
     })
 
   return {
-    marksOf({ volid, vmid, ctime, takenAt = ctime ?? Infinity }) {
+    marksOf(file, storages = polledStorages()) {
+      const { volid, vmid, ctime, takenAt = ctime ?? Infinity } = file
       const guest = vmid !== undefined && parseBackupName(volid) && currentGuest(vmid)
       return {
+        ...listedMarksOf(file, storages),
         ...(damagedBackups?.().has(volid) && { failedRestoreTest: true }),
         ...(guest && isOfFormerGuest({ volid, takenAt }, guest, archived) && { isOfFormerGuest: true }),
       }
@@ -140,8 +161,9 @@ export function createBackupCatalog(inputs: ReadingStore, sources: CatalogSource
           found.set(volid, { volid, takenAt: test.backupAt, isGood: false })
       for (const backup of byVmid.get(vmid) ?? []) {
         const { volid, takenAt, storage } = backup
-        const { isOwn, isGood } = verdictOf(backup)
-        if (isOwn) found.set(isGood ? storage : volid, { volid, takenAt, isGood })
+        const { isOwn, isGood, fault } = verdictOf(backup)
+        // Neither a backup in progress nor a replaced key means that the job has failed.
+        if (isGood || (isOwn && fault === 'damaged')) found.set(isGood ? storage : volid, { volid, takenAt, isGood })
       }
       return [...found.values()]
     },

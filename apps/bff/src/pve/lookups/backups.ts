@@ -1,5 +1,6 @@
 import type { GuestBackup, StorageRow } from '@steward/contracts'
 import { PveError, type CallReply, type PveApi } from '@steward/pve-client'
+import { shortFingerprint } from '@steward/pve-format'
 import { currentVmidOfBackup, type RenumberedGuest } from '../clusters/renumbered.ts'
 import type { AccessFilter } from '../permissions/visibility.ts'
 import type { BackupCatalog } from '../backup-catalog/catalog.ts'
@@ -75,6 +76,7 @@ export function toGuestBackups(
         notes: notes ?? '',
         isProtected: more.protected === 1,
         isEncrypted: encrypted !== undefined,
+        ...(encrypted !== undefined && { keyFingerprint: shortFingerprint(encrypted) }),
         verified: verification?.state ?? null,
       },
     ]

@@ -1,5 +1,5 @@
 import { parseBackupName } from '@steward/pve-format'
-import { isStorageActive, isDamagedBackup } from '@steward/verdicts'
+import { isStorageActive, backupVerdict } from '@steward/verdicts'
 import type { FormContext } from '@steward/runbooks/forms'
 import { useQueries } from '@tanstack/react-query'
 import { type ReactNode, useState } from 'react'
@@ -46,6 +46,10 @@ export function BackupField({ node, storages, guests, value, onChange, ...frame 
     const name = guests.find((row) => row.id === id)?.name
     return name && !isOfFormerGuest ? `${sanitizeInlineName(name, 40)} (${id})` : id
   }
+  function faultOf(file: Parameters<typeof backupVerdict>[0]) {
+    const { fault } = backupVerdict(file)
+    return fault && t(`run:backup-${fault}`)
+  }
   const isKnown = rows.some(({ volid }) => volid === value)
   const isReading = lists.some(({ isPending }) => isPending)
   return (
@@ -58,7 +62,7 @@ export function BackupField({ node, storages, guests, value, onChange, ...frame 
         <option key={volid} value={volid}>
           {[
             ctime === undefined ? sanitizeInlineName(volid, 80) : `${formatDay(ctime, locale)} ${formatClock(ctime)}`,
-            isDamagedBackup(file) && t('run:backupDamaged'),
+            faultOf(file),
             vmid === undefined && nameOf(volid, file.isOfFormerGuest),
             file.isOfFormerGuest && t('run:backupOfRemoved'),
             size !== undefined && formatSize(size),

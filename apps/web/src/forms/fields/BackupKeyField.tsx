@@ -1,10 +1,10 @@
+import { readBackupKey } from '@steward/pve-format'
 import { useRef, useState } from 'react'
 import { api, useSubmit } from '../../api/index.ts'
 import { FormError, useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { Button, CopyButton, saveAs, StatusLabel } from '../../ui/index.ts'
 import type { FieldFrameProps } from './ChoiceField.tsx'
-import { readBackupKey } from './backup-key-file.ts'
 
 type Props = FieldFrameProps & { storage: string; value: string; onChange: (value: string) => void }
 

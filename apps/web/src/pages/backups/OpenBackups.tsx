@@ -7,6 +7,7 @@ import { ButtonLink, sanitizeInlineName, UntrustedText } from '../../ui/index.ts
 import type { BackupEvent } from './backup-rows.ts'
 import { BackupActions } from './BackupActions.tsx'
 import { failureText } from './headline.ts'
+import { backupFaultText } from './BackupFaultLabel.tsx'
 
 /** `guest` is null if it has been removed. */
 type Props = { name: string; guest: GuestRow | null; events: readonly BackupEvent[] }
@@ -57,16 +58,14 @@ export function OpenBackups({ name, guest, events }: Props) {
   )
 }
 
-const describe = (
-  t: T,
-  { bytes, storage, verified, failedRestoreTest, isProtected, isEncrypted }: GuestBackup,
-): string =>
-  [
+function describe(t: T, backup: GuestBackup): string {
+  const { bytes, storage, verified, isProtected, isEncrypted } = backup
+  return [
     t('backups:sizeOn', { size: bytes === null ? '?' : formatSize(bytes), storage: sanitizeInlineName(storage, 63) }),
-    verified !== null && t(verified === 'ok' ? 'guest:backupVerified' : 'guest:backupBroken'),
-    failedRestoreTest && t('guest:backupFailedTest'),
+    backupFaultText(t, backup) ?? (verified === 'ok' && t('guest:backupVerified')),
     isProtected && t('guest:backupProtected'),
     isEncrypted && t('guest:backupEncrypted'),
   ]
     .filter(Boolean)
     .join(t('comma'))
+}

@@ -1,5 +1,5 @@
 import type { GuestBackup, RemovedGuestBackups } from '@steward/contracts'
-import { isDamagedBackup } from '@steward/verdicts'
+import { isRestorable } from '@steward/verdicts'
 import { useState } from 'react'
 import { ClusterFrame, useClusterId } from '../../cluster/index.ts'
 import { formatClock, formatDay, sizeQuantity } from '../../format/index.ts'
@@ -24,7 +24,7 @@ const nameOf = ({ vmid, backups }: RemovedGuestBackups): string =>
   sanitizeInlineName(backups.find(({ notes }) => notes.trim())?.notes.split('\n')[0] ?? String(vmid), 63)
 
 const newestGood = ({ backups }: RemovedGuestBackups): GuestBackup | undefined =>
-  backups.find((backup) => !isDamagedBackup(backup))
+  backups.find((backup) => isRestorable(backup))
 
 /** Guests of which only backups are left. */
 export function RemovedGuests() {

@@ -6,12 +6,12 @@ import type {
   GuestBackupHistory,
   GuestRow,
 } from '@steward/contracts'
-import { isDamagedBackup } from '@steward/verdicts'
+import { backupVerdict, type BackupFault } from '@steward/verdicts'
 import { sortRows } from '../../ui/index.ts'
 
 /** A backup that exists, or the result of one that does not. */
 export type BackupEvent = { at: number } & (
-  | { state: 'kept' | 'damaged'; backup: GuestBackup }
+  | { state: 'kept' | BackupFault; backup: GuestBackup }
   | { state: BackupAttempt['state']; attempt: BackupAttempt }
 )
 
@@ -23,7 +23,7 @@ export type BackupRow = Pick<GuestBackupHistory, 'known' | 'notInBackup'> & {
   job: BackupJobRow | null
   /** Newest first. */
   events: readonly BackupEvent[]
-  /** The newest undamaged backup that the user may see. */
+  /** The newest restorable backup that the user may see. */
   newest: GuestBackup | null
   /** When the last backup succeeded that is not known to be gone. */
   goodAt: number | null
@@ -89,7 +89,7 @@ function toRow(
   const events = [
     ...history.backups.map((backup): BackupEvent => ({
       at: backup.takenAt,
-      state: isDamagedBackup(backup) ? 'damaged' : 'kept',
+      state: backupVerdict(backup).fault ?? 'kept',
       backup,
     })),
     ...[...history.attempts, ...aborted].map((attempt): BackupEvent => ({

@@ -32,8 +32,8 @@ export const eventsIn = ({ events }: Pick<BackupRow, 'events'>, { from, until }:
 
 /** A failure counts unless a later backup of that night has succeeded. */
 export function nightState(row: Pick<BackupRow, 'events' | 'known'>, night: Night): NightState {
-  const states = eventsIn(row, night).map(({ state }) => state)
-  if (states[0] === 'failed' || states[0] === 'damaged') return 'failed'
+  const states = eventsIn(row, night).flatMap(({ state }) => (state === 'unfinished' ? [] : state))
+  if (states[0] === 'failed' || states[0] === 'damaged' || states[0] === 'other-key') return 'failed'
   const best = (['kept', 'succeeded', 'pruned'] as const).find((state) => states.includes(state))
   const { known } = row
   return best ?? (known && known.from <= night.from && (known.until ?? Infinity) >= night.until ? 'none' : 'unknown')

@@ -50,6 +50,7 @@ export function storageSettingRows(settings: StoredSettings, key: string | undef
       key: 'encryption-key',
       label: t('storage:key'),
       value: key?.slice(0, 23) ?? t('storage:notSet'),
+      fields: ['key'],
     },
     (type === 'nfs' || type === 'cifs') && editable('options', t('storage:mountOptions'), ['options']),
     (type === 'dir' || type === 'btrfs') && editable('is_mountpoint', t('storage:mountPoint'), ['mountPoint']),

@@ -1,22 +1,15 @@
 import type { StorageVolume } from '@steward/pve-format'
-import { isDamagedBackup } from '@steward/verdicts'
+import { backupVerdict } from '@steward/verdicts'
 import { Link } from '@tanstack/react-router'
 import { useNow } from '../../api/index.ts'
 import { formatAge, formatDateTime, formatSize, sizeQuantity } from '../../format/index.ts'
 import { type T, useLocale, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import {
-  type Column,
-  QuantityText,
-  sanitizeInlineName,
-  StatusIcon,
-  UntrustedText,
-  StatusLabel,
-  Tag,
-} from '../../ui/index.ts'
+import { type Column, QuantityText, sanitizeInlineName, StatusIcon, UntrustedText, Tag } from '../../ui/index.ts'
 import { volumeOwnerOf, type ContentScope, shortVolumeName } from './content.ts'
 import { FileActions } from './FileActions.tsx'
 import { contentTypeLabel } from './labels.ts'
+import { BackupFaultLabel } from '../backups/index.ts'
 
 const sorted = () => null
 
@@ -88,11 +81,10 @@ function Notes({ volume, place }: { volume: StorageVolume; place: ContentScope }
 
 function Marks({ volume }: { volume: StorageVolume }) {
   const t = useT()
-  const verified = volume.verification?.state
   const labels = [
     volume.protected === 1 && t('storage:protected'),
     volume.encrypted !== undefined && t('storage:encrypted'),
-    verified === 'ok' && t('storage:verified'),
+    backupVerdict(volume).state === 'verified' && t('storage:verified'),
   ].filter((word) => word !== false)
   return (
     <>
@@ -101,11 +93,7 @@ function Marks({ volume }: { volume: StorageVolume }) {
           <Tag text={word} />
         </span>
       ))}
-      {isDamagedBackup(volume) && (
-        <StatusLabel mark="critical" tone="critical">
-          {t(volume.failedRestoreTest ? 'guest:backupFailedTest' : 'storage:verifyFailed')}
-        </StatusLabel>
-      )}
+      <BackupFaultLabel backup={volume} />
     </>
   )
 }

@@ -54,6 +54,12 @@ export const backup = {
   'backup-missed.says_one': 'Backup job {{jobName}} did not run for {{count}} guest',
   'backup-missed.detail': 'The job was due, but no task has backed up {{names}} since',
   'backup-missed.cost': 'Recent changes may be in no backup',
+  'backup-key-missing.title': 'Backups need another encryption key',
+  'backup-key-missing.says': '{{storage}}: {{count}} backups need another key',
+  'backup-key-missing.says_one': '{{storage}}: {{count}} backup needs another key',
+  'backup-key-missing.detail':
+    '{{storage}} does not have the key {{fingerprint}}. Likely cause: the storage was added again with a new key, or without one.',
+  'backup-key-missing.cost': 'Without that key, these backups cannot be restored',
   'backup-key-not-saved.title': 'Backup encryption key only on the nodes',
   'backup-key-not-saved.says': '{{storage}}: no known copy of the encryption key',
   'backup-key-not-saved.detail':

@@ -96,6 +96,9 @@ export const guidesGuest = {
   'look-at-backup.title': 'Check the backup log',
   'look-at-backup.steps':
     'Open the task: its log shows the guest and the cause.\nCommon causes: full backup storage, locked guest, unavailable storage.\nFix the cause and run the job again.',
+  'find-backup-key.title': 'Give the storage its former key',
+  'find-backup-key.steps':
+    'Find the key file whose fingerprint begins with {{fingerprint}}.\nIf the storage has a key now, keep a copy, because newer backups need it:\n$ cat /etc/pve/priv/storage/{{storage}}.enc\nEdit the storage and choose the former key. To use both keys, add the same datastore as a second storage instead.\nIf the former key is lost, back up all guests now.',
   'save-backup-key.title': 'Save the encryption key',
   'save-backup-key.steps':
     'If you have no copy yet, print the key in the shell of a node:\n$ cat /etc/pve/priv/storage/{{storage}}.enc\nKeep the whole line away from the nodes and their guests, such as in a password manager or on paper.\nThen select “Key is saved”. A new key is reported again.',

@@ -43,6 +43,11 @@ export const backup = {
   'backup-missed.says': '备份作业 {{jobName}} 漏掉了 {{count}} 台客户机',
   'backup-missed.detail': '计划时间已过，但此后没有任务备份过 {{names}}',
   'backup-missed.cost': '最近的更改可能没有备份',
+  'backup-key-missing.title': '备份需要另一个加密密钥',
+  'backup-key-missing.says': '{{storage}} 上有 {{count}} 个备份需要另一个密钥',
+  'backup-key-missing.detail':
+    '{{storage}} 没有密钥 {{fingerprint}}。可能原因：重新添加该存储时使用了新密钥，或未提供密钥。',
+  'backup-key-missing.cost': '没有该密钥，这些备份将无法还原',
   'backup-key-not-saved.title': '备份加密密钥仅存于节点',
   'backup-key-not-saved.says': '{{storage}} 的加密密钥没有已知副本',
   'backup-key-not-saved.detail':

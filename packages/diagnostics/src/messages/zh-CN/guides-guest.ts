@@ -90,6 +90,9 @@ export const guidesGuest = {
   'look-at-backup.title': '检查备份日志',
   'look-at-backup.steps':
     '打开任务，日志会显示客户机和原因。\n常见原因：备份存储已满、客户机被锁定、存储不可用。\n排除原因后重新运行作业。',
+  'find-backup-key.title': '为存储换回原密钥',
+  'find-backup-key.steps':
+    '找到指纹以 {{fingerprint}} 开头的密钥文件。\n如果存储当前已有密钥，请保留副本，较新的备份需要它：\n$ cat /etc/pve/priv/storage/{{storage}}.enc\n编辑存储并选择原密钥。如需同时使用两个密钥，请改为将同一数据存储添加为第二个存储。\n如果原密钥已丢失，请立即备份所有客户机。',
   'save-backup-key.title': '保存加密密钥',
   'save-backup-key.steps':
     '如果还没有副本，请在节点的 Shell 中显示密钥：\n$ cat /etc/pve/priv/storage/{{storage}}.enc\n将整行内容保存在节点及其客户机之外，例如密码管理器中或纸上。\n然后选择“密钥已保存”。换用新密钥后会再次提示。',

@@ -5,6 +5,7 @@ import { evidenceFrom } from '../../engine/evidence.ts'
 import { jobCoversGuest } from '../../helpers/backup-jobs.ts'
 import { nodeSubject, readingsOfOnlineNodes } from '../../helpers/nodes.ts'
 import { joinSorted } from '../../helpers/numbers.ts'
+import { isGoodBackupEntry } from '../../helpers/newest-backups.ts'
 
 /** On a default installation, `local` and `local-lvm` are the same disk. A mirror survives, and is not reported. */
 export const backupsOnSameDisk = defineRule({
@@ -19,7 +20,7 @@ export const backupsOnSameDisk = defineRule({
   check({ nodes, guests, guestConfigs, storageConfig, backupJobs, newestBackups, nodeLayout }) {
     const listBackups = () =>
       [...newestBackups.read].flatMap(([id, { value }]) =>
-        value.flatMap((entry) => (entry.former ? [] : { ...entry, id })),
+        value.filter(isGoodBackupEntry).map((entry) => ({ ...entry, id })),
       )
     // Most large clusters back up to another machine, and never need this.
     let byVmid: Map<number, ReturnType<typeof listBackups>> | undefined

@@ -4,6 +4,7 @@ import { evidenceFrom } from '../../engine/evidence.ts'
 import { isMissingInput } from '../../engine/rule-input.ts'
 import { jobCoversGuest } from '../../helpers/backup-jobs.ts'
 import { guestParams, guestSubject } from '../../helpers/guests.ts'
+import { isGoodBackupEntry } from '../../helpers/newest-backups.ts'
 
 const daySec = 86_400
 
@@ -36,10 +37,7 @@ export const guestBackupOld = defineRule({
   check: ({ guests, backupJobs, newestBackups, backupResults }, { settings }) => {
     const defaults = isMissingInput(backupResults) ? null : backupResults.value.defaultStorages
     const all = [...newestBackups.read.values()].flatMap((part) => part.value.map((backup) => ({ ...backup, part })))
-    const byGuest = Map.groupBy(
-      all.filter(({ former }) => !former),
-      ({ vmid }) => vmid,
-    )
+    const byGuest = Map.groupBy(all.filter(isGoodBackupEntry), ({ vmid }) => vmid)
     return guests.value.flatMap((guest) => {
       const [newest] = (byGuest.get(guest.vmid) ?? []).toSorted((a, b) => b.takenAt - a.takenAt)
       if (!newest || guest.template) return []

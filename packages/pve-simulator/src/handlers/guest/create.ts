@@ -6,7 +6,7 @@ import {
   requireGuestPrivileges,
   requireVolumeAccess,
 } from '../../access/guest-permissions.ts'
-import { configInBackup, pinBackupConfigs } from '../../guests/backup-config.ts'
+import { configInBackup, pinBackupConfigs, whyUnopenable } from '../../guests/backup-config.ts'
 import { sourceImageHasAgent, allocateDrives, checkDrives, driveKeyPattern } from '../../guests/drives.ts'
 import { requireUnlocked, requireWritableConfig, takeFlock } from '../../guests/files.ts'
 import { withGeneratedMacs, withNewIdentity } from '../../guests/macs.ts'
@@ -220,7 +220,10 @@ function backupOf(call: ApiCall) {
   const archive = call.text('archive') ?? (call.flag('restore') ? call.text('ostemplate') : undefined)
   const [storage = '', name] = archive?.split(/:(.*)/) ?? []
   if (call.world.storages.get(storage)?.disabled) throw serverError(`storage '${storage}' is disabled`)
-  return call.world.storages.get(storage)?.volumes.find((volume) => volume.name === name)
+  const backup = call.world.storages.get(storage)?.volumes.find((volume) => volume.name === name)
+  const refusal = backup && whyUnopenable(call.world.storage(storage), backup)
+  if (refusal) throw serverError(refusal)
+  return backup
 }
 
 /**

@@ -235,10 +235,10 @@ export function backupVolume(
   }
 }
 
-/** A backup of a VM on Proxmox Backup Server: encrypted, and verified once a day. */
+/** A backup of a VM on Proxmox Backup Server, which is verified once a day. */
 export function verifiedBackup(
   vmid: number,
-  { age, state }: { age: number; state: 'ok' | 'failed' },
+  { age, state, key }: { age: number; state: 'ok' | 'failed'; key?: string },
 ): VolumeDescription {
   return {
     name: `backup/vm/${vmid}/{time}`,
@@ -247,7 +247,7 @@ export function verifiedBackup(
     size: 6144 * mib,
     vmid,
     age,
-    encrypted: '8c:2f:5e:0d:41:7a:93:b6',
+    ...(key && { encrypted: key }),
     verification: { state, upid: 'UPID:attic:000002A1:0004C0DE:00000012:6A1B2C3D:verificationjob:home:root@pam:' },
   }
 }

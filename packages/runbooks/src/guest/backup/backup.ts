@@ -217,9 +217,11 @@ async function readKept({ vmid, node, kind }: GuestNow, storage: string, pve: Pv
   ])
   const own = files.filter((file) => file.vmid === vmid && (parseBackupName(file.volid)?.kind ?? kind) === kind)
   const [most, count] = [backupLimit(rules), own.filter((file) => !file.protected).length]
-  const newest = own.filter(({ former }) => !former).toSorted((a, b) => (b.takenAt ?? 0) - (a.takenAt ?? 0))[0]
+  // A Backup Server's retention does not count unfinished backups.
+  const finished = own.filter(({ fault }) => fault !== 'unfinished')
+  const newest = finished.filter(({ former }) => !former).toSorted((a, b) => (b.takenAt ?? 0) - (a.takenAt ?? 0))[0]
   const timeZone = pve.backup.timeZone(node)
-  const deletes = isAtLimit({ most, count }) ? backupsToPrune(rules, own, pve.now(), timeZone) : []
+  const deletes = isAtLimit({ most, count }) ? backupsToPrune(rules, finished, pve.now(), timeZone) : []
   const former = deletes.filter((volid) => own.some((file) => file.volid === volid && file.former))
   return {
     timeZone,
@@ -290,13 +292,15 @@ export function newBackupVerification({ vmid, node, storage }: { vmid: number; n
     capture: async (pve: PveReader): Promise<Json> => (await list(pve)).map(({ volid }) => volid),
     verify: async (pve: PveReader, before: Json) => {
       const old: readonly unknown[] = Array.isArray(before) ? before : []
-      return (await list(pve)).some(({ volid }) => !old.includes(volid)) ? null : say('backup.not-there', { storage })
+      return (await list(pve)).some(({ volid, fault }) => !fault && !old.includes(volid))
+        ? null
+        : say('backup.not-there', { storage })
     },
   }
 }
 
 export async function newestBackup(pve: PveReader, place: { vmid: number; node: string; storage: string }) {
   const files = await pve.storage.files({ node: place.node, storage: place.storage, content: 'backup' })
-  const own = files.filter(({ vmid }) => vmid === place.vmid)
+  const own = files.filter(({ vmid, fault }) => vmid === place.vmid && fault !== 'unfinished')
   return own.toSorted((a, b) => (b.takenAt ?? 0) - (a.takenAt ?? 0))[0]?.volid ?? null
 }

@@ -43,7 +43,7 @@ const archiveRows: Row[] = [
   ['the disks’ storage is inactive', { fast: { active: false } }, 'restore.storage-qemu'],
   ['the disks’ storage takes no VMs', { fast: { content: ['rootdir'] } }, 'restore.storage-qemu'],
 ]
-const damaged: Situation = { files: [backup(19, { damaged: true })] }
+const damaged: Situation = { files: [backup(19, { fault: 'damaged' })] }
 const over: Situation = { input: { vmid: 101, archive, from: 'alder', over: true }, guest: stopped }
 
 testChecks('guest-restore', over, [
@@ -55,7 +55,7 @@ testChecks('guest-restore', over, [
   ['the backup is of a former guest with this VMID', { config: otherIdentity }, 'restore.other'],
   ['the backup is of another VMID', { files: [backup(19, { volid: archive, vmid: 102 })] }, 'restore.gone'],
   ['the backup is damaged', damaged, 'safety.damaged-replaces'],
-  ['another backup is damaged', { files: [backup(19), backup(18, { damaged: true })] }, null],
+  ['another backup is damaged', { files: [backup(19), backup(18, { fault: 'damaged' })] }, null],
   ['the damage is overridden', { ...damaged, overrides: [`verified:${archive}`] }, null],
   [
     'the override is for another backup',
@@ -120,4 +120,10 @@ testChecks('guest-restore', { input: { vmid: 101, archive, from: 'alder', over: 
   ],
   ['a former guest is restored beside it', ofFormerGuest('same-type'), null],
   ['the backup is of the other type', ofFormerGuest('other-type'), 'former.not-own'],
+])
+
+testChecks('guest-restore', { input: { vmid: 101, archive, from: 'alder', over: true } }, [
+  ['the backup is unfinished', { files: [backup(19, { fault: 'unfinished' })] }, 'safety.unfinished'],
+  ['the backup needs another key', { files: [backup(19, { fault: 'other-key' })] }, 'safety.other-key'],
+  ['only a copy is made of it', { input: { over: false }, files: [backup(19, { fault: 'other-key' })] }, null],
 ])

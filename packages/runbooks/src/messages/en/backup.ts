@@ -30,6 +30,7 @@ export const backup = {
   'backup.same-storage':
     'Disks of this guest are on {{storage}} too: if that storage fails, the backup is lost with them',
   'check.backup-old': 'The last visible backup is old: {{day}} on {{storage}}',
+  'check.backup-other-key': 'No good backup: the one of {{day}} on {{storage}} needs another encryption key',
   'check.backup-damaged': 'No good backup: the one of {{day}} on {{storage}} is damaged',
   'backup.left-out': 'Not in the backup: {{disks}}',
   'backup.left-out-bind': 'Not in the backup, because they are directories of the node (bind mounts): {{disks}}',
@@ -168,7 +169,7 @@ export const backup = {
     'Backing up {{name}} will delete {{count}} backups of the removed guest that had VMID {{vmid}}: {{days}}',
   'former.not-own':
     'This backup is not of {{name}}, but of a removed guest that had VMID {{vmid}}. Restore it under Backups, Removed guests.',
-  'prune.only-damaged': '{{name}} would only keep damaged backups. Keep more, or leave this guest out.',
+  'prune.only-damaged': '{{name}} would only keep backups that cannot be restored. Keep more, or leave this guest out.',
   'prune.kept-gone': 'A backup of {{name}} that should stay has been deleted meanwhile. Start again.',
   'job.schedule-invalid_suggest': 'PVE does not accept “{{schedule}}”. Write it as “{{suggestion}}”.',
 } as const

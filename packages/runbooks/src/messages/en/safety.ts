@@ -26,6 +26,8 @@ export const safety = {
     'PVE does not list ZFS snapshots of other tools on {{storages}}. If there is a newer one, PVE refuses the rollback.',
   'safety.zfs-other-tools':
     'PVE does not list ZFS snapshots of other tools on {{storages}}. A newer one prevents the rollback, after the later save points are already removed. Check with zfs list -t snapshot.',
+  'safety.unfinished': 'This backup is still being written, or was never completed. Wait for it, or choose another.',
+  'safety.other-key': 'This backup needs the encryption key {{key}}. Give {{storage}} that key first.',
   'safety.damaged': 'This backup failed verification or a restore test. The restore may fail, or restore damaged data.',
   'safety.damaged-replaces':
     'This backup failed verification or a restore test. PVE deletes the current disks before it reads the backup, so both could be lost. Restore it as a new guest instead.',

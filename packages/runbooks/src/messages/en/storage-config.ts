@@ -114,6 +114,8 @@ export const storageConfig = {
   'storage-edit.replications-excluded': 'These replication jobs would fail, because they need {{storage}}: {{names}}',
   'storage-edit.jobs-excluded': 'These backup jobs would fail, because they write to {{storage}}: {{names}}',
   'storage-edit.not-saved': 'PVE did not save the settings of {{storage}}',
+  'storage-edit.key-help': 'Only backups that were made with this key, or without any, can then be restored',
+  'storage-edit.undo-key': 'PVE does not keep the former key',
   'storage-edit.undo-password': 'PVE does not reveal the former password',
 
   'storage-remove.title': 'Remove storage {{storage}}',

@@ -26,6 +26,7 @@ export const backup = translationOf<typeof english>()({
   'backup.costs': '备份期间客户机和所在节点会变慢',
   'backup.same-storage': '此客户机的磁盘也在 {{storage}} 上：该存储损坏时，备份会一同丢失',
   'check.backup-old': '可见的最近备份已很旧：{{day}}，位于 {{storage}}',
+  'check.backup-other-key': '没有可用的备份：{{storage}} 上 {{day}} 的备份需要另一个加密密钥',
   'check.backup-damaged': '没有完好的备份：{{storage}} 上 {{day}} 的备份已损坏',
   'backup.left-out': '不在备份中：{{disks}}',
   'backup.left-out-bind': '不在备份中，因为是节点上的目录（绑定挂载）：{{disks}}',
@@ -146,7 +147,7 @@ export const backup = translationOf<typeof english>()({
   'former.pruned': '备份 {{name}} 会删除曾使用 VMID {{vmid}} 的已删除客户机的 {{count}} 个备份：{{days}}',
   'former.not-own':
     '该备份不属于 {{name}}，而属于曾使用 VMID {{vmid}} 的已删除客户机。请在“备份”的“已删除的客户机”中还原。',
-  'prune.only-damaged': '{{name}} 将只剩下已损坏的备份。请保留更多备份，或排除此客户机。',
+  'prune.only-damaged': '{{name}} 将只剩下无法还原的备份。请保留更多备份，或排除此客户机。',
   'prune.kept-gone': '{{name}} 本应保留的备份已被删除。请重新开始。',
   'job.schedule-invalid_suggest': 'PVE 不接受“{{schedule}}”。请写成“{{suggestion}}”。',
 })

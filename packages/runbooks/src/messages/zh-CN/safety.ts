@@ -25,6 +25,8 @@ export const safety = translationOf<typeof english>()({
     'PVE 不会列出其他工具在 {{storages}} 上创建的 ZFS 快照。如果存在较新的此类快照，PVE 会拒绝回滚。',
   'safety.zfs-other-tools':
     'PVE 不会列出其他工具在 {{storages}} 上创建的 ZFS 快照。较新的此类快照会阻止回滚，而此时较新的还原点已被删除。请用 zfs list -t snapshot 检查。',
+  'safety.unfinished': '该备份仍在写入，或从未完成。请等待其完成，或选择其他备份。',
+  'safety.other-key': '该备份需要加密密钥 {{key}}。请先为 {{storage}} 设置该密钥。',
   'safety.damaged': '该备份未通过校验或还原测试，还原可能失败或得到损坏的数据。',
   'safety.damaged-replaces':
     '该备份未通过校验或还原测试。PVE 会先删除现有磁盘再读取备份，两者可能都会丢失。请改为还原为新客户机。',

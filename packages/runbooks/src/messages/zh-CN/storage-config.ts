@@ -110,6 +110,8 @@ export const storageConfig = translationOf<typeof english>()({
   'storage-edit.replications-excluded': '以下复制作业需要 {{storage}}，将会失败：{{names}}',
   'storage-edit.jobs-excluded': '以下备份作业写入 {{storage}}，将会失败：{{names}}',
   'storage-edit.not-saved': 'PVE 未保存 {{storage}} 的设置',
+  'storage-edit.key-help': '此后只能还原使用该密钥加密或未加密的备份',
+  'storage-edit.undo-key': 'PVE 不会保留原密钥',
   'storage-edit.undo-password': 'PVE 不会提供原密码',
 
   'storage-remove.title': '删除存储 {{storage}}',

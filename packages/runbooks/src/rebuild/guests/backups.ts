@@ -23,8 +23,8 @@ export async function readBackups(
   for (const storage of storages) {
     const files = await pve.backup.files({ node, storage, vmid }).catch(nullIfRefused)
     if (!files) unlisted.push(storage)
-    for (const { volid, takenAt, damaged } of files ?? [])
-      if (!damaged && (parseBackupName(volid)?.kind ?? kind) === kind) found.push({ volid, takenAt })
+    for (const { volid, takenAt, fault } of files ?? [])
+      if (!fault && (parseBackupName(volid)?.kind ?? kind) === kind) found.push({ volid, takenAt })
   }
   const backups = newestFirst(found)
   for (const [index, { volid }] of backups.entries())

@@ -1,12 +1,12 @@
 import type { RunCheck } from '@steward/contracts'
-import { isPveTrue, parseRetentionRules, type StoredSettings } from '@steward/pve-format'
+import { isPveTrue, parseRetentionRules, shortFingerprint, type StoredSettings } from '@steward/pve-format'
 import * as z from 'zod'
 import { block, listChecks, ok, warn } from '../../define-runbook.ts'
 import { number, secret, text, toggle } from '../../form/fields.ts'
 import { changedKeys, withEdits, type SettingEdits } from '../../resource/entries.ts'
 import { defineOperation, type EntryReadings } from '../../resource/operations.ts'
 import { listNames } from '../../shared/list-names.ts'
-import { storageResource } from './resource.ts'
+import { findStorageConfig, storageResource } from './resource.ts'
 import { shorterRetention } from './retention.ts'
 import { findExcludedStorageUsers, storageUserKinds, type ExcludedStorageUsers } from './excluded-users.ts'
 import { say } from '../../say.ts'
@@ -53,6 +53,7 @@ const Input = z.object({
   keepYearly: keepField('yearly'),
   username: userField({ current: (config) => config['username'] ?? '' }).optional(),
   password: secret({ label: 'storage-edit.password', max: 256 }).optional(),
+  key: secret({ label: 'storage-add.key', help: 'storage-edit.key-help', holds: 'backup-key' }).optional(),
   fingerprint: fingerprintField({ current: (config) => config['fingerprint'] ?? '' }).nullish(),
   options: text({
     label: 'storage-edit.options',
@@ -79,6 +80,8 @@ type Readings = EntryReadings & {
   excluded: ExcludedStorageUsers | null
   /** The new retention, if it would delete backups that are kept now. */
   shorter: string | null
+  /** The fingerprint of the encryption key that the edit overwrites. */
+  replacedKey?: string
 }
 
 const fileTypes = ['dir', 'nfs', 'cifs', 'cephfs', 'btrfs', 'glusterfs']
@@ -89,6 +92,7 @@ const typesWith: Readonly<Record<string, readonly string[]>> = {
   username: ['cifs', 'pbs'],
   password: ['cifs', 'pbs'],
   fingerprint: ['pbs'],
+  'encryption-key': ['pbs'],
   options: ['nfs', 'cifs'],
   is_mountpoint: ['dir', 'btrfs'],
 }
@@ -99,7 +103,9 @@ export const storageEdit = defineOperation(storageResource, 'edit', {
   form: { title: 'storage-edit.form' },
   async read(input, pve, { entry: now }): Promise<Omit<Readings, keyof EntryReadings>> {
     const states = now && { now, former: withEdits(now, editsOf(input, now)) }
+    const key = input.key && (await findStorageConfig(pve, input.storage))?.key
     return {
+      ...(key && { replacedKey: shortFingerprint(key) }),
       nodes: await readNodeStates(pve),
       excluded: states && (await findExcludedStorageUsers(input.storage, states, pve)),
       shorter: (states && (await shorterRetention('storage', states, pve))) ?? null,
@@ -108,12 +114,18 @@ export const storageEdit = defineOperation(storageResource, 'edit', {
   stored: { version: 2, added: (old: { current: StoredSettings | null }) => ({ entry: old.current }) },
   title: ({ storage }) => say('storage-edit.title', { storage }),
   checks: checksOf,
+  confirm: ({ storage }, { replacedKey }) => (replacedKey ? storage : null),
+  declaration: (_, { replacedKey: key }) => (key ? say('storage-remove.declaration', { key }) : null),
   edits: (input, { entry }) => editsOf(input, entry ?? {}),
-  steps: (input, { id, entry, nodes }, write) => [
+  steps: (input, { id, entry, nodes, replacedKey }, write) => [
     write(
-      input.password && {
-        parameters: { password: [input.password] },
-        undo: { notPossible: say('storage-edit.undo-password') },
+      (input.password ?? input.key) && {
+        parameters: {
+          ...(input.password && { password: [input.password] }),
+          ...(input.key && { 'encryption-key': [input.key] }),
+        },
+        ...(replacedKey && { deletes: [`encryption-key ${replacedKey}`] }),
+        undo: { notPossible: say(input.key ? 'storage-edit.undo-key' : 'storage-edit.undo-password') },
       },
     ),
     ...nodesToCheck(input, entry ?? {}, nodes)
@@ -174,7 +186,11 @@ function checksOf(input: Input, readings: Readings): RunCheck[] {
   const { excluded, shorter, nodes } = readings
   const current = readings.entry ?? {}
   const type = current['type'] ?? ''
-  const keys = [...editedKeys(input, current), ...(input.password ? ['password'] : [])]
+  const keys = [
+    ...editedKeys(input, current),
+    ...(input.password ? ['password'] : []),
+    ...(input.key ? ['encryption-key'] : []),
+  ]
   const possible: readonly string[] = contentTypesOf(type)
   const unsupported = [
     ...keys.filter((key) => typesWith[key]?.includes(type) === false),
@@ -189,6 +205,7 @@ function checksOf(input: Input, readings: Readings): RunCheck[] {
     unsupported.length > 0 && block('type', say('storage-edit.unsupported', { type, keys: unsupported.join(', ') })),
     listed.length > 0 && nodeListChecks(nodes, listed),
     shorter !== null && warn('retention', say('storage-edit.keeps-less', { rules: shorter })),
+    readings.replacedKey && warn('key', say('storage-remove.key', { storage, key: readings.replacedKey })),
     keys.includes('options') && warn('remount', say('storage-edit.remount')),
     uncheckedJobChecks(excluded?.uncheckedJobs),
     storageUserKinds.flatMap((users) =>

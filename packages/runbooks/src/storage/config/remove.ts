@@ -1,5 +1,5 @@
 import type { RunCheck } from '@steward/contracts'
-import { isPveTrue } from '@steward/pve-format'
+import { isPveTrue, shortFingerprint } from '@steward/pve-format'
 import * as z from 'zod'
 import { block, listChecks, ok, warn } from '../../define-runbook.ts'
 import { storage as storageField } from '../../form/fields.ts'
@@ -56,9 +56,6 @@ export const storageRemove = defineOperation(storageResource, 'remove', {
     says: say(config?.key ? 'storage-remove.impact-key' : 'storage-remove.impact'),
   }),
 })
-
-/** As long as in PVE's own interface. */
-const shortFingerprint = (key: string) => key.slice(0, 23)
 
 const identityOf = (config: StorageConfigNow | null) => [
   config?.key,

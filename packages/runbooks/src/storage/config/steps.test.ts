@@ -1,5 +1,5 @@
 import { testWrite } from '../../testing/writes.ts'
-import { planIn } from '../../testing/tables.ts'
+import { planIn, plannedCalls } from '../../testing/tables.ts'
 import { testCalls, testWarnings } from '../../testing/step-tables.ts'
 import { combine, type Situation } from '../../testing/situation.ts'
 import { password } from '../../testing/samples.ts'
@@ -111,3 +111,17 @@ testWarnings('storage-edit', combine(existing, { input: { nodes: ['alder'] } }),
   ],
   ['the target of a replication loses it', replicated, 'storage-edit.replications-excluded'],
 ])
+
+test.each([
+  ['aa:bb', 'nas', ['storage-remove.key']],
+  [null, null, []],
+])('a new key for a storage that has %s asks to type %s', async (key, confirm, warnings) => {
+  const situation = {
+    input: { storage: 'nas', key: '{}' },
+    storageConfigs: [{ id: 'nas', settings: { type: 'pbs' }, key }],
+  }
+  const { plan } = await planIn('storage-edit', situation)
+  expect([plan.confirm, plan.declares?.params?.['key'] ?? null]).toEqual([confirm, key])
+  expect(plan.checks.flatMap(({ level, says }) => (level === 'ok' ? [] : says.key))).toEqual(warnings)
+  expect(await plannedCalls('storage-edit', situation)).toEqual(['PUT /storage/nas encryption-key=<secret>'])
+})

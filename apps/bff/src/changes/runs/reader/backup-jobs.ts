@@ -1,6 +1,6 @@
 import { PveError } from '@steward/pve-client'
 import type { BackupReader } from '@steward/runbooks'
-import { backupFlags } from './backups.ts'
+import { withBackupFlags } from './backups.ts'
 import { nullIfUnreadable, type ReaderContext } from './reader-context.ts'
 
 export const backupReader = ({ api, clusterView, fetchData }: ReaderContext): BackupReader => ({
@@ -29,11 +29,11 @@ export const backupReader = ({ api, clusterView, fetchData }: ReaderContext): Ba
     }
   },
   files: async (place) =>
-    (await fetchData('storageContent', { ...place, content: 'backup' }))
+    (await withBackupFlags(await fetchData('storageContent', { ...place, content: 'backup' }), { api, clusterView }))
       .flatMap((file) => {
         const { volid, vmid, ctime: takenAt, size: bytes = null } = file
         if (vmid === undefined || takenAt === undefined) return []
-        return [{ volid, vmid, takenAt, bytes, protected: file.protected === 1, ...backupFlags(file, clusterView()) }]
+        return [{ volid, vmid, takenAt, bytes, protected: file.protected === 1, ...file.flags }]
       })
       .toSorted((a, b) => b.takenAt - a.takenAt || (a.volid < b.volid ? -1 : 1)),
   notes: async ({ volid: volume, ...place }) => (await fetchData('storageVolume', { ...place, volume })).notes ?? '',

@@ -4,6 +4,8 @@ import { backupReads } from './backups.ts'
 test.each([
   ['intact', {}, 'new'],
   ['damaged', { verification: { state: 'failed' } }, 'old'],
+  ['unfinished', { marks: { isUnfinished: true } }, 'old'],
+  ['encrypted with another key', { marks: { missingKey: 'aa:bb' } }, 'old'],
   ['from a former guest', { marks: { isOfFormerGuest: true } }, 'old'],
 ])('plans rely on the newest usable backup when the last one is %s', async (_, fields, expected) => {
   const data = [

@@ -1,9 +1,11 @@
 import { PveError, type PveApi } from '@steward/pve-client'
 import { isSameGuest, parseGuestConfigFile, type ConfigValues, type StorageVolume } from '@steward/pve-format'
-import { isStorageActive, isDamagedBackup } from '@steward/verdicts'
+import { isStorageActive, backupVerdict } from '@steward/verdicts'
 import type { BackupNow, FileNow } from '@steward/runbooks'
 import { isOfOtherType } from '../../../pve/backup-catalog/ownership.ts'
 import type { ReaderView } from './reader-context.ts'
+
+export type BackupFlags = Pick<FileNow, 'fault' | 'missingKey' | 'former'>
 
 type Deps = {
   api: () => PveApi
@@ -22,14 +24,25 @@ const maxCached = 500
  */
 const maxCompared = 10
 
-/** What plans need to know about a file in PVE's list, if it is a backup. */
-export function backupFlags(file: StorageVolume, { poller }: ReaderView): Pick<FileNow, 'damaged' | 'former'> {
-  const marks = poller.gathered().backups.marksOf(file)
-  const guest = marks.isOfFormerGuest && poller.clusterState().guests.get(String(file.vmid))
-  return {
-    ...(isDamagedBackup({ ...file, ...marks }) && { damaged: true }),
-    ...(guest && { former: isOfOtherType(file, guest) ? 'other-type' : 'same-type' }),
-  }
+/** The files in PVE's list, with what plans need to know about the backups among them. */
+export async function withBackupFlags(
+  files: readonly StorageVolume[],
+  { api, clusterView }: Pick<Deps, 'api' | 'clusterView'>,
+): Promise<(StorageVolume & { flags: BackupFlags })[]> {
+  // A storage's key may have been replaced since the last poll, even by this run.
+  const storages = files.some(({ encrypted }) => encrypted) ? (await api().call('storageConfig', {})).data : undefined
+  const { poller } = clusterView()
+  return files.map((file) => {
+    const marks = poller.gathered().backups.marksOf(file, storages)
+    const guest = marks.isOfFormerGuest && poller.clusterState().guests.get(String(file.vmid))
+    const { fault } = backupVerdict({ ...file, ...marks })
+    const flags: BackupFlags = {
+      ...(fault && { fault }),
+      ...(marks.missingKey && { missingKey: marks.missingKey }),
+      ...(guest && { former: isOfOtherType(file, guest) ? 'other-type' : 'same-type' }),
+    }
+    return { ...file, flags }
+  })
 }
 
 export function backupReads({ api, clusterView, owner, user }: Deps) {
@@ -54,7 +67,7 @@ export function backupReads({ api, clusterView, owner, user }: Deps) {
     }
   }
 
-  /** A guest's backups, the newest first and damaged ones last. */
+  /** A guest's finished backups, the newest first and those with a fault last. */
   async function listed(vmid: number, node: string | undefined): Promise<BackupNow[]> {
     const stores = [...clusterState().storages.values()].filter(
       (storage) => storage.node === node && storage.content.includes('backup') && isStorageActive(storage),
@@ -63,12 +76,11 @@ export function backupReads({ api, clusterView, owner, user }: Deps) {
       stores.map(async ({ storage }) => {
         try {
           const { data } = await api().call('storageContent', { node: node ?? '', storage, content: 'backup', vmid })
-          const view = clusterView()
-          return data.map((file) => ({
+          return (await withBackupFlags(data, { api, clusterView })).map((file) => ({
             storage,
             volid: file.volid,
             takenAt: file.ctime ?? 0,
-            ...backupFlags(file, view),
+            ...file.flags,
           }))
         } catch {
           // A storage that cannot be listed counts as one without backups, so that no plan relies on them.
@@ -78,8 +90,8 @@ export function backupReads({ api, clusterView, owner, user }: Deps) {
     )
     return found
       .flat()
-      .filter(({ former }) => !former)
-      .toSorted((a, b) => Number(a.damaged ?? false) - Number(b.damaged ?? false) || b.takenAt - a.takenAt)
+      .filter(({ former, fault }) => !former && fault !== 'unfinished')
+      .toSorted((a, b) => Number('fault' in a) - Number('fault' in b) || b.takenAt - a.takenAt)
   }
 
   return {

@@ -5,6 +5,7 @@ import { readCurrentConfigs } from './guest/used-addresses.ts'
 import type { ReaderContext } from './reader-context.ts'
 import { toFile } from './storage.ts'
 import { readConfigLines } from './volume-users.ts'
+import { withBackupFlags } from './backups.ts'
 
 const hour = 3600
 
@@ -54,13 +55,13 @@ export const spaceReader = ({ api, clock, clusterView, clusterState, fetchData }
     return rootUsed !== null && rootMax ? [{ used: rootUsed, total: rootMax }, ...ofStorages] : ofStorages
   },
   volumes: async (place) =>
-    (await fetchData('storageContent', place))
+    (await withBackupFlags(await fetchData('storageContent', place), { api, clusterView }))
       .filter(({ vmid }) => {
         const owner = clusterState().guests.get(String(vmid))
         return !owner || clusterView().view.access.row.guests(owner)
       })
       .map((file) => ({
-        ...toFile(file, clusterView()),
+        ...toFile(file),
         content: file.content,
         // PVE reports 0 for subvolumes, which it does not measure.
         used: file.format === 'subvol' ? null : (file.used ?? null),

@@ -13,6 +13,6 @@ test('plans learn which backups are protected or damaged, and which storages are
   const reader = storageReader(context as never, { backups: {}, starts: {} } as never)
   const files = await reader.files({ node: 'ash', storage: 'pbs', content: 'backup' })
   expect(files.map((file) => file.protected)).toEqual([false, true, false])
-  expect(files.map((file) => file.damaged)).toEqual([undefined, undefined, true])
+  expect(files.map((file) => file.fault)).toEqual([undefined, undefined, 'damaged'])
   expect(await reader.on('ash')).toMatchObject([{ shared: true }, { shared: false }])
 })

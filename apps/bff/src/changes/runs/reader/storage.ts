@@ -1,6 +1,6 @@
 import { parseDisk, type ConfigValues, type StorageVolume } from '@steward/pve-format'
 import { ReadRefused, type FileNow, type StorageReader } from '@steward/runbooks'
-import { backupFlags, type backupReads } from './backups.ts'
+import { withBackupFlags, type BackupFlags, type backupReads } from './backups.ts'
 import { readStorageSettings } from './cluster-reads.ts'
 import type { StartReads } from './guest/start-reads.ts'
 import { readCurrentConfigs } from './guest/used-addresses.ts'
@@ -43,7 +43,8 @@ export const storageReader = (
     const found = (await fetchData('storageConfig')).find((config) => config.storage === storage)
     return found ? (found.content ?? '').split(',').filter(Boolean) : null
   },
-  files: async (place) => (await fetchData('storageContent', place)).map((file) => toFile(file, clusterView())),
+  files: async (place) =>
+    (await withBackupFlags(await fetchData('storageContent', place), { api, clusterView })).map(toFile),
   backupConfig: backups.config,
   findVolume: starts.findVolume,
   async volume({ node, storage, volid }) {
@@ -53,13 +54,13 @@ export const storageReader = (
   usersOf: (volid) => readVolumeUsers(clusterView(), volid),
 })
 
-export const toFile = (file: StorageVolume, view: ReaderView): FileNow => ({
+export const toFile = (file: StorageVolume & { flags: BackupFlags }): FileNow => ({
   volid: file.volid,
   bytes: file.size ?? null,
   takenAt: file.ctime ?? null,
   vmid: file.vmid ?? null,
   protected: file.protected === 1,
-  ...backupFlags(file, view),
+  ...file.flags,
 })
 
 type PolledConfig = { values: ConfigValues; pending: readonly { pending?: string | null | undefined }[] }

@@ -5,6 +5,7 @@ import { isStorageActive } from '@steward/verdicts'
 import { toGuestBackups } from '../../lookups/backups.ts'
 import type { RoundContext, PollTarget } from '../scheduler/round.ts'
 import { listAllBackups } from './broken-backups.ts'
+import { clusterWideKey, recordReading } from '../reading-store.ts'
 
 /** Storages for backups, a shared one once, each with a row of a node that can use it, or null if none can. */
 export function backupStorages({ storages }: Pick<ClusterState, 'storages'>): Map<string, StorageRow | null> {
@@ -31,6 +32,15 @@ export async function readNewestBackups(id: string, context: RoundContext): Prom
   const renumbered = (await context.renumbered?.()) ?? []
   const listedAt = context.nowSec()
   const backups = toGuestBackups(await listAllBackups(row, context), row, renumbered)
+  // The newest backups may have a key that the storage has got since its settings were read.
+  if (backups.some((backup) => context.gathered.backups.marksOf(backup).missingKey)) {
+    const { data: value } = await context.api.call('storageConfig', {}, { signal: context.signal })
+    recordReading(context.gathered.inputs.storageConfig, clusterWideKey, {
+      value,
+      readAt: listedAt,
+      call: 'GET /storage',
+    })
+  }
   context.gathered.backupListings.set(id, { listedAt, backups })
   context.gathered.backups.update(context.clusterState)
   return context.gathered.backups.setListing(id, backups)

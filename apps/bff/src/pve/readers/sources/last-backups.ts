@@ -1,6 +1,6 @@
 import type { LastBackup } from '@steward/contracts'
 import type { ClusterState } from '@steward/cluster-state'
-import { isMissingInput } from '@steward/diagnostics'
+import { isGoodBackupEntry, isMissingInput } from '@steward/diagnostics'
 import { backupResultsOf, type BackupResults } from '../../backup-results/backup-results.ts'
 import type { FinishedBackupTask, RoundResults } from '../round-results.ts'
 import { backupStorages } from '../rounds/newest-backups.ts'
@@ -105,7 +105,7 @@ export function createLastBackups({
 function newestArchives({ inputs }: RoundResults): Map<string, number> {
   const archives = new Map<string, number>()
   for (const { value } of inputs.newestBackups.read.values())
-    for (const { vmid, takenAt, former } of value)
-      if (!former) archives.set(String(vmid), Math.max(takenAt, archives.get(String(vmid)) ?? 0))
+    for (const { vmid, takenAt } of value.filter(isGoodBackupEntry))
+      archives.set(String(vmid), Math.max(takenAt, archives.get(String(vmid)) ?? 0))
   return archives
 }

@@ -137,6 +137,8 @@ export const guest = {
   backupEncrypted: 'encrypted',
   backupVerified: 'verified',
   backupFailedTest: 'failed its restore test',
+  backupUnfinished: 'unfinished',
+  backupOtherKey: 'needs another key',
   backupBroken: 'verification failed',
   noSnapshots: 'No snapshots',
   snapNow: 'NOW',

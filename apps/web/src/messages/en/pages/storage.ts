@@ -140,7 +140,6 @@ export const storage = {
   protected: 'protected',
   encrypted: 'encrypted',
   verified: 'verified',
-  verifyFailed: 'verification failed',
   notes: 'Notes',
   orphan: 'Guest {{id}} not found or no permission',
   formerGuest: 'removed guest {{id}}',

@@ -133,6 +133,8 @@ export const guest = translationOf<typeof english>()({
   backupEncrypted: '已加密',
   backupVerified: '已校验',
   backupFailedTest: '未通过还原测试',
+  backupUnfinished: '未完成',
+  backupOtherKey: '需要另一个密钥',
   backupBroken: '校验失败',
   noSnapshots: '暂无快照',
   snapNow: '当前',

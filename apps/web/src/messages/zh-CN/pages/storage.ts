@@ -138,7 +138,6 @@ export const storage = translationOf<typeof english>()({
   protected: '受保护',
   encrypted: '已加密',
   verified: '已校验',
-  verifyFailed: '校验失败',
   notes: '备注',
   orphan: '客户机 {{id}} 不存在或无权限',
   formerGuest: '已删除的客户机 {{id}}',

@@ -1,4 +1,5 @@
 import type { GuestBackup, GuestRow } from '@steward/contracts'
+import { backupVerdict } from '@steward/verdicts'
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
 import { apiQuery, toApiError, useSeesOnlyOwnGuests, useNow, useSession } from '../../../api/index.ts'
@@ -8,7 +9,7 @@ import { useLocale, useT } from '../../../messages/index.ts'
 import { paths } from '../../../routes/index.ts'
 import { ButtonLink, Disclosure, UntrustedText, WithRunStrings, Section, StatusLabel } from '../../../ui/index.ts'
 import { SingleFilesLink } from '../../backup-files/index.ts'
-import { BackupMenu, KeepButton, useRestoreLinks } from '../../backups/index.ts'
+import { BackupFaultLabel, BackupMenu, KeepButton, useRestoreLinks } from '../../backups/index.ts'
 import { TestButton, TestedCell } from '../../restore-tests/index.ts'
 import { useMayRun } from './use-guest.ts'
 
@@ -85,13 +86,13 @@ export function BackupsSection({ guest }: { guest: GuestRow }) {
 function Backup({ backup, guest }: { backup: GuestBackup; guest: GuestRow }) {
   const { t, locale } = useLocale()
   const now = useNow()
-  const { takenAt, storage, bytes, notes, isProtected, isEncrypted, verified, failedRestoreTest } = backup
+  const { takenAt, storage, bytes, notes, isProtected, isEncrypted } = backup
   const about = [
     t('guest:snapAge', { age: formatAge(now - takenAt, locale) }),
     bytes !== null && formatSize(bytes),
     isProtected && t('guest:backupProtected'),
     isEncrypted && t('guest:backupEncrypted'),
-    verified === 'ok' && t('guest:backupVerified'),
+    backupVerdict(backup).state === 'verified' && t('guest:backupVerified'),
   ].filter((phrase) => phrase !== false)
   return (
     <li className="flex flex-wrap items-baseline gap-x-4 border-t border-line py-2 first:border-t-0">
@@ -99,12 +100,7 @@ function Backup({ backup, guest }: { backup: GuestBackup; guest: GuestRow }) {
         {formatDay(takenAt, locale, now)} {formatClock(takenAt)}
       </time>
       <span className="min-w-0 flex-1 text-ink-2">
-        <UntrustedText text={storage} max={60} /> · {about.join(' · ')}{' '}
-        {(failedRestoreTest || (verified !== null && verified !== 'ok')) && (
-          <StatusLabel mark="critical" tone="critical">
-            {t(failedRestoreTest ? 'guest:backupFailedTest' : 'guest:backupBroken')}
-          </StatusLabel>
-        )}
+        <UntrustedText text={storage} max={60} /> · {about.join(' · ')} <BackupFaultLabel backup={backup} />
         {/* Jobs write the guest's name into the notes. */}
         {notes.trim() !== '' && notes.trim() !== guest.name && (
           <span className="block text-xs text-ink-3">

@@ -1,6 +1,6 @@
 import type { RebuildStorage } from '@steward/contracts'
+import { readBackupKey } from '@steward/pve-format'
 import { useState } from 'react'
-import { readBackupKey } from '../../../forms/index.ts'
 import { useT } from '../../../messages/index.ts'
 import { Button, CheckField, sanitizeInlineName, StatusLabel, TextAreaField, TextField } from '../../../ui/index.ts'
 import { toggled, type ChoiceProps } from './choices.ts'

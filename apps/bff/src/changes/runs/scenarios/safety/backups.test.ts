@@ -78,3 +78,27 @@ test('a removal names disks that no backup has, and keeps a file that another gu
   for (const vmid of [102, 104])
     expect(failedChecksOf(await world.plan('guest-delete', { vmid }))).toContain('block delete.disk-used')
 })
+
+test('neither an unfinished backup nor one with another key counts, until the storage gets that key', async () => {
+  const fingerprint = '8c:2f:5e:0d:41:7a:93:b6'
+  const volumes = [{}, { encrypted: fingerprint }, { size: 1 }].map((fields, at) => ({
+    name: `backup/vm/101/2026-12-2${at}T02:00:00Z`,
+    age: (3 - at) * 3600,
+    content: 'backup',
+    format: 'pbs-vm',
+    size: gib,
+    vmid: 101,
+    ...fields,
+  }))
+  await open({
+    nodes: [{ name: 'pve' }],
+    storages: [thin, { id: 'pbs', type: 'pbs', content: 'backup', shared: true, total: 900 * gib, volumes }],
+    guests: [{ vmid: 101, name: 'files', node: 'pve', run: 'stopped' }],
+  })
+  const good = { node: 'pve', volid: `pbs:${volumes[0]?.name}` }
+  expect(failedChecksOf(await world.plan('backup-delete', good))).toContain('warning backup-file.last')
+  await world.run('backup-delete', good, { confirm: 'files' })
+  expect(failedChecksOf(await world.plan('guest-delete', { vmid: 101 }))).toContain('warning check.backup-other-key')
+  await world.run('storage-edit', { storage: 'pbs', key: JSON.stringify({ data: 'key', fingerprint }) })
+  expect(checkOf(await world.plan('guest-delete', { vmid: 101 }), 'check.backup')?.level).toBe('ok')
+})

@@ -17,3 +17,14 @@ function parse(text: string): unknown {
     return null
   }
 }
+
+/** What PVE lists for a key that is too old to have a fingerprint. */
+export const unknownFingerprint = '1'
+
+/** The first eight bytes, by which Proxmox's tools name a key. */
+export const shortFingerprint = (fingerprint: string): string => fingerprint.slice(0, 23).toLowerCase()
+
+/** Whether the key at hand, if there is one, is certainly not the needed one. Both are given by their fingerprints. */
+export const lacksKey = (needed: string, present: string | null | undefined): boolean =>
+  !present ||
+  (![needed, present].includes(unknownFingerprint) && shortFingerprint(needed) !== shortFingerprint(present))
