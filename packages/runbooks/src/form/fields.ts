@@ -1,6 +1,6 @@
 import type { GuestRow, NodeRow, TranslatableMessage, StorageRow } from '@steward/contracts'
 import { imageCatalog } from '@steward/images'
-import { isHostAddress, isPublicKeyLine, normalizeAddress, parseBackupName } from '@steward/pve-format'
+import { isHostAddress, isPublicKeyLine, normalizeAddress, parseBackupName, readBackupKey } from '@steward/pve-format'
 import * as z from 'zod'
 import { say, type RunMessageKey } from '../say.ts'
 import type { Choice, EntrySource, Field, FieldKind, FieldOptions, FormContext, UploadPlace } from './field-types.ts'
@@ -318,7 +318,12 @@ export const image = ({ more, ...options }: { more: readonly Choice[] } & FieldO
  * Replaces a password, key or token that was typed into the field `name`. The text itself is stored encrypted under
  * `id` while the run or its remainder may need it, and only decrypted when it is sent.
  */
-export type Secret = { readonly secret: string; readonly id: string }
+export type Secret = {
+  readonly secret: string
+  readonly id: string
+  /** Of a backup key. It is public, and lets a plan tell whether this is the right key. */
+  readonly fingerprint?: string
+}
 
 /**
  * A secret that has just arrived. Its text is not in a property, so that printing or storing this object does not
@@ -328,7 +333,10 @@ export class TypedSecret implements Secret {
   readonly secret = ''
   readonly id = ''
   readonly #text: string
-  constructor(text: string) {
+  declare readonly fingerprint?: string
+  constructor(text: string, holds?: 'backup-key') {
+    const key = holds && readBackupKey(text)
+    if (typeof key === 'object' && key.fingerprint) this.fingerprint = key.fingerprint
     this.#text = text
   }
   text(): string {
@@ -351,6 +359,7 @@ const Kept = z.strictObject({
     .string()
     .regex(/^[\w-]{20,60}$/)
     .describe('Identifies the encrypted text.'),
+  fingerprint: z.string().max(23).exactOptional().describe('Of an encryption key.'),
 })
 
 /**
@@ -367,6 +376,6 @@ export function secret({
     .string()
     .min(min)
     .max(max)
-    .transform((given): Secret => new TypedSecret(given))
+    .transform((given): Secret => new TypedSecret(given, options.holds))
   return register(z.union([typed, Kept]), { kind: 'secret' }, rule, options)
 }

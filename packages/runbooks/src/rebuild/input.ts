@@ -24,7 +24,10 @@ export const RebuildInput = z
     network: z.boolean().default(true).describe('Whether to restore the network settings.'),
     firewall: z.boolean().default(true).describe('Whether to enable the firewall, if it was enabled.'),
     passwords: z.record(StorageId, secret()).default({}).describe('Of SMB shares and Backup Servers, by storage.'),
-    keys: z.record(StorageId, secret()).default({}).describe('The encryption keys of Backup Servers, by storage.'),
+    keys: z
+      .record(StorageId, secret({ holds: 'backup-key' }))
+      .default({})
+      .describe('The encryption keys of Backup Servers, by storage.'),
     join: JoinSchema.omit({ bring: true, others: true })
       .optional()
       .describe('How to reach the new installation of a cluster member. Not needed once it has joined.'),

@@ -45,7 +45,8 @@ type Deps = {
 export function createRunSecrets({ clock, store, inputsInUse }: Deps): RunSecrets {
   async function sealed(owner: SecretOwner, { path, secret }: Found): Promise<Secret> {
     if (!(secret instanceof TypedSecret)) return secret
-    return { secret: path.join('.') || 'secret', id: await store.keep(owner, secret.text(), unixSeconds(clock)) }
+    const id = await store.keep(owner, secret.text(), unixSeconds(clock))
+    return { secret: path.join('.') || 'secret', id, ...(secret.fingerprint && { fingerprint: secret.fingerprint }) }
   }
   return {
     async seal(owner, input) {

@@ -15,7 +15,7 @@ import { diskName, isExcludedFromBackup } from '../../shared/guest/drive-line.ts
 import { listNames } from '../../shared/list-names.ts'
 import type { Context } from '../context.ts'
 import type { SurveyedStorage } from '../storages/read.ts'
-import { newestFirst, readBackups, type Backup } from './backups.ts'
+import { newestFirst, readBackups, type Backup, type FoundBackups } from './backups.ts'
 import { readCandidates, type Candidate } from './candidates.ts'
 import { idRangesOf } from './config-file.ts'
 import { cloudInitObstacles, isFileGone, needsOf, type Needs, type Surroundings } from './needs.ts'
@@ -70,18 +70,16 @@ async function findBackups(
   { node, pve, isJoining }: Context,
   guest: Candidate,
   all: readonly SurveyedStorage[],
-): Promise<Backup[]> {
+): Promise<FoundBackups> {
   const storages = backupStoragesIn(all)
-  const open = storages.flatMap(({ id, volumes }) => (volumes ? id : []))
-  const { backups } = await readBackups(pve, { ...guest, node, identity: guest.former ?? {} }, open)
+  const open = storages.filter(({ volumes }) => volumes)
+  const found = await readBackups(pve, { ...guest, node, identity: guest.former ?? {} }, open)
   const expected = guest.backups.filter((backup) => storages.some((on) => on.state === 'found' && isOn(backup, on)))
-  if (!isJoining || expected.length > 0) return newestFirst([...backups, ...expected])
+  if (!isJoining || expected.length > 0) return { ...found, backups: newestFirst([...found.backups, ...expected]) }
   // Before a guest is called lost, another member looks into the shares.
   const peer = (await pve.cluster.membership())?.members.find(({ online }) => online)
-  const shares = storages.flatMap(({ id, source }) => (source.kind === 'remote' ? id : []))
-  return peer
-    ? (await readBackups(pve, { ...guest, node: peer.name, identity: guest.former ?? {} }, shares)).backups
-    : []
+  const shares = storages.filter(({ source }) => source.kind === 'remote')
+  return peer ? readBackups(pve, { ...guest, node: peer.name, identity: guest.former ?? {} }, shares) : found
 }
 
 async function chooseRestore(
@@ -91,7 +89,7 @@ async function chooseRestore(
 ): Promise<Outcome> {
   const { kept, lost } = guest.volumes
   const isUseful = !lost.every(isExcludedFromBackup(guest.kind))
-  const backups = isUseful ? await findBackups(context, guest, storages) : []
+  const { backups = [], unopened = [], unlisted = [] } = isUseful ? await findBackups(context, guest, storages) : {}
   const chosen = backups.find(({ volid }) => context.input.archives.includes(volid))
   const backup = chosen ?? backups[0]
   const withNewer = storages.find(
@@ -101,12 +99,17 @@ async function chooseRestore(
   )
   if (isUseful && withNewer && !chosen)
     return { ...outcome('waiting', say('rebuild.waits-backup', { storage: withNewer.id })), backups }
+  const newer = unopened.find(({ takenAt }) => !chosen && takenAt > (backup?.takenAt ?? 0))
+  if (newer && (newer.needsKey || !backup)) return { ...outcome('waiting', newer.says), backups }
+  const unread = unlisted.find((id) => !context.input.lost.includes(id))
+  if (!backup && unread) return outcome('waiting', say('rebuild.waits-listing', { storage: unread }))
   if (!backup && kept.some(isDataDisk)) return outcome('disks')
   if (!backup) return guest.own ? outcome('lost', say('rebuild.note-listed')) : outcome('lost')
   const placement = placeRestore(guest, storages, context.input.storage)
   if (!placement) return outcome('waiting', say('rebuild.waits-target'))
   const moved = placement.storages.filter((id) => ![...kept, ...lost].some(({ storage }) => storage === id))
   const notes = [
+    newer?.says ?? false,
     kept.length > 0 && say('rebuild.note-mixed', namesOf(kept)),
     !kept.every(isExcludedFromBackup(guest.kind)) && say('rebuild.note-copies'),
     moved.length > 0 && say('rebuild.note-moved', { storage: moved.join(', ') }),

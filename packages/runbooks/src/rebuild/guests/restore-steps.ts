@@ -16,7 +16,8 @@ const searchBackups = (pve: PveReader, { node, storages }: Place, guest: GuestPl
   readBackups(
     pve,
     { ...guest, node, vmid: guest.formerVmid },
-    backupStoragesIn(storages).map(({ id }) => id),
+    // By now, only a key that the storage really has counts.
+    backupStoragesIn(storages).map(({ id }) => ({ id })),
   )
 
 /** Volumes with the guest's VMID that it does not use: they may have been added or moved after its settings were saved. */
@@ -77,14 +78,17 @@ function chooseStep(place: Place, guest: GuestPlan, planned: NonNullable<GuestPl
     title: say('rebuild.step-choose', { name: guest.name }),
     act: null,
     async verify(pve) {
-      const { backups, unlisted } = await searchBackups(pve, place, guest)
+      const { backups, unopened, unlisted } = await searchBackups(pve, place, guest)
       const { volid, takenAt } = planned.backup
       const [storage = ''] = volid.split(':')
       if (unlisted.includes(storage)) return say('rebuild.waits-backup', { storage })
       const found = planned.isChosen ? backups.find((backup) => backup.volid === volid) : backups[0]
       const isOlder = found && found.volid !== volid && found.takenAt < takenAt
       if (!found || isOlder || (planned.isChosen && !(await isBackupOf(pve, { ...guest, ...place }, volid))))
-        return say('rebuild.backup-gone', { name: guest.name, volid })
+        return (
+          unopened.find((backup) => backup.volid.startsWith(volid))?.says ??
+          say('rebuild.backup-gone', { name: guest.name, volid })
+        )
       chosen = found
       return null
     },
@@ -100,7 +104,8 @@ const searchStep = (place: Place, guest: GuestPlan): Step => ({
   title: say('rebuild.step-search', { name: guest.name }),
   act: null,
   async verify(pve) {
-    const [backup] = (await searchBackups(pve, place, guest)).backups
+    const { backups, unopened } = await searchBackups(pve, place, guest)
+    const [backup] = [...backups, ...unopened]
     return backup
       ? say('rebuild.note-backup-found', { volid: backup.volid })
       : findOtherVolumes(pve, place, guest, guest.way === 'disks' ? guest.volumes.kept : [])

@@ -7,9 +7,10 @@ import type { PveReader, StorageConfigNow } from '../../pve-reader.ts'
 import type { EntryChange } from '../../resource/entries.ts'
 import { say } from '../../say.ts'
 import { readStorageConfigs } from '../../storage/config/resource.ts'
-import { nullIfRefused, type Context, type Part } from '../context.ts'
+import { nullIfRefused, type Context, type Part, type StoredCheck } from '../context.ts'
 import { editOf, hasMountGuard, settingsToAdd, unsavedKeysOf } from './settings.ts'
 import { findRenamedRoot, nameOfSource, presenceOf, sourceOfStorage, type Source } from './sources.ts'
+import { planKey } from './keys.ts'
 
 export type StoragePlan = RebuildStorage & {
   source: Source
@@ -21,6 +22,8 @@ export type StoragePlan = RebuildStorage & {
   /** Whether the node will have it. One of the boot disk is empty then. */
   isUsable: boolean
   write: EntryChange | null
+  /** The fingerprint of the encryption key that an existing storage gets back. */
+  newKey?: string
 }
 /** `volumes` is null until the node can open the storage. */
 export type SurveyedStorage = StoragePlan & { volumes: readonly string[] | null }
@@ -53,7 +56,7 @@ async function survey(
   context: Context,
   former: StorageConfigNow,
   lists: Lists,
-): Promise<Omit<SurveyedStorage, 'disks'>> {
+): Promise<Omit<SurveyedStorage, 'disks'> & { checks: StoredCheck[] }> {
   const { node, input, saved, report, pve } = context
   const { id, settings } = former
   const [defined, installed] = [lists.defined, lists.installed].map((list) => list.find((other) => other.id === id))
@@ -63,8 +66,10 @@ async function survey(
   const isEnabled = !isPveTrue((defined ?? former).settings['disable'])
   const mayList = defined && isEnabled && presence === 'ready' && !context.isJoining
   const volumes = mayList ? await listVolumes(pve, node, id) : null
-  const needs = defined ? [] : secretsOf(former)
-  const hasSecrets = needs.every((kind) => getOwnProperty(input[`${kind}s`], id))
+  const { needsKey, newKey, checks } = planKey(input, former, defined)
+  const needs = secretsOf(former).filter((kind) => (kind === 'key' ? needsKey : !defined))
+  const hasSecrets =
+    defined !== undefined || needs.every((kind) => (kind === 'key' ? newKey : getOwnProperty(input.passwords, id)))
   // Ceph's keyring and the SSH key of ZFS over iSCSI are files on the node.
   const needsFiles = !defined && ['rbd', 'cephfs', 'zfs'].includes(settings['type'] ?? '')
   const isBoot = source.kind === 'boot'
@@ -92,6 +97,8 @@ async function survey(
     isUsable,
     freeBytes: freeBytesIn(report, id) ?? (isBoot ? null : freeBytesIn(saved, id)),
     write,
+    ...(defined && newKey && { newKey }),
+    checks,
     volumes,
   }
 }
@@ -110,9 +117,12 @@ export async function readStoragePlans(context: Context): Promise<Part<SurveyedS
   )
   const layout = savedDiskLayout(saved)
   const plan: SurveyedStorage[] = []
+  const keyChecks: StoredCheck[] = []
   for (const storage of new Map([...lists.defined, ...own].map((entry) => [entry.id, entry])).values()) {
     const carrier = layout.storages.find(({ id }) => id === storage.id)?.carrier
-    plan.push({ ...(await survey(context, storage, lists)), disks: carrier ? disksOf(carrier) : [] })
+    const { checks, ...surveyed } = await survey(context, storage, lists)
+    keyChecks.push(...checks)
+    plan.push({ ...surveyed, disks: carrier ? disksOf(carrier) : [] })
   }
   // LVM may lie on an iSCSI storage.
   plan.sort((a, b) => Number(a.type === 'lvm') - Number(b.type === 'lvm') || a.id.localeCompare(b.id))
@@ -121,6 +131,7 @@ export async function readStoragePlans(context: Context): Promise<Part<SurveyedS
   return {
     plan,
     checks: listChecks(
+      keyChecks,
       renamedRoot && warn('old-root', say('rebuild.old-root', { name: renamedRoot })),
       absent.map(({ id, state }) => warn(`storage-${id}`, say(`rebuild.storage-${state}`, { storage: id }))),
       input.storage &&

@@ -1,5 +1,5 @@
 import type { TranslatableMessage } from '@steward/contracts'
-import { getOwnProperty } from '@steward/pve-format'
+import { getOwnProperty, lacksKey } from '@steward/pve-format'
 import { onNodes } from '../../channel/manual-step.ts'
 import { provenByReceipt } from '../../channel/receipt.ts'
 import type { PveReader } from '../../pve-reader.ts'
@@ -9,7 +9,7 @@ import { listNames } from '../../shared/list-names.ts'
 import { printBytesCommand, receiptCommand, shellLineOfBytes } from '../../shell-words.ts'
 import type { Step } from '../../step.ts'
 import { accessCheckStep } from '../../storage/config/node-checks.ts'
-import { storageResource } from '../../storage/config/resource.ts'
+import { findStorageConfig, storageResource } from '../../storage/config/resource.ts'
 import { text } from '../../text.ts'
 import type { RebuildInput } from '../input.ts'
 import { unless } from '../shell.ts'
@@ -17,6 +17,7 @@ import { touched } from '../../touched.ts'
 import type { MountPlan } from './mounts.ts'
 import type { StoragePlan } from './read.ts'
 import { isShare, nameOfSource, presenceOf, type MountSource, type Source } from './sources.ts'
+import { pveshAct } from '../../acts.ts'
 
 /** The line is made anew, with `nofail`: the former file names a disk that is gone, and would stop the boot. */
 function mountCommands(source: MountSource): string[] {
@@ -108,6 +109,27 @@ function writeSteps({ node, passwords, keys }: RebuildInput, { id, write, needs 
   return [{ ...step, guard }]
 }
 
+function keySteps({ keys }: RebuildInput, { id: storage, newKey }: StoragePlan): Step[] {
+  const key = getOwnProperty(keys, storage)
+  if (!key || !newKey) return []
+  return [
+    {
+      id: 'key',
+      title: say('rebuild.step-key', { storage }),
+      act: pveshAct('PUT /storage/{storage}', {
+        path: { storage },
+        node: null,
+        parameters: { 'encryption-key': text`${key}` },
+      }),
+      verify: async (pve) =>
+        lacksKey(newKey, (await findStorageConfig(pve, storage))?.key)
+          ? say('rebuild.key-missing', { storage, key: newKey })
+          : null,
+      undo: { notPossible: say('storage-edit.undo-key') },
+    },
+  ]
+}
+
 /** A storage that fails holds back only the guests that need it. */
 export const storageSteps = (
   input: RebuildInput,
@@ -118,6 +140,7 @@ export const storageSteps = (
   ...storages.flatMap((storage) =>
     [
       ...writeSteps(input, storage),
+      ...keySteps(input, storage),
       ...(storage.isUsable ? [{ ...accessCheckStep(storage.id, input.node), id: 'check' }] : []),
     ].map((step) => ({ ...step, id: `${step.id}-${storage.id}`, branch: `storage ${storage.id}` })),
   ),

@@ -163,6 +163,9 @@ export const singleNode: Situation = combine(
     cedar: null,
     'cluster.membership': null,
     'storage.whyInactive': null,
+    'GET /nodes/{node}/vzdump/extractconfig': () => {
+      throw new ReadRefused('connection reset')
+    },
     'GET /storage': [local, fast],
     'GET /access/domains': [{ realm: 'pam' }, { realm: 'pve' }],
     'node.clockOffset': 0,

@@ -68,19 +68,21 @@ function Credentials({ storage: { id, needs }, choices, onChange }: ChoiceProps 
         event.preventDefault()
         if (keyError) return
         onChange({
-          passwords: { ...choices.passwords, [id]: password },
+          ...(password && { passwords: { ...choices.passwords, [id]: password } }),
           ...(key && { keys: { ...choices.keys, [id]: key } }),
         })
       }}
     >
-      <TextField
-        label={t('rebuild:password', { storage: id })}
-        type="password"
-        autoComplete="off"
-        required
-        value={password}
-        onChange={({ target }) => setPassword(target.value)}
-      />
+      {needs.includes('password') && (
+        <TextField
+          label={t('rebuild:password', { storage: id })}
+          type="password"
+          autoComplete="off"
+          required
+          value={password}
+          onChange={({ target }) => setPassword(target.value)}
+        />
+      )}
       {needs.includes('key') && (
         <TextAreaField
           label={t('rebuild:key', { storage: id })}
