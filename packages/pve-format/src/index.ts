@@ -130,3 +130,4 @@ export {
   type SavedGuest,
   type SavedSettings,
 } from './node/saved-settings.ts'
+export { isEmptyVmConfig } from './guest/empty-vm.ts'

@@ -192,6 +192,13 @@ export type TargetState = {
   says: TranslatableMessage
 }
 
+/** The form in which a run stores a target's state. */
+export const targetStateText = (now: Awaited<ReturnType<TargetState['now']>>): string | null =>
+  now && `${now.is} ${now.by ?? ''}`.trim()
+
+export const readTargetState = async (target: TargetState, pve: PveReader): Promise<string | null> =>
+  targetStateText(await target.now(pve))
+
 /** A guest that is removed or off in the middle of a run. `is` checks whether it still is. */
 export type InterimState = { how: 'gone' | 'off'; name: string; is(pve: PveReader): Promise<boolean> }
 

@@ -6,7 +6,7 @@ import type { Step } from '../step.ts'
 import type { EnginePorts } from './ports.ts'
 import { isCancelled, mayHaveChanged, type RunRecord, wasSent } from './record.ts'
 import { completeStep, type StepContext, failStep, type StepResult, undoDefinitionOf } from './step-end.ts'
-import { recordTargetState, targetChangedReason } from './target-state.ts'
+import { hasRemains, recordTargetState, targetChangedReason } from './target-state.ts'
 
 const firstWriteWithinSec = 12 * 3600
 
@@ -15,6 +15,8 @@ export async function prepareWrite(doing: StepContext, act: Act): Promise<StepRe
   const { run, step, record, ports } = doing
   if (isCancelled(run)) return { kind: 'cancelled' }
   record.startedAt ??= ports.now()
+  if (step.provenByTask && (await hasRemains(doing)))
+    return failStep(doing, { says: say('engine.remains'), words: null, doubtful: false })
   if (await isAlready(step, ports)) {
     // PVE's error from an earlier try no longer describes this step.
     record.words = null

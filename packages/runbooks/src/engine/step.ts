@@ -414,12 +414,12 @@ async function settle(doing: StepContext): Promise<StepResult> {
       return { kind: 'cancelled' }
     }
     const abortReason = (await step.abortReason?.(ports.proof)) ?? null
-    if (abortReason) return failStep(doing, { says: abortReason, words: null, doubtful: false })
-    if (ports.monotonic() >= until) {
-      if (!step.optional) {
-        await recordTargetAfterFailure(doing)
-        return failStep(doing, { says: problem, words: null, doubtful: false })
-      }
+    const isOver = ports.monotonic() >= until
+    if (abortReason || (isOver && !step.optional)) {
+      await recordTargetAfterFailure(doing)
+      return failStep(doing, { says: abortReason ?? problem, words: null, doubtful: false })
+    }
+    if (isOver) {
       updateStep(record, { problem, unanswered: true })
       return completeStep(doing, 'done')
     }

@@ -1,6 +1,6 @@
 import { hasCause } from '@steward/causes'
 import type { RunCheck, TranslatableMessage } from '@steward/contracts'
-import { baseTemplateVmid, isDataDisk, isSettingEnabled, ownerOfVolume, parseDisks } from '@steward/pve-format'
+import { baseTemplateVmid, isEmptyVmConfig, isSettingEnabled, ownerOfVolume, parseDisks } from '@steward/pve-format'
 import * as z from 'zod'
 import { pveAct } from '../acts.ts'
 import { block, defineRunbook, listChecks, ok, warn } from '../define-runbook.ts'
@@ -18,6 +18,8 @@ import { guestExistsCheck, lockFileChecks, unlockedChecks } from '../shared/gues
 import { guestFingerprint, matchesFingerprint, type GuestFingerprint } from '../shared/guest/identity.ts'
 import { displayName, nameWithVmid, requireGuest, Vmid } from '../shared/guest/read-guest.ts'
 import { guestTargetState } from '../shared/guest/target-state.ts'
+import { storagesOfData } from './backup/full-storage.ts'
+import { readUnprovenRestore } from '../shared/guest/unproven-restore.ts'
 
 const Input = z.object({
   vmid: Vmid,
@@ -33,27 +35,33 @@ type Readings = LockReadings &
     doomed: GuestFingerprint | null
     /** Linked clones that depend on this template's disks. */
     neededBy: readonly string[]
+    /** Set if a restore has left the guest incomplete, but without a lock. */
+    remains?: { unusedVolumes: readonly string[] }
   }
 
 /** Removes a guest with its disks. An incomplete guest is unlocked first, if its lock is proven to be left over. */
 export const guestDelete = defineRunbook<z.infer<typeof Input>, Readings>({
   id: 'guest-delete',
   input: Input,
-  async read({ vmid }, pve) {
+  async read({ vmid, halfMade }, pve) {
     const readings = await readLock(vmid, pve)
     const { guest } = readings
     if (!guest) return { ...readings, doomed: null, protectedNow: false, tasks: [], neededBy: [], ...noStrayDisks }
     const config = await pve.guest.config(guest)
     const { values } = config
-    const storages = parseDisks(values).flatMap((disk) => (isDataDisk(disk) ? (disk.storage ?? []) : []))
     const tasks = (await pve.node.activeTasks(guest.node)).filter((task) => task.id === String(vmid))
+    const isRemains =
+      halfMade &&
+      (isEmptyVmConfig(values) || (await readUnprovenRestore(guest, await pve.cluster.leftovers(), pve)) !== null)
+    const unusedVolumes = parseDisks(values).flatMap(({ role, volume }) => (role === 'unused' ? volume : []))
     return {
       ...readings,
+      ...(isRemains && { remains: { unusedVolumes } }),
       doomed: guestFingerprint(config),
       protectedNow: isSettingEnabled(values, 'protection'),
       tasks: [...tasks],
       ...(await findStrayDisks(guest, values, pve)),
-      neededBy: guest.template ? await findLinkedClones(guest, storages, pve) : [],
+      neededBy: guest.template ? await findLinkedClones(guest, storagesOfData(values), pve) : [],
     }
   },
   stored: upgradeWithDefaults(4, { ...lockReadingDefaults, doomed: null, ...noStrayDisks }),
@@ -63,6 +71,7 @@ export const guestDelete = defineRunbook<z.infer<typeof Input>, Readings>({
       guestExistsCheck(readings),
       input.halfMade &&
         readings.guest &&
+        !readings.remains &&
         !creationLocks.has(readings.guest.lock ?? '') &&
         block('whole', say('delete.whole', { name: readings.guest.name })),
       readings.guest && checksFor(readings, readings.guest, input.stop),
@@ -89,6 +98,8 @@ function checksFor(readings: Readings, guest: GuestNow, stop = false): RunCheck[
   return listChecks(
     guest.status === 'stopped' && ok('off', say('delete.off')),
     guest.status !== 'stopped' && (stop ? warn('off', say('delete.stops')) : block('off', say('delete.runs'))),
+    // A restored VM lists every volume with its VMID as unused, also one that has survived from the original.
+    readings.remains?.unusedVolumes.map((volid) => block(`unused-${volid}`, say('delete.older-volume', { volid }))),
     protectedNow && block('protection', say('delete.protected')),
     tasks.map((task) => block('task', say('delete.task', { type: task.type, user: task.user }))),
     lockChecks(readings, guest),

@@ -99,6 +99,8 @@ export type ClusterReader = {
   haGroups(): Promise<readonly string[]>
   /** All changes of an object's settings that Steward has recorded. */
   changesOf(kind: VersionKind, id: string): Promise<readonly SettingChange[]>
+  /** The states in which the unverified steps of recent runs have left their targets. Only plans can read them. */
+  leftovers(): Promise<readonly string[]>
   /** The ID of the API token with which Steward reads this cluster; null if it has none. */
   readingToken(): Promise<string | null>
   /** What a save point stores besides its snapshots; empty if another installation made it. */

@@ -13,6 +13,7 @@ import { explainRestoreLog } from './failure.ts'
 import { freeMemoryOn, hasMemoryFor, isStartable, type TestInput, type TestReadings } from './readings.ts'
 import { copyMark, copyVmid, stoppedMessage, storageProblem, whyStopped, type Test } from './test-context.ts'
 import { resultStep, watchStep } from './watch.ts'
+import { filledStorageProblem, readSpaceDoubt } from '../guest/backup/full-storage.ts'
 
 export function testSteps(
   _: TestInput,
@@ -146,7 +147,9 @@ function restoreStep(test: Test): Step {
     ],
     guard: async (pve) =>
       (await pve.guest.ownerOf(known(copyVmid))) ? say('template.vmid-taken', { vmid: known(copyVmid) }) : null,
-    verify: unlessOurs(test),
+    // A copy that has lost writes says nothing about its backup.
+    verify: async (pve) =>
+      (await unlessOurs(test)(pve)) ?? filledStorageProblem(await readSpaceDoubt(pve, node, [storage])),
     explainFailure: (_, log) => (log ? explainRestoreLog(log, plan) : null),
     undo: 'nothing-to-undo',
   }

@@ -160,6 +160,7 @@ function guestAnswers({ guest, other, config, pending = {}, tasks = [] }: Situat
     'storage.backupConfig': usual,
     'safety.config': values,
     'safety.knownConfigs': () => [],
+    'cluster.leftovers': [],
     'cluster.freeVmid': 102,
     'cluster.freeVmids': [102],
     'cluster.vmidReferences': { found: [], isComplete: true },
@@ -272,6 +273,10 @@ function storageAnswers(situation: Situation): Answers {
     'GET /storage':
       situation.storageConfigs?.map(({ id, settings, key }) => ({ storage: id, ...settings, 'encryption-key': key })) ??
       rows.map(({ storage, kind }) => ({ storage, type: kind })),
+    'space.usage': ({ storage = '' }) => {
+      const free = find(storage)?.free ?? null
+      return free === null ? null : { free, used: 1000 * gib - free, total: 1000 * gib }
+    },
     'space.volumes': [],
     'space.thinPools': [],
     'space.oldKernels': [],

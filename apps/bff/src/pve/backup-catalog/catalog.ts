@@ -2,6 +2,7 @@ import type { ClusterState } from '@steward/cluster-state'
 import type { GuestBackup } from '@steward/contracts'
 import type { NewestBackups } from '@steward/diagnostics'
 import {
+  isEmptyVmConfig,
   parseBackupName,
   parseProperty,
   type BackupMarks,
@@ -80,6 +81,8 @@ export function createBackupCatalog(inputs: ReadingStore, sources: CatalogSource
     const row = guests.get(String(vmid))
     if (!row) return null
     const values = inputs.guestConfigs.read.get(row.id)?.value.values
+    // The remains of a failed restore are no new owner of the VMID.
+    if (row.kind === 'qemu' && values && isEmptyVmConfig(values)) return null
     const { config = null, createdAt = 0 } = values ? identityOf(values) : {}
     const created = row.kind === 'qemu' ? createdAt : (creations.get(row.node)?.get(vmid) ?? 0)
     return { kind: row.kind, name: row.name, config, since: Math.max(created, guestSince(row.id)) }
@@ -129,12 +132,9 @@ export function createBackupCatalog(inputs: ReadingStore, sources: CatalogSource
     [...Map.groupBy(listings.get(storage) ?? [], ({ vmid }) => vmid)].flatMap(([vmid, backups]) => {
       const { guest, former } = verdicts.get(vmid) ?? {}
       const good = backups.filter((backup) => verdictOf(backup).isGood)
-      const byMissingKey = Map.groupBy(backups, (backup) => listedMarksOf(backup, polledStorages()).missingKey)
       const own: NewestBackups = [
         ...(good.length > 0 ? [{ vmid, takenAt: newestOf(good) }] : []),
-        ...[...byMissingKey].flatMap(([fingerprint, some]) =>
-          fingerprint ? { vmid, takenAt: newestOf(some), missingKey: { fingerprint, count: some.length } } : [],
-        ),
+        ...missingKeyEntries(vmid, backups, polledStorages()),
       ]
       const unprotected = backups.filter((backup) => former?.has(backup) && !backup.isProtected)
       if (!guest || unprotected.length === 0) return own
@@ -214,6 +214,17 @@ export function createBackupCatalog(inputs: ReadingStore, sources: CatalogSource
 }
 
 const newestOf = (backups: readonly GuestBackup[]): number => Math.max(...backups.map(({ takenAt }) => takenAt))
+
+function missingKeyEntries(
+  vmid: number,
+  backups: readonly GuestBackup[],
+  storages?: readonly StorageConfig[],
+): NewestBackups {
+  const byKey = Map.groupBy(backups, (backup) => listedMarksOf(backup, storages).missingKey)
+  return [...byKey].flatMap(([fingerprint, some]) =>
+    fingerprint ? { vmid, takenAt: newestOf(some), missingKey: { fingerprint, count: some.length } } : [],
+  )
+}
 
 const isUnchanged = (a: CurrentGuest | null, b: CurrentGuest | null): boolean =>
   a?.kind === b?.kind && a?.name === b?.name && a?.config === b?.config && a?.since === b?.since

@@ -38,6 +38,7 @@ import {
   upgradeBackupContents,
   type BackupContents,
 } from './backup-contents.ts'
+import { filledStorageProblem, readSpaceDoubt, storagesOfData, type SpaceDoubt } from './full-storage.ts'
 
 const Input = z.object({
   vmid: Vmid,
@@ -296,13 +297,38 @@ type How = {
   staysOff?: boolean
 }
 
+function restoreVerification(
+  { vmid, kind }: Pick<GuestNow, 'vmid' | 'kind'>,
+  { contents, unique, called, staysOff }: How,
+): Pick<Step, 'verify' | 'abortReason' | 'remark'> {
+  let doubt: SpaceDoubt | null = null
+  return {
+    async verify(pve) {
+      const now = await pve.guest.find(vmid)
+      if (now?.lock !== null) return say('clone.not-there', { vmid })
+      if (called !== undefined && now.name !== called)
+        return say('config.not-so', { keys: kind === 'qemu' ? 'name' : 'hostname' })
+      const { values } = await pve.guest.config(now)
+      if (staysOff && isPveTrue(values['onboot'])) return say('config.not-so', { keys: 'onboot' })
+      doubt = await readSpaceDoubt(pve, now.node, storagesOfData(values))
+      return (
+        filledStorageProblem(doubt) ??
+        (unique && contents?.identity ? sharedIdentityProblem(values, contents.identity) : null)
+      )
+    },
+    // Space that is freed afterwards does not bring the lost writes back.
+    abortReason: async () => filledStorageProblem(doubt),
+    remark: async () => (doubt && !doubt.isFull ? say('restore.space-unread', { storage: doubt.storage }) : null),
+  }
+}
+
 /** Creates a guest from its backup, with the disks on the storages in `contents`. */
 export function restoreStep(
   { vmid, kind, node: at, name }: GuestNow,
   archive: ActText,
   { contents, force, unique = false, called, staysOff = false }: How,
 ): Step {
-  const { places, hasFolders, isForRoot, identity, storages = [] } = contents ?? { places: {}, hasFolders: false }
+  const { places, hasFolders, isForRoot, storages = [] } = contents ?? { places: {}, hasFolders: false }
   const guest = { vmid, kind, node: at, name }
   const nameKey = kind === 'qemu' ? 'name' : 'hostname'
   const others = {
@@ -342,16 +368,12 @@ export function restoreStep(
     ],
     provenByTask: true,
     targetState: guestTargetState({ vmid, name }),
-    guard: async (pve) => ((await pve.guest.find(vmid)) === null ? null : say('clone.taken', { vmid })),
-    async verify(pve) {
-      const now = await pve.guest.find(vmid)
-      if (now?.lock !== null) return say('clone.not-there', { vmid })
-      if (called !== undefined && now.name !== called) return say('config.not-so', { keys: nameKey })
-      if (!unique && !staysOff) return null
-      const { values } = await pve.guest.config(now)
-      if (staysOff && isPveTrue(values['onboot'])) return say('config.not-so', { keys: 'onboot' })
-      return unique && identity ? sharedIdentityProblem(values, identity) : null
+    async guard(pve) {
+      if (await pve.guest.find(vmid)) return say('clone.taken', { vmid })
+      const doubt = await readSpaceDoubt(pve, at, storages)
+      return doubt?.isFull ? say('restore.full', { storage: doubt.storage }) : null
     },
+    ...restoreVerification(guest, { contents, unique, called, staysOff }),
     undo: {
       says: say('clone.undo', { name, vmid }),
       act: () =>

@@ -3,6 +3,7 @@ export const engine = {
   'engine.look-refused': 'Could not read required data: {{words}}',
   'engine.broken': 'Internal error in Steward: {{words}}',
   'engine.refused': 'PVE refused the request',
+  'engine.remains': 'The last attempt has left an incomplete guest. Remove its remains, then retry.',
   'engine.other-guest':
     '{{name}} was restored, started or changed in the meantime and is kept as it is. Start a new change if this is still needed.',
   'engine.left-volumes_one': 'Failed, {{volumes}} is left on the storage',

@@ -1,6 +1,8 @@
 export const removal = {
   'delete.title': 'Remove {{name}}',
   'delete.left-over': 'Remove the remains of {{name}}, then retry',
+  'delete.older-volume':
+    '{{volid}} existed before the restore, and would be deleted too. Restore over this guest instead.',
   'delete.whole': '{{name}} is a complete guest and is not removed here',
   'delete.step': 'Remove guest and its disks',
   'delete.lost-quorum':

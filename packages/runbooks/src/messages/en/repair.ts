@@ -64,6 +64,11 @@ export const repair = {
   'restore.not-in-reach': 'The storage of the backup is not available on {{node}}, or you have no permission for it',
   'restore.template-start':
     'This is the backup of a template, which cannot be started. Restore it without starting it.',
+  'restore.full': '{{storage}} is full. Free up space, then retry.',
+  'restore.filled':
+    '{{storage}} filled up during the restore, so the restored disks may be incomplete. Free up space, then restore again.',
+  'restore.space-unread':
+    'The free space of {{storage}} could not be read. If it is full, the restored disks may be incomplete.',
   'restore.gone': 'Backup not found. It was deleted, or you have no permission for it.',
   'restore.step-over': 'Replace {{name}} with the backup',
   'restore.runs': 'The guest is running',

@@ -2,6 +2,7 @@ import type { GuestKind } from '@steward/contracts'
 import {
   configuredGuestName,
   guestConfigPath,
+  isEmptyVmConfig,
   isSameGuest,
   type ConfigValues,
   type SavedGuest,
@@ -10,6 +11,8 @@ import type { PveReader } from '../../pve-reader.ts'
 import { nullIfUnreadable } from '../../reader/errors.ts'
 import type { Context } from '../context.ts'
 import { parseConfig } from './config-file.ts'
+import { readUnprovenRestore } from '../../shared/guest/unproven-restore.ts'
+import { dataVolumesOf } from './volumes.ts'
 
 /** A guest that PVE lists now. `values` is null if its configuration is not known. */
 export type Listed = {
@@ -55,6 +58,8 @@ export type Candidate = SavedGuest & {
   isVmidTaken: boolean
   /** A failed restore has left an empty VM under its VMID. */
   hasRemnant: boolean
+  /** What a restore that could not be verified has made of it. That does not count as the guest itself. */
+  unproven: { vmid: number; state: string; volumes: string[] } | null
 }
 
 /** A cluster also has the guests that were created after the settings were saved. */
@@ -90,9 +95,19 @@ async function readFormerGuests(context: Context, listed: readonly Listed[]) {
 const rawLinesOf = (values: ConfigValues | null | undefined): ConfigValues =>
   Object.fromEntries(Object.entries(values ?? {}).filter(([key]) => key.startsWith('lxc.')))
 
-/** A VM that somebody has created has at least a UUID. */
 const isEmptyVm = ({ kind, values, isRunning }: Listed): boolean =>
-  kind === 'qemu' && !isRunning && values !== null && Object.keys(values).every((key) => key === 'memory')
+  kind === 'qemu' && !isRunning && values !== null && isEmptyVmConfig(values)
+
+async function readUnproven(pve: PveReader, guests: readonly Listed[]) {
+  const leftovers = await pve.cluster.leftovers()
+  const found = new Map<Listed | null, Candidate['unproven']>()
+  for (const guest of guests) {
+    const { vmid, node, name, values } = guest
+    const state = await readUnprovenRestore({ vmid, node, name: name ?? String(vmid) }, leftovers, pve)
+    if (state && values) found.set(guest, { vmid, state, volumes: dataVolumesOf(values).map(({ volume }) => volume) })
+  }
+  return found
+}
 
 export async function readCandidates(context: Context): Promise<Candidate[]> {
   const { node, saved, pve, report, isMember, isJoining } = context
@@ -111,12 +126,17 @@ export async function readCandidates(context: Context): Promise<Candidate[]> {
   const isOwn = (guest: (typeof guests)[number], other: Listed) =>
     other.vmid === guest.vmid && (isSame(guest, other) ?? (isMember || !other.values || 'lock' in other.values))
   const unmatched = listed.filter((other) => !guests.some((guest) => isOwn(guest, other)))
+  const unproven = await readUnproven(
+    pve,
+    listed.filter((guest) => guest.node === node && !isJoining),
+  )
   return guests.map((guest) => {
     const copies = unmatched.filter((other) => isSame(guest, other))
     const own = listed.find((other) => isOwn(guest, other)) ?? copies.find((other) => other.node === node) ?? null
     return {
       ...guest,
-      own,
+      own: unproven.has(own) ? null : own,
+      unproven: unproven.get(own) ?? null,
       copy: copies.find((other) => other !== own) ?? null,
       namesake: unmatched.find((other) => other.name === guest.name && other.isRunning && other !== own) ?? null,
       hasRemnant: remnants.some(({ vmid }) => vmid === guest.vmid),

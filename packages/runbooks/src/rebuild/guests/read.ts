@@ -38,6 +38,8 @@ export type GuestPlan = Outcome &
     /** PVE has its configuration on this node, even if its volumes are gone. */
     isListed: boolean
     replacesRemnant: boolean
+    /** The state of an unverified restore that the run overwrites. */
+    replacesUnproven?: string
     /** No backup is known that would bring its lost disks back. */
     lacksBackup: boolean
     configLength: number
@@ -109,7 +111,7 @@ async function chooseRestore(
   if (!placement) return outcome('waiting', say('rebuild.waits-target'))
   const moved = placement.storages.filter((id) => ![...kept, ...lost].some(({ storage }) => storage === id))
   const notes = [
-    newer?.says ?? false,
+    newer !== undefined && newer.says,
     kept.length > 0 && say('rebuild.note-mixed', namesOf(kept)),
     !kept.every(isExcludedFromBackup(guest.kind)) && say('rebuild.note-copies'),
     moved.length > 0 && say('rebuild.note-moved', { storage: moved.join(', ') }),
@@ -134,6 +136,12 @@ async function decide(
       'waiting',
       say('rebuild.waits-volumes', { names: listNames(volumes.missing.map(({ volume }) => volume)) }),
     )
+  if (guest.unproven) {
+    const again = await chooseRestore(context, guest, storages)
+    return again.restore
+      ? { ...again, notes: [say('rebuild.note-again'), ...again.notes] }
+      : outcome('waiting', say('rebuild.waits-unproven'), ...again.notes)
+  }
   if (volumes.lost.length > 0) return chooseRestore(context, guest, storages)
   const hasSurvived = dataVolumesOf(former).every(({ storage }) =>
     storages.some(({ id, state }) => id === storage && (state === 'found' || state === 'ready')),
@@ -190,7 +198,8 @@ async function planGuest(context: Context, guest: Candidate, around: Surrounding
     obstacles:
       returns(decided) && !(own?.isRunning && !context.isJoining) ? obstacles.filter((says) => says !== false) : [],
     formerVmid: guest.vmid,
-    vmid: own?.vmid ?? guest.vmid,
+    vmid: (own ?? guest.unproven ?? guest).vmid,
+    ...(guest.unproven && { replacesUnproven: guest.unproven.state }),
     kind,
     name,
     identity: guestIdentitySettings(former),
@@ -207,12 +216,24 @@ async function planGuest(context: Context, guest: Candidate, around: Surrounding
   }
 }
 
+/** The volumes of an unverified restore may have the names of the lost ones. */
+const withoutUnproven = (around: Surroundings, { unproven }: Candidate): Surroundings =>
+  unproven
+    ? {
+        ...around,
+        storages: around.storages.map((storage) => ({
+          ...storage,
+          volumes: storage.volumes?.filter((volid) => !unproven.volumes.includes(volid)) ?? null,
+        })),
+      }
+    : around
+
 export async function readGuestPlans(context: Context, around: Surroundings): Promise<GuestPlan[]> {
   const candidates = await readCandidates(context)
   const plans: GuestPlan[] = []
   let highest = Math.max(0, ...candidates.map(({ vmid }) => vmid))
   for (const candidate of candidates) {
-    const plan = await planGuest(context, candidate, around)
+    const plan = await planGuest(context, candidate, withoutUnproven(around, candidate))
     if (candidate.isVmidTaken && returns(plan)) {
       highest = (await context.pve.cluster.freeVmids(1, highest + 1))[0] ?? highest + 1
       const key = plan.volumes.kept.length > 0 ? 'rebuild.note-vmid-disks' : 'rebuild.note-vmid'

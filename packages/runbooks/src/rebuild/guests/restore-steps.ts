@@ -3,7 +3,7 @@ import { restoreStep } from '../../guest/backup/restore.ts'
 import type { PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import { listNames } from '../../shared/list-names.ts'
-import type { Step } from '../../step.ts'
+import { readTargetState, type Step } from '../../step.ts'
 import { output, text } from '../../text.ts'
 import { nullIfRefused } from '../context.ts'
 import { listVolumes, type Place } from '../storages/read.ts'
@@ -11,6 +11,7 @@ import { hasName, isBackupOf, readBackups, type Backup } from './backups.ts'
 import { editStep, ofGuest, readOwnConfig, stoppedGuest } from './guest-step.ts'
 import { backupStoragesIn, type GuestPlan } from './read.ts'
 import { dataVolumesOf } from './volumes.ts'
+import { guestTargetState } from '../../shared/guest/target-state.ts'
 
 const searchBackups = (pve: PveReader, { node, storages }: Place, guest: GuestPlan) =>
   readBackups(
@@ -166,17 +167,35 @@ async function isRestored(pve: PveReader, place: Place, guest: GuestPlan): Promi
   return dataVolumesOf(values).length > 0 && (await checkStep(place, guest).verify(pve, null)) === null
 }
 
+/** Removing the guest first would also delete its permissions, and the surviving volumes that it lists as unused. */
+const restoreAgainStep = (step: Step, guest: GuestPlan, planned: string): Step => ({
+  ...step,
+  title: say('rebuild.step-restore-again', { name: guest.name }),
+  deletes: [planned],
+  async guard(pve) {
+    const state = await readTargetState(guestTargetState(guest), pve)
+    return state === null || state === planned ? null : say('rebuild.guest-changed', { name: guest.name })
+  },
+})
+
 export function restoreSteps(place: Place, guest: GuestPlan): Step[] {
-  const { restore, vmid, name } = guest
+  const { restore, vmid, name, replacesUnproven } = guest
   if (!restore) return ofGuest(guest, [guest.lacksBackup && searchStep(place, guest)])
   const archive = text`${output(`backups-choose-${vmid}`, 'volume', hasName(restore.backup) ? restore.backup.volid : undefined)}`
   const step = restoreStep(stoppedGuest(place.node, guest), archive, {
     contents: { ...restore, hasFolders: false, isForRoot: true },
     staysOff: true,
+    ...(replacesUnproven && { force: true }),
   })
   return ofGuest(guest, [
     chooseStep(place, guest, restore),
-    { ...step, title: say('rebuild.step-restore', { name }), isAlreadyDone: (pve) => isRestored(pve, place, guest) },
+    replacesUnproven
+      ? restoreAgainStep(step, guest, replacesUnproven)
+      : {
+          ...step,
+          title: say('rebuild.step-restore', { name }),
+          isAlreadyDone: (pve) => isRestored(pve, place, guest),
+        },
     ...finishSteps(place, guest),
   ])
 }

@@ -1,5 +1,5 @@
 import type { VersionKind } from '@steward/contracts'
-import type { Json, ExternalClient, PveReader } from '@steward/runbooks'
+import { leftoverStateOf, type ExternalClient, type Json, type PveReader } from '@steward/runbooks'
 import type { RunStore } from '../../../data/store/tables/runs.ts'
 import type { VersionStore } from '../../../data/store/tables/versions.ts'
 import { belongsToCurrentObject } from '../../../pve/clusters/guest-identities.ts'
@@ -74,6 +74,10 @@ export async function createPlanReader(
     ownerAccess: ownerAccessOf(actor),
     shared,
     savedWith,
+    async leftovers() {
+      const steps = (await store.list(cluster.record.id)).flatMap(({ record }) => record.steps)
+      return steps.flatMap((step) => leftoverStateOf(step) ?? [])
+    },
     dependents: () => deps.dependentsOf(cluster, user),
     changesOf,
     guestUpdates,

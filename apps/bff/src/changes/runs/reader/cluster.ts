@@ -13,14 +13,17 @@ import { brokenServiceOf } from '../../../pve/readers/rounds/view-rounds.ts'
 import { auditorApi, nullIfForbidden, nullIfUnreadable, type ReaderContext, type ReaderView } from './reader-context.ts'
 
 type Quorum = ReturnType<ReaderView['status']>['quorum']
-type Sources = { entry: PveReader['entry']; vmids: VmidReads } & Pick<ClusterReader, 'savedWith' | 'changesOf'>
+type Sources = { entry: PveReader['entry']; vmids: VmidReads } & Pick<
+  ClusterReader,
+  'leftovers' | 'savedWith' | 'changesOf'
+>
 
 /** The repair of a stopped PVE service cannot wait for that service to list the nodes. */
 const nullIfForbiddenOrStopped = (error: unknown): null => (brokenServiceOf(error) ? null : nullIfForbidden(error))
 
 export const clusterReader = (
   { api, cluster, clusterView, may, clusterState, unread, fetchData }: ReaderContext,
-  { entry, vmids, savedWith, changesOf }: Sources,
+  { entry, vmids, leftovers, savedWith, changesOf }: Sources,
 ): ClusterReader => ({
   readingToken: async () => cluster.record?.token?.split('=')[0] ?? null,
   async nodes(options) {
@@ -70,6 +73,7 @@ export const clusterReader = (
 
   haRulesOf: async (sid) => readHaRulesOf(api(), sid),
   haGroups: async () => readHaGroups(api()),
+  leftovers,
   savedWith,
   changesOf,
 })

@@ -41,6 +41,7 @@ export function createPveReader({
   requestAddress = '',
   trustFor = () => null,
   promised = () => Promise.resolve(new Set()),
+  leftovers = () => Promise.resolve([]),
   savedWith = () => Promise.resolve({ networks: {}, running: [] }),
   dependents = () => Promise.resolve([]),
   sessions = noSessions,
@@ -71,7 +72,7 @@ export function createPveReader({
   const starts = startReads(context)
   const vmids = vmidReads({ api, clusterView, promised, may: context.may, isInBatch: shared !== undefined })
 
-  const clusterReads = clusterReader(context, { entry, vmids, savedWith, changesOf })
+  const clusterReads = clusterReader(context, { entry, vmids, leftovers, savedWith, changesOf })
 
   const groups = {
     access: {

@@ -60,6 +60,7 @@ export type ReaderDeps = {
   guestUpdates?: GuestUpdateSources
   dependents?: PveReader['access']['dependents']
   sessions?: { count: PveReader['access']['countSessions']; end: PveReader['access']['endSessions'] }
+  leftovers?: PveReader['cluster']['leftovers']
   savedWith?: PveReader['cluster']['savedWith']
   changesOf?: PveReader['cluster']['changesOf']
 }

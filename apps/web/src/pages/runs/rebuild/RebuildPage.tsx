@@ -34,7 +34,7 @@ import {
 } from '../../../ui/index.ts'
 import { PlannedSteps } from '../PlannedSteps.tsx'
 import { FileDifferences, TodoList } from './ByHand.tsx'
-import type { ChoiceProps, Choices } from './choices.ts'
+import { rememberedChoices, type ChoiceProps, type Choices } from './choices.ts'
 import { returns } from './guest-texts.ts'
 import { JoinForm } from './JoinForm.tsx'
 import { PlannedGuests } from './PlannedGuests.tsx'
@@ -72,15 +72,19 @@ function Planner({ node }: { node: string }) {
   // Kept while a plan fails, so that the form stays on the page.
   const [known, setKnown] = useState<RebuildSummary>()
   const [changed, setChanged] = useState<Choices>({})
-  const [last] = useRebuilds(node, known?.savedAt)
-  const { lost = [], skip = [] }: Choices = Object(last?.input)
-  const choices = { lost, skip, ...changed }
+  const { runs, isPending } = useRebuilds(node, known?.savedAt)
+  const [last] = runs
+  const choices = { ...rememberedChoices(last?.input), ...changed }
   const onChange = (more: Choices) => setChanged({ ...changed, ...more })
   const view = usePlan({ runbook: 'node-rebuild', input: { node, ...choices } }, (id) => {
     void router.navigate({ ...paths.run(cluster, id), replace: true })
   })
-  const { plan, error } = view
-  if (plan?.rebuild && plan.rebuild !== known) setKnown(plan.rebuild)
+  const { error } = view
+  if (view.plan?.rebuild && view.plan.rebuild !== known) setKnown(view.plan.rebuild)
+  // The first plan only finds the earlier rebuilds. Without their choices, it would promise guests that are lost.
+  const lacksChoices =
+    Object.keys(changed).length === 0 && JSON.stringify(rememberedChoices(view.plan?.input)) !== JSON.stringify(choices)
+  const plan = isPending || lacksChoices ? undefined : view.plan
   const rebuild = plan?.rebuild && plan.rebuild.storages.length > 0 ? plan.rebuild : null
   useScrollToTop(rebuild !== null)
   const name = sanitizeInlineName(node)

@@ -34,7 +34,7 @@ export function RebuildRun({ run, rebuild }: Props) {
   const { t, locale } = useLocale()
   const node = run.subject.id
   const terminal = useManualStep(run)
-  const runs = useRebuilds(node, rebuild.savedAt)
+  const { runs } = useRebuilds(node, rebuild.savedAt)
   const guests = rebuild.guests.map((guest) => withOrigin(guest, runs))
   const isActive = run.state === 'running' || run.state === 'paused'
   const isDone = run.state === 'succeeded' && !terminal.manual

@@ -7,3 +7,9 @@ export const toggled = <Item>(list: readonly Item[] | undefined, item: Item, isI
   ...(list ?? []).filter((other) => other !== item),
   ...(isIn ? [item] : []),
 ]
+
+/** The choices of an earlier rebuild, without its secrets, which are no longer stored. */
+export function rememberedChoices(input: unknown): Choices {
+  const { lost = [], skip = [], archives = [], storage, network = true, firewall = true }: Choices = Object(input)
+  return { lost, skip, archives, storage, network, firewall }
+}

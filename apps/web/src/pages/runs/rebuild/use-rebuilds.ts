@@ -5,13 +5,17 @@ import { useClusterId } from '../../../cluster/index.ts'
 import { useRuns } from '../../../runs/index.ts'
 
 /** The rebuilds of a node from the settings that were saved at this time, newest first. */
-export function useRebuilds(node: string, savedAt: number | undefined): RunReply[] {
+export function useRebuilds(node: string, savedAt: number | undefined): { runs: RunReply[]; isPending: boolean } {
   const cluster = useClusterId()
   const rows = useRuns().rows.filter(
     ({ runbook, subject, startedAt }) =>
       runbook === 'node-rebuild' && subject.id === node && startedAt >= (savedAt ?? Infinity),
   )
-  return useQueries({ queries: rows.map(({ id }) => apiQuery('readRun', { params: { cluster, run: String(id) } })) })
+  const queries = useQueries({
+    queries: rows.map(({ id }) => apiQuery('readRun', { params: { cluster, run: String(id) } })),
+  })
+  const runs = queries
     .flatMap(({ data }) => (data && data.rebuild?.savedAt === savedAt ? data : []))
     .toSorted((a, b) => b.id - a.id)
+  return { runs, isPending: queries.some(({ isPending }) => isPending) }
 }

@@ -1,6 +1,7 @@
 import { afterEach, describe, expect, test } from 'vitest'
-import { openWorldOf, type RunWorld } from '../../testing/world.ts'
+import { cluster, openWorldOf, type RunWorld } from '../../testing/world.ts'
 import { checkOf, failedChecksOf, gib, nas, thin } from './testing.ts'
+import { pauseWhen } from '../../../../testing/steward.ts'
 
 let world: RunWorld
 afterEach(() => world.end())
@@ -101,4 +102,30 @@ test('neither an unfinished backup nor one with another key counts, until the st
   expect(failedChecksOf(await world.plan('guest-delete', { vmid: 101 }))).toContain('warning check.backup-other-key')
   await world.run('storage-edit', { storage: 'pbs', key: JSON.stringify({ data: 'key', fingerprint }) })
   expect(checkOf(await world.plan('guest-delete', { vmid: 101 }), 'check.backup')?.level).toBe('ok')
+})
+
+test('a restore that ends on a full storage fails, and succeeds once its remains are removed', async () => {
+  await open({
+    nodes: [{ name: 'pve' }],
+    storages: [thin, nas],
+    guests: [{ vmid: 101, name: 'files', node: 'pve', run: 'stopped' }],
+  })
+  await world.run('guest-backup', { vmid: 101, storage: 'nas' })
+  const [backup] = (await world.root.call('listBackups', { params: { cluster, vmid: '101' } })).rows
+  const fill = (percent: number) => world.simulator.event('storage-fill', { storage: thin.id, percent })
+  const { id } = await world.start('guest-restore', { vmid: 101, archive: backup?.volid, from: 'pve', over: false })
+  await pauseWhen(async () => (await world.read(id)).steps[0]?.upid, 'the restore')
+  await fill(100)
+  expect(await world.settled(id)).toMatchObject({ state: 'needs-attention', problem: { key: 'restore.filled' } })
+
+  await fill(10)
+  async function retry() {
+    await world.root.call('decideRun', { params: { cluster, run: String(id) }, body: { what: 'retry' } })
+    return world.settled(id)
+  }
+  const { problem, next } = await retry()
+  expect(problem?.key).toBe('engine.remains')
+  const { confirm } = await world.plan('guest-delete', next[0]?.input)
+  await world.run('guest-delete', next[0]?.input, { confirm })
+  expect((await retry()).state).toBe('succeeded')
 })
