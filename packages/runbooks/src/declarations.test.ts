@@ -153,7 +153,7 @@ planOf('guest-disk-move', {
   confirm: null,
   data: 'none',
   needs: ['VM.Config.Disk /vms/101', 'Datastore.AllocateSpace /storage/nas'],
-  effects: ['takes-space alder/nas'],
+  effects: ['moves-disks 101', 'takes-space alder/nas'],
   calls: ['POST /nodes/alder/qemu/101/move_disk disk=scsi0 storage=nas format=qcow2 delete=1 digest'],
 })
 
@@ -161,7 +161,7 @@ planOf('guest-disk-move', { input: { vmid, disk: 'scsi0', storage: 'nas' } }).de
   confirm: null,
   data: 'none',
   needs: ['VM.Config.Disk /vms/101', 'Datastore.AllocateSpace /storage/nas'],
-  effects: ['takes-space alder/nas'],
+  effects: ['moves-disks 101', 'takes-space alder/nas'],
   calls: ['POST /nodes/alder/qemu/101/move_disk disk=scsi0 storage=nas format=qcow2 delete=1 digest'],
 })
 

@@ -69,7 +69,12 @@ export type DeletesDisks = {
   keys?: readonly string[]
   /** The guest's configuration is not on its node yet, so its disks cannot be read. */
   isElsewhere?: true
+  /** A volume that no guest has. */
+  orphan?: { node: string; volid: string }
 }
+
+/** Copies the current content of one disk, or of all local ones to the node `target`, and deletes the source. */
+export type MovesDisks = { kind: 'moves-disks'; guest: EffectGuest } & ({ key: string } | { target: string })
 
 export type ReliesOnBackup = {
   kind: 'relies-on-backup'
@@ -124,6 +129,7 @@ export type Effect =
   | DeletesSnapshot
   | RollsBackSnapshot
   | DeletesDisks
+  | MovesDisks
   | ReliesOnBackup
   | TakesSpace
   | InstallsPackages

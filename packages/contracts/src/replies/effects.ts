@@ -9,6 +9,7 @@ export const EffectKind = z
     'deletes-snapshot',
     'rolls-back-snapshot',
     'deletes-disks',
+    'moves-disks',
     'relies-on-backup',
     'takes-space',
     'installs-packages',

@@ -30,6 +30,7 @@ const omittedFields: Partial<Record<RunbookId, Omissions>> = {
   'guest-container-device': { none: ['type', 'group'] },
   'guest-delete': { off: ['halfMade', 'stop'] },
   'guest-disk-add': { required: ['path'] },
+  'guest-disk-move': { off: ['keepSource'] },
   'guest-network': {
     unchanged: ['ipv4', 'ipv6', 'rate', 'mtu'],
     required: ['address4', 'address6'],

@@ -3,7 +3,7 @@ import { warn } from '../define-runbook.ts'
 import type { EffectTarget, ProblemNow, PveReader, TouchedObject } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { checkBackup } from './backups.ts'
-import { checkDiskDeletion } from './disks.ts'
+import { checkDiskDeletion, checkDiskMove } from './disks.ts'
 import type { Effect, TakesSpace } from '../effect.ts'
 import { checkGuestStart, checkGuestStop } from './guest-power.ts'
 import { checkNodeStop, checkPackages, checkVoteRisk } from './nodes.ts'
@@ -30,6 +30,8 @@ export function checkEffect(effect: Effect, context: SafetyContext): EffectResul
       return checkRollback(effect, context)
     case 'deletes-disks':
       return checkDiskDeletion(effect, context)
+    case 'moves-disks':
+      return checkDiskMove(effect, context)
     case 'relies-on-backup':
       return checkBackup(effect, context)
     case 'takes-space':
@@ -43,7 +45,7 @@ export function checkEffect(effect: Effect, context: SafetyContext): EffectResul
 }
 
 /** The result of the safety checks. `effects` includes those implied by the declared ones. */
-export type SafetyResult = { checks: RunCheck[]; impacts: RunImpact[]; effects: Effect[] }
+export type SafetyResult = { checks: RunCheck[]; impacts: RunImpact[]; effects: Effect[]; confirm: string | null }
 
 type Options = {
   /** The objects whose open problems are listed. */
@@ -75,6 +77,7 @@ export async function checkEffects(
   const own = results.flatMap(({ effect, checks }) => (guests.size > 1 ? perGuest(effect, checks) : checks))
   return {
     checks: withOverrides(await withProblems(own, results, { pve, repairs, touched }), overrides),
+    confirm: results.find(({ confirm }) => confirm)?.confirm ?? null,
     impacts: results.flatMap(({ impact }) => impact ?? []),
     effects: results.map(({ effect }) => effect),
   }

@@ -1,23 +1,40 @@
 import type { RunCheck } from '@steward/contracts'
-import { ownerOfVolume, parseDisks, type Disk } from '@steward/pve-format'
+import { isPveFalse, ownerOfVolume, parseDisks, type Disk } from '@steward/pve-format'
 import { block, listChecks, ok } from '../define-runbook.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { volumeInUseMessage } from '../shared/volume-in-use.ts'
 import { lastBackupChecks } from './backups.ts'
-import type { DeletesDisks } from '../effect.ts'
+import type { DeletesDisks, MovesDisks } from '../effect.ts'
 import type { SafetyContext, EffectResult } from './result.ts'
+import { isInSnapshot, storedDisks } from './stored-disks.ts'
+import { checkForeignSnapshots } from './zfs-snapshots.ts'
 
-export async function checkDiskDeletion(effect: DeletesDisks, { pve }: SafetyContext): Promise<EffectResult> {
-  const { guest, by, keys, isElsewhere } = effect
+export async function checkDiskDeletion(effect: DeletesDisks, context: SafetyContext): Promise<EffectResult> {
+  const { pve } = context
+  const { guest, by, keys, isElsewhere, orphan } = effect
+  if (orphan) {
+    const { node, volid } = orphan
+    return checkForeignSnapshots(await storedDisks({ unused0: volid }, context, () => true), { node, name: volid }, pve)
+  }
   if (!guest) return { checks: [] }
   const isGone = by === 'undo' && (await pve.guest.find(guest.vmid)) === null
-  const all = isElsewhere || isGone ? [] : parseDisks((await pve.guest.config(guest)).values)
-  const own = all.filter(({ key, volume }) => ownerOfVolume(volume) === guest.vmid && (keys?.includes(key) ?? true))
+  const values = isElsewhere || isGone ? {} : (await pve.guest.config(guest)).values
+  const isOwn = ({ key, volume }: Disk) => ownerOfVolume(volume) === guest.vmid && (keys?.includes(key) ?? true)
+  const own = parseDisks(values).filter(isOwn)
+  // A VM's restore keeps the volumes that the VM does not use.
+  const isFreed = (disk: Disk) => isOwn(disk) && !(by === 'restore' && guest.kind === 'qemu' && disk.role === 'unused')
+  const snapshots = await checkForeignSnapshots(
+    by === 'undo' ? [] : await storedDisks(values, context, isFreed),
+    guest,
+    pve,
+  )
   return {
+    ...snapshots,
     checks: listChecks(
       !isElsewhere && (await quorumCheck(guest.node, pve)),
       await sharedDiskChecks(own, { ...effect, guest }, pve),
+      snapshots.checks,
       by === 'removal' && (await lastBackupChecks(guest, own, pve)),
       // A restore stops the guest first, so the check for stopping Steward's own guest already refuses it and lists the
       // commands.
@@ -28,6 +45,23 @@ export async function checkDiskDeletion(effect: DeletesDisks, { pve }: SafetyCon
     ),
     storages: own.flatMap(({ storage }) => storage ?? []),
   }
+}
+
+export async function checkDiskMove(effect: MovesDisks, context: SafetyContext): Promise<EffectResult> {
+  const { pve } = context
+  const { guest } = effect
+  const values = (await pve.safety.config(guest)) ?? {}
+  if ('key' in effect)
+    return checkForeignSnapshots(await storedDisks(values, context, ({ key }) => key === effect.key), guest, pve)
+  const local = (await storedDisks(values, context, isInSnapshot)).filter(({ traits }) => traits?.kind === 'zfspool')
+  // A replicated volume stays behind as the new replica.
+  const isReplicated =
+    local.length > 0 && (await pve.guest.replication(guest)).some(({ target }) => target === effect.target)
+  return checkForeignSnapshots(
+    local.filter(({ options }) => !isReplicated || isPveFalse(options['replicate'])),
+    guest,
+    pve,
+  )
 }
 
 /** Without quorum, PVE destroys the disks and then fails at the configuration (docs/dev/pve-behaviour.md §6.3). */

@@ -19,6 +19,8 @@ export type EffectResult = {
   implies?: readonly Effect[]
   /** Downtime or data loss that the runbook itself cannot know about. */
   impact?: RunImpact
+  /** The name that the user must type to accept that loss. */
+  confirm?: string
 }
 
 /** The reader for safety checks. `once` caches a reading for all effects of a plan. */

@@ -1,6 +1,5 @@
 import type { RunCheck } from '@steward/contracts'
 import { isDataDisk, ownerOfVolume, parseDisks, type ConfigValues } from '@steward/pve-format'
-import { isDataset } from '../channel/commands.ts'
 import { block, listChecks, warn } from '../define-runbook.ts'
 import { findNewestSnapshot } from '../shared/guest/newest-snapshot.ts'
 import type { PveReader } from '../pve-reader.ts'
@@ -10,6 +9,7 @@ import { readGuestNames } from './disks.ts'
 import type { EffectGuest, RollsBackSnapshot } from '../effect.ts'
 import type { SafetyContext, EffectResult } from './result.ts'
 import { isInSnapshot, isZfs, formatDiskKeys, storagesOfDisks, storedDisks, type StoredDisk } from './stored-disks.ts'
+import { listZfsSnapshots } from './zfs-snapshots.ts'
 
 /**
  * The storages that can only roll back to their newest snapshot (pve-storage: volume_rollback_is_possible of
@@ -97,7 +97,7 @@ async function otherToolsChecks(
 ): Promise<RunCheck[]> {
   const unlisted: StoredDisk[] = []
   for (const disk of disks) {
-    const all = await listOnZfs(disk, guest.node, pve)
+    const all = await listZfsSnapshots(disk, guest.node, pve)
     if (all === null || !all.includes(name)) {
       unlisted.push(disk)
       continue
@@ -116,13 +116,4 @@ async function otherToolsChecks(
   if (unlisted.length === 0) return []
   const key = deletedFirst.length > 0 ? 'safety.zfs-other-tools' : 'safety.zfs-unlisted'
   return [warn('other-tools', say(key, { storages: storagesOfDisks(unlisted).join(', ') }))]
-}
-
-/** The ZFS snapshots of a volume, oldest first; null without SSH access, and for a pool on another host. */
-async function listOnZfs({ traits, volume }: StoredDisk, node: string, pve: PveReader): Promise<string[] | null> {
-  // The name of a linked clone begins with its base.
-  const dataset = `${traits?.pool ?? ''}/${volume.split(/[:/]/).at(-1) ?? ''}`
-  if (traits?.kind !== 'zfspool' || !isDataset(dataset)) return null
-  const printed = await pve.node.runCommand({ name: 'zfs-snapshots', dataset }, node)
-  return printed?.status === 0 ? printed.output.split('\n').flatMap((line) => line.split('@')[1] ?? []) : null
 }

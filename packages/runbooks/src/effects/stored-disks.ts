@@ -1,5 +1,12 @@
 import type { RunCheck } from '@steward/contracts'
-import { isVersionAtLeast, isDataDisk, parseDisks, type ConfigValues, type Disk } from '@steward/pve-format'
+import {
+  isDataDisk,
+  isVersionAtLeast,
+  isZfsStorage,
+  parseDisks,
+  type ConfigValues,
+  type Disk,
+} from '@steward/pve-format'
 import { block, warn } from '../define-runbook.ts'
 import type { SnapshotProperties } from '../pve-reader.ts'
 import { say } from '../say.ts'
@@ -25,7 +32,7 @@ export async function storedDisks(
 /** Whether a snapshot includes this disk. Besides data disks, it includes the small volumes for EFI and TPM. */
 export const isInSnapshot = (disk: Disk): boolean => isDataDisk(disk) || /^(?:efidisk|tpmstate)\d/.test(disk.key)
 
-export const isZfs = ({ traits }: StoredDisk): boolean => traits?.kind === 'zfspool' || traits?.kind === 'zfs'
+export const isZfs = ({ traits }: StoredDisk): boolean => isZfsStorage(traits?.kind)
 export const usesVolumeChain = ({ traits, volume }: StoredDisk): boolean =>
   traits?.chained === true && volume.endsWith('.qcow2')
 export const formatDiskKeys = (disks: readonly Disk[]): string => disks.map(({ key }) => key).join(', ')

@@ -85,9 +85,10 @@ const distinct = <Item>(items: readonly Item[]): Item[] => [
   ...new Map(items.map((item) => [JSON.stringify(item), item])).values(),
 ]
 
-const withSafety = (plan: BuiltPlan, { checks, impacts, effects }: SafetyResult): BuiltPlan => ({
+const withSafety = (plan: BuiltPlan, { checks, impacts, effects, confirm }: SafetyResult): BuiltPlan => ({
   ...plan,
   checks: distinct([...plan.checks, ...checks]),
+  confirm: plan.confirm ?? confirm,
   impact: worstImpact(plan.impact, ...impacts),
   ...listed(effects),
 })

@@ -183,7 +183,7 @@ test('a disk that another guest also uses is reported before its owner is remove
         {
           storage: { usersOf: async () => users, files: async () => [] },
           guest: { lastBackup: async () => null, ownerOf: async () => ({ name: 'other' }) },
-          safety: { problems: async () => ({ open: [], unchecked: [] }) },
+          safety: { storageTraits: async () => new Map(), problems: async () => ({ open: [], unchecked: [] }) },
         },
       ),
     )

@@ -1,10 +1,10 @@
 import type { RunCheck } from '@steward/contracts'
-import { isHostPath, parseDisk } from '@steward/pve-format'
+import { isHostPath, isZfsStorage, parseDisk } from '@steward/pve-format'
 import * as z from 'zod'
 import { pveAct, type PveAct } from '../acts.ts'
-import { block, defineRunbook, listChecks, noImpact, warn } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, noImpact, ok, warn } from '../define-runbook.ts'
 import { takesSpace } from '../effect.ts'
-import { disk as diskField, guest as guestField, storage as storageField } from '../form/fields.ts'
+import { disk as diskField, guest as guestField, storage as storageField, toggle } from '../form/fields.ts'
 import { fieldValueOf } from '../form/suggest.ts'
 import { needsQcow2 } from '../guest/config/slots.ts'
 import { editableGuestChecks, qemuRespondsChecks } from '../shared/guest/checks.ts'
@@ -30,6 +30,15 @@ const Input = z.object({
       return row.storage !== storage || (guest.kind === 'qemu' && becomesQcow2(disk, formatOf(volume), row.kind))
     },
   }),
+  keepSource: toggle({
+    label: 'hardware.keep-source',
+    help: 'hardware.keep-source-why',
+    suggest(about) {
+      const disk = fieldValueOf(about, 'disk')
+      const { storage } = parseDisk(disk, about.config?.[disk] ?? '')
+      return about.storages.some((row) => row.storage === storage && isZfsStorage(row.kind))
+    },
+  }).optional(),
 })
 type Input = z.infer<typeof Input>
 type Readings = GuestReadings & {
@@ -98,7 +107,7 @@ export const guestDiskMove = defineRunbook<Input, Readings>({
   ],
 })
 
-function moveChecks({ disk, storage }: Input, readings: Readings, guest: GuestNow): RunCheck[] {
+function moveChecks({ disk, storage, keepSource }: Input, readings: Readings, guest: GuestNow): RunCheck[] {
   const { from, hostPath, snapshots, to } = readings
   if (hostPath !== undefined) return [block('disk', say('hardware.host-path', { disk, path: hostPath }))]
   if (from === null) return [block('disk', say('disk.missing', { disk }))]
@@ -110,11 +119,14 @@ function moveChecks({ disk, storage }: Input, readings: Readings, guest: GuestNo
     disk.startsWith('tpmstate') && guest.status === 'running' && block('tpm', say('hardware.move-tpm')),
     readings.isShared && !to.shared && warn('shared', say('hardware.leaves-shared', { storage, node: guest.node })),
     from === storage && !isConversion(disk, readings) && block('same', say('hardware.move-same', { storage })),
-    snapshots.length > 0 && block('snapshots', say('hardware.in-snapshots', { names: snapshots.join(', ') })),
+    keepSource && ok('source', say('hardware.source-stays', { storage: from })),
+    !keepSource &&
+      snapshots.length > 0 &&
+      block('snapshots', say('hardware.in-snapshots', { names: snapshots.join(', ') })),
   )
 }
 
-function moveStep({ disk, storage }: Input, readings: Readings): Step {
+function moveStep({ disk, storage, keepSource = false }: Input, readings: Readings): Step {
   const guest = requireGuest(readings)
   const converts = isConversion(disk, readings)
   // The step is proven by what it changes: the format, or else the storage.
@@ -123,11 +135,19 @@ function moveStep({ disk, storage }: Input, readings: Readings): Step {
     const now = parseDisk(disk, (await pve.guest.config(guest)).values[disk] ?? '')
     return converts && now.storage === storage ? formatOf(now.volume) : now.storage
   }
+  // An undo has no plan that could name the snapshots which another tool has taken by then.
+  const undoKeepsSource = isZfsStorage(readings.to?.kind)
   const unproven = say(converts ? 'hardware.not-converted' : 'hardware.not-moved', { disk })
   return {
     id: 'move',
     title: say(converts ? 'hardware.convert-step' : 'hardware.move-step', { disk, storage }),
-    act: moveAct(guest, { disk, storage, format: formatFor(disk, readings.to?.kind ?? null), digest: readings.digest }),
+    act: moveAct(guest, {
+      disk,
+      storage,
+      format: formatFor(disk, readings.to?.kind ?? null),
+      digest: readings.digest,
+      keepSource,
+    }),
     effects: [{ ...takesSpace({ node: guest.node, storage }, 'disk', readings.size), diskOf: guest }],
     change: [{ what: disk, from, to }],
     isAlreadyDone: async (pve) => (await current(pve)) === to,
@@ -139,7 +159,7 @@ function moveStep({ disk, storage }: Input, readings: Readings): Step {
     undo: {
       says: converts
         ? say('hardware.convert-back', { format: from ?? '' })
-        : say('hardware.move-back', { storage: readings.from ?? '' }),
+        : say(undoKeepsSource ? 'hardware.copy-back' : 'hardware.move-back', { storage: readings.from ?? '' }),
       effects: () => [takesSpace({ node: guest.node, storage: readings.from ?? '' }, 'disk', readings.size)],
       act: (before, digest = null) =>
         typeof before === 'string'
@@ -147,6 +167,7 @@ function moveStep({ disk, storage }: Input, readings: Readings): Step {
               disk,
               storage: converts ? storage : before,
               format: readings.format,
+              keepSource: undoKeepsSource,
               ...(digest !== null && { digest }),
             })
           : null,
@@ -173,10 +194,9 @@ const becomesQcow2 = (disk: string, format: string | null, kind: string | null):
 const isConversion = (disk: string, { guest, from, format, to }: Readings): boolean =>
   guest?.kind === 'qemu' && to?.storage === from && becomesQcow2(disk, format, to.kind)
 
-function moveAct(
-  { node, kind, vmid }: GuestNow,
-  { disk, storage, format, digest }: { disk: string; storage: string; format: string | null; digest?: string },
-): PveAct {
+type Move = { disk: string; storage: string; format: string | null; digest?: string; keepSource: boolean }
+
+function moveAct({ node, kind, vmid }: GuestNow, { disk, storage, format, digest, keepSource }: Move): PveAct {
   const isVm = kind === 'qemu'
   const call = isVm ? 'POST /nodes/{node}/qemu/{vmid}/move_disk' : 'POST /nodes/{node}/lxc/{vmid}/move_volume'
   return pveAct(call, {
@@ -186,7 +206,7 @@ function moveAct(
       [isVm ? 'disk' : 'volume']: disk,
       storage,
       ...(isVm && format !== null && { format }),
-      delete: true,
+      ...(!keepSource && { delete: true }),
       ...(digest !== undefined && { digest }),
     },
     shell: [
@@ -194,8 +214,7 @@ function moveAct(
       String(vmid),
       disk,
       storage,
-      '--delete',
-      '1',
+      ...(keepSource ? [] : ['--delete', '1']),
       ...(isVm && format !== null ? ['--format', format] : []),
     ],
     task: { types: [isVm ? 'qmmove' : 'move_volume'], id: String(vmid) },

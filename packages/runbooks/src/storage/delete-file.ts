@@ -90,7 +90,7 @@ export function removeFileStep(input: z.infer<typeof Input>): Step {
     id: 'remove',
     title: say('storage.remove', { file: place.file }),
     act: removeVolumeAct(place),
-    effects: parseGuestVolume(input.volid) ? [{ kind: 'deletes-disks', guest: null, by: 'unused' }] : [],
+    effects: parseGuestVolume(input.volid) ? [{ kind: 'deletes-disks', guest: null, by: 'unused', orphan: input }] : [],
     isAlreadyDone: async (pve) => (await find(pve, input)) === null,
     guard: async (pve) => {
       const owner = await ownerOf(pve, input.volid)

@@ -1,9 +1,10 @@
 import type { DiskRow } from '@steward/contracts'
+import { isZfsStorage } from '@steward/pve-format'
 import { useState } from 'react'
 import { useGuests, useStorages } from '../../cluster/index.ts'
 import { formatSize } from '../../format/index.ts'
 import { useT } from '../../messages/index.ts'
-import { sanitizeInlineName, SelectField } from '../../ui/index.ts'
+import { CheckField, sanitizeInlineName, SelectField } from '../../ui/index.ts'
 import { PlanEditor } from './PlanEditor.tsx'
 import type { TabContext } from './tab-context.ts'
 
@@ -15,6 +16,8 @@ export function MoveForm({ disk, direction, node, survey, editor }: Props) {
   const guests = useGuests().rows
   const [chosenId, setChosenId] = useState('')
   const [targetId, setTargetId] = useState('')
+  const [keeps, setKeeps] = useState<boolean | null>(null)
+  const storages = useStorages().rows
   const isTarget = (storage: string) => disk.storages.includes(storage) === (direction === 'here')
   const volumes = survey.guestDisks
     .filter(({ storage }) => !isTarget(storage))
@@ -25,15 +28,16 @@ export function MoveForm({ disk, direction, node, survey, editor }: Props) {
     }))
   const chosen = volumes.find(({ id }) => id === chosenId)
   const content = chosen?.guest?.kind === 'lxc' ? 'rootdir' : 'images'
-  const targets = useStorages().rows.flatMap((row) =>
+  const targets = storages.flatMap((row) =>
     row.node === node && isTarget(row.storage) && row.content.includes(content) ? row.storage : [],
   )
   const storage = targets.includes(targetId) ? targetId : targets[0]
+  const keepSource = keeps ?? storages.some((row) => row.storage === chosen?.storage && isZfsStorage(row.kind))
   return (
     <PlanEditor
       request={
         chosen && storage
-          ? { runbook: 'guest-disk-move', input: { vmid: chosen.vmid, disk: chosen.key, storage } }
+          ? { runbook: 'guest-disk-move', input: { vmid: chosen.vmid, disk: chosen.key, storage, keepSource } }
           : null
       }
       label={t('disks:move')}
@@ -63,6 +67,11 @@ export function MoveForm({ disk, direction, node, survey, editor }: Props) {
           <option key={id}>{id}</option>
         ))}
       </SelectField>
+      <CheckField
+        label={t('disks:keepSource')}
+        checked={keepSource}
+        onChange={({ target }) => setKeeps(target.checked)}
+      />
     </PlanEditor>
   )
 }

@@ -40,8 +40,17 @@ export const rollsBack: Effects = ({ guest, values: { snapname = '' } }) =>
   guest ? [{ kind: 'rolls-back-snapshot', guest, name: snapname }] : []
 
 export const destroys: Effects = ({ guest }) => [{ kind: 'deletes-disks', guest, by: 'removal' }]
-export const deletesVolume: Effects = ({ values: { volume = '' } }) =>
-  /[:/](?:vm|subvol|base)-\d+-/.test(volume) ? [{ kind: 'deletes-disks', guest: null, by: 'unused' }] : []
+export const deletesVolume: Effects = ({ node, values: { volume = '' } }) =>
+  /[:/](?:vm|subvol|base)-\d+-/.test(volume)
+    ? [{ kind: 'deletes-disks', guest: null, by: 'unused', orphan: { node, volid: volume } }]
+    : []
+
+export const movesDisk: Effects = ({ guest, values: { disk, volume = '' } }) =>
+  guest ? [{ kind: 'moves-disks', guest, key: disk ?? volume }] : []
+
+/** Only an offline migration sends a volume's snapshots along. */
+export const mirrorsDisks: Effects = ({ guest, values: { online, target = '' } }) =>
+  guest && isPveTrue(online) ? [{ kind: 'moves-disks', guest, target }] : []
 
 /** Removing an attached disk only detaches it, unless `force` is set. */
 export const deletesNamedDisks: Effects = ({ guest, values: { force, delete: removed } }) => {

@@ -22,6 +22,12 @@ export const safety = {
   'safety.machine-too-old':
     'A storage with snapshots as a volume chain needs machine version 10.0 or newer, and this VM has {{version}}. Raise the version in PVE.',
   'safety.fuse': 'FUSE is enabled. A FUSE mount can hang the container when it is frozen for the snapshot.',
+  'safety.zfs-destroys_one': 'A ZFS snapshot of another tool is deleted with {{volid}}: {{oldest}}',
+  'safety.zfs-destroys_other':
+    '{{count}} ZFS snapshots of another tool are deleted with {{volid}}, from {{oldest}} to {{newest}}',
+  'safety.zfs-may-destroy':
+    'ZFS snapshots of other tools on {{storages}} could not be listed. If these disks have any, they are deleted too.',
+  'safety.zfs-costs': 'Files that exist only in the deleted ZFS snapshots are lost',
   'safety.zfs-unlisted':
     'PVE does not list ZFS snapshots of other tools on {{storages}}. If there is a newer one, PVE refuses the rollback.',
   'safety.zfs-other-tools':

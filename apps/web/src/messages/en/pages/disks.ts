@@ -128,6 +128,7 @@ export const disks = {
   target: 'Target storage',
   awayHint:
     'To replace this disk, use a new one as a storage, and move each guest disk there. Copy other files yourself.',
+  keepSource: 'Keep the source as an unused disk',
   awayFromBoot:
     'Replacing the boot disk means installing PVE again. Guest disks that you move to another disk survive that.',
 } as const

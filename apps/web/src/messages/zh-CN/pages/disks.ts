@@ -121,5 +121,6 @@ export const disks = translationOf<typeof english>()({
   guestDisk: '客户机磁盘',
   target: '目标存储',
   awayHint: '要更换此磁盘，请将新磁盘用作存储，并把每个客户机磁盘移过去。其他文件请自行复制。',
+  keepSource: '将源磁盘保留为未使用的磁盘',
   awayFromBoot: '更换引导磁盘需要重新安装 PVE。移到其他磁盘的客户机磁盘不受影响。',
 })
