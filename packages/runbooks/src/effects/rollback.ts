@@ -9,7 +9,7 @@ import { readGuestNames } from './disks.ts'
 import type { EffectGuest, RollsBackSnapshot } from '../effect.ts'
 import type { SafetyContext, EffectResult } from './result.ts'
 import { isInSnapshot, isZfs, formatDiskKeys, storagesOfDisks, storedDisks, type StoredDisk } from './stored-disks.ts'
-import { listZfsSnapshots } from './zfs-snapshots.ts'
+import { datasetOf, listSnapshotsCommand, listZfsSnapshots } from './zfs-snapshots.ts'
 
 /**
  * The storages that can only roll back to their newest snapshot (pve-storage: volume_rollback_is_possible of
@@ -105,15 +105,15 @@ async function otherToolsChecks(
     const newer = all
       .slice(all.indexOf(name) + 1)
       .filter((other) => !known.includes(other) && !other.startsWith('__replicate_'))
-    if (newer.length > 0)
-      return [
-        block(
-          'other-tools',
-          say('safety.zfs-newer', { count: newer.length, snapshot: newer.at(-1) ?? '', disk: disk.key }),
-        ),
-      ]
+    if (newer.length === 0) continue
+    const dataset = datasetOf(disk) ?? ''
+    const says = say('safety.zfs-newer', { count: newer.length, snapshot: newer.at(-1) ?? '', disk: disk.key })
+    return [{ ...block('other-tools', says), command: listSnapshotsCommand(dataset) }]
   }
   if (unlisted.length === 0) return []
-  const key = deletedFirst.length > 0 ? 'safety.zfs-other-tools' : 'safety.zfs-unlisted'
-  return [warn('other-tools', say(key, { storages: storagesOfDisks(unlisted).join(', ') }))]
+  const params = { storages: storagesOfDisks(unlisted).join(', ') }
+  if (deletedFirst.length === 0) return [warn('other-tools', say('safety.zfs-unlisted', params))]
+  return unlisted.every(datasetOf)
+    ? [warn('other-tools', say('safety.zfs-other-tools', params))]
+    : [block('other-tools', say('safety.zfs-uncheckable', params))]
 }

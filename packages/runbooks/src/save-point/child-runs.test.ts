@@ -1,6 +1,9 @@
-import { now, snapshot, stopped } from '../testing/samples.ts'
+import { expect, test } from 'vitest'
+import { now, printed, snapshot, stopped } from '../testing/samples.ts'
 import { testChildRuns } from '../testing/step-tables.ts'
 import { savePointDescription, savePointNameAt } from '../shared/save-point-name.ts'
+import { testChecks } from '../testing/tables.ts'
+import { describeFailedReturn } from './failed-return.ts'
 
 const point = (ageSec: number, parent: string | null) =>
   snapshot(savePointNameAt(now - ageSec), {
@@ -34,13 +37,45 @@ testChildRuns(
       [`${rollback} start=true`],
     ],
     [
+      'SSH access rules out snapshots of other tools',
+      {
+        fast: { kind: 'zfspool' },
+        'guest.snapshots': [first, second],
+        'node.runCommand': printed(`a@${first.name}\na@${second.name}`),
+      },
+      [`guest-snapshot-delete vmid=101 name=${second.name}`, `${rollback} start=true after 101/${second.name}`],
+    ],
+    [
       'ZFS has older and newer save points',
       { fast: { kind: 'zfspool' }, 'guest.snapshots': [point(7200, null), first, second, third] },
       [
-        `guest-snapshot-delete vmid=101 name=${third.name}`,
+        `guest-snapshot-delete vmid=101 name=${third.name} forRollbackTo=${first.name}`,
         `guest-snapshot-delete vmid=101 name=${second.name} after 101/${third.name}`,
         `${rollback} start=true after 101/${second.name}`,
       ],
     ],
   ],
 )
+
+testChecks(
+  'save-point-return',
+  {
+    input: { name: first.name, vmids: [101] },
+    'guest.snapshots': [first, second],
+    'cluster.savedWith': { networks: {}, running: [] },
+  },
+  [['a later one must go, and the ZFS pool is on another host', { fast: { kind: 'zfs' } }, 'safety.zfs-uncheckable']],
+)
+
+test.each([
+  ['succeeded', 'failed', { names: 'web', labels: 'before' }],
+  ['succeeded', 'succeeded', undefined],
+  ['failed', 'cancelled', undefined],
+] as const)('a return whose removal has %s and whose rollback has %s names %j', (removal, state, params) => {
+  const facts = { guest: { name: 'web' }, snapshots: [first, second] }
+  const children = [
+    { runbook: 'guest-snapshot-delete', state: removal, input: { vmid: 101, name: second.name }, facts },
+    { runbook: 'guest-rollback', state, input: { vmid: 101, name: first.name }, facts },
+  ] as const
+  expect(describeFailedReturn({ runbook: 'save-point-return' }, children)?.params).toEqual(params)
+})

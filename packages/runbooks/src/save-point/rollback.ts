@@ -37,6 +37,8 @@ type Able = {
   /** Whether the guest was running at the save point. */
   ran: boolean | null
   newer: readonly string[]
+  /** Snapshots of other tools could not be listed, so the user must rule them out before `newer` are removed. */
+  needsCheck?: true
   /** Warnings of the safety checks. */
   notes: readonly StoredCheck[]
 }
@@ -78,6 +80,7 @@ export const savePointRollback = defineRunbook<Input, Readings>({
             facts: readings,
             newer,
             notes,
+            ...(notes.some(({ says }) => says.key === 'safety.zfs-other-tools') && { needsCheck: true as const }),
             runs: readings.guest?.status === 'running',
             ran: running.includes(vmid),
           },
@@ -164,7 +167,7 @@ const lossesOf = ({ newer, runs, ran }: Able): StoredCheck[] => [
   ...(newer.length > 0 ? [{ id: 'newer', says: say('savepoint.newer-removed', { snapshots: newer.join(', ') }) }] : []),
 ]
 
-function childRunsFor(name: string, { vmid, facts: readings, runs, ran, newer }: Able): ChildRun[] {
+function childRunsFor(name: string, { vmid, facts: readings, runs, ran, newer, needsCheck }: Able): ChildRun[] {
   // The newest first: some storages merge a removed snapshot into the next one.
   const removed = newer.toSorted().toReversed()
   const idOf = (snapshot: string) => `${vmid}/${snapshot}`
@@ -172,7 +175,7 @@ function childRunsFor(name: string, { vmid, facts: readings, runs, ran, newer }:
     ...removed.map((snapshot, at) => ({
       id: idOf(snapshot),
       runbook: 'guest-snapshot-delete' as const,
-      input: { vmid, name: snapshot },
+      input: { vmid, name: snapshot, ...(needsCheck && at === 0 && { forRollbackTo: name }) },
       after: removed.slice(Math.max(0, at - 1), at).map(idOf),
     })),
     {

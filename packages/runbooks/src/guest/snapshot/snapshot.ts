@@ -17,6 +17,8 @@ import { retryAfterCleanUp } from '../../shared/guest/lock-file.ts'
 import { requireGuest, readGuest, guestTitleParams, Vmid, type GuestReadings } from '../../shared/guest/read-guest.ts'
 import { readSnapshotObstacles, snapshotObstacleMessage, whyNoSnapshot } from './snapshot-storages.ts'
 import { devicesBlockingStateSave } from './vmstate.ts'
+import { receiptPermission } from '../../channel/receipt.ts'
+import { readRollbackDatasets, rollbackCheckStep } from './rollback-check.ts'
 
 /** PVE's names for the current state and for pending changes (PVE/AbstractConfig.pm). */
 const reserved: ReadonlySet<string> = new Set(['current', 'pending'])
@@ -207,7 +209,14 @@ const deleteAct = (guest: GuestNow, name: string, force: boolean) =>
     task: expectedTasksOf(guest, 'qmdelsnapshot', 'vzdelsnapshot'),
   })
 
-const Delete = z.object({ vmid: Vmid, name: SnapshotName, force: z.boolean().default(false) })
+const Delete = z.object({
+  vmid: Vmid,
+  name: SnapshotName,
+  force: z.boolean().default(false),
+  forRollbackTo: SnapshotName.optional().describe(
+    'First has the user check in a terminal that no ZFS snapshot of another tool prevents a rollback to this snapshot. Default: none.',
+  ),
+})
 
 export const deleteSnapshotChecks = (
   { name, force }: { name: string; force: boolean },
@@ -239,18 +248,35 @@ export const deleteStep = (guest: GuestNow, { name, force }: { name: string; for
   undo: { notPossible: say('snapshot.undo-delete') },
 })
 
-export const guestSnapshotDelete = defineRunbook<z.infer<typeof Delete>, Readings>({
+export const guestSnapshotDelete = defineRunbook<z.infer<typeof Delete>, Readings & { datasets?: readonly string[] }>({
   id: 'guest-snapshot-delete',
   changes: ['save-points'],
   input: Delete,
-  read: ({ vmid }, pve) => readSnapshots(vmid, pve),
+  async read({ vmid, forRollbackTo }, pve) {
+    const readings = await readSnapshots(vmid, pve)
+    const { guest } = readings
+    return guest && forRollbackTo
+      ? { ...readings, datasets: await readRollbackDatasets(guest, forRollbackTo, pve) }
+      : readings
+  },
   stored: upgradeWithDefaults(2, snapshotReadingDefaults),
   title: ({ vmid, name }, { guest }) =>
     say('snapshot.title-delete', { ...guestTitleParams(vmid, guest), snapshot: name }),
   checks: deleteSnapshotChecks,
-  steps: (input, readings) => [deleteStep(requireGuest(readings), input)],
+  steps(input, readings) {
+    const guest = requireGuest(readings)
+    const { forRollbackTo: name } = input
+    const { datasets = [], snapshots } = readings
+    return [
+      ...(name && datasets.length > 0 ? [rollbackCheckStep(guest, { name, datasets, snapshots })] : []),
+      deleteStep(guest, input),
+    ]
+  },
   impact: () => ({ ...noImpact, says: say('snapshot.delete-costs') }),
-  permissions: [{ privilege: 'VM.Snapshot', on: guestAclPath }],
+  permissions: [
+    { privilege: 'VM.Snapshot', on: guestAclPath },
+    (_, { guest, datasets }) => (guest && datasets?.length ? [receiptPermission(guest.node)] : []),
+  ],
 })
 
 export const snapshotExistsCheck = ({ snapshots }: Readings, name: string): RunCheck =>

@@ -31,7 +31,9 @@ export const safety = {
   'safety.zfs-unlisted':
     'PVE does not list ZFS snapshots of other tools on {{storages}}. If there is a newer one, PVE refuses the rollback.',
   'safety.zfs-other-tools':
-    'PVE does not list ZFS snapshots of other tools on {{storages}}. A newer one prevents the rollback, after the later save points are already removed. Check with zfs list -t snapshot.',
+    'PVE does not list ZFS snapshots of other tools on {{storages}}, and a newer one prevents the rollback. Before anything is removed, you rule them out with a command on the node.',
+  'safety.zfs-uncheckable':
+    'ZFS snapshots of other tools on {{storages}} cannot be listed, and a newer one prevents the rollback. Check for them yourself, then remove the later save points.',
   'safety.unfinished': 'This backup is still being written, or was never completed. Wait for it, or choose another.',
   'safety.other-key': 'This backup needs the encryption key {{key}}. Give {{storage}} that key first.',
   'safety.damaged': 'This backup failed verification or a restore test. The restore may fail, or restore damaged data.',

@@ -16,6 +16,10 @@ export const snapshot = {
   'snapshot.step-expire': 'Delete the expired snapshot {{snapshot}}',
   'snapshot.step-take': 'Take snapshot',
   'snapshot.step-delete': 'Remove snapshot',
+  'snapshot.step-check-zfs': 'Rule out newer ZFS snapshots of other tools',
+  'snapshot.check-zfs':
+    'This command changes nothing. If it prints a snapshot other than {{snapshot}}, that one prevents the rollback: remove it and send the command again, or cancel.',
+  'savepoint.not-back': 'Not brought back: {{names}}. Later save points that are already removed: {{labels}}.',
   'snapshot.step-rollback': 'Roll back to the snapshot',
   'snapshot.template': 'PVE cannot take snapshots of templates',
   'snapshot.too-late': 'Not taken: too late to match the other snapshots of the save point',

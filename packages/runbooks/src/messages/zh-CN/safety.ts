@@ -21,13 +21,15 @@ export const safety = translationOf<typeof english>()({
     'QEMU 在 qcow2 文件（{{disks}}）中创建或删除快照时虚拟机会暂停：通常几秒，NFS 上的大磁盘可达数分钟',
   'safety.machine-too-old': '卷链快照要求机器类型版本不低于 10.0，该虚拟机为 {{version}}。请在 PVE 中提高版本。',
   'safety.fuse': '已启用 FUSE。为创建快照而冻结容器时，FUSE 挂载可能使容器卡死。',
-  'safety.zfs-destroys': '其他工具的 {{count}} 个 ZFS 快照将随 {{volid}} 一起删除（从 {{oldest}} 到 {{newest}}）',
+  'safety.zfs-destroys_other': '其他工具的 {{count}} 个 ZFS 快照将随 {{volid}} 一起删除（从 {{oldest}} 到 {{newest}}）',
   'safety.zfs-may-destroy': '无法列出 {{storages}} 上其他工具的 ZFS 快照。如果这些磁盘有此类快照，它们也会被删除。',
   'safety.zfs-costs': '仅存在于被删除的 ZFS 快照中的文件将丢失',
   'safety.zfs-unlisted':
     'PVE 不会列出其他工具在 {{storages}} 上创建的 ZFS 快照。如果存在较新的此类快照，PVE 会拒绝回滚。',
   'safety.zfs-other-tools':
-    'PVE 不会列出其他工具在 {{storages}} 上创建的 ZFS 快照。较新的此类快照会阻止回滚，而此时较新的还原点已被删除。请用 zfs list -t snapshot 检查。',
+    'PVE 不会列出 {{storages}} 上其他工具的 ZFS 快照，而较新的此类快照会阻止回滚。删除任何内容之前，需要先在节点上运行命令来排除。',
+  'safety.zfs-uncheckable':
+    '无法列出 {{storages}} 上其他工具的 ZFS 快照，而较新的此类快照会阻止回滚。请自行检查，然后删除之后的保存点。',
   'safety.unfinished': '该备份仍在写入，或从未完成。请等待其完成，或选择其他备份。',
   'safety.other-key': '该备份需要加密密钥 {{key}}。请先为 {{storage}} 设置该密钥。',
   'safety.damaged': '该备份未通过校验或还原测试，还原可能失败或得到损坏的数据。',

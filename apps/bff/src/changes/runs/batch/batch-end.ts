@@ -1,4 +1,4 @@
-import { findRunbook, say, transition, type RunRecord, type StopState } from '@steward/runbooks'
+import { describeFailedReturn, findRunbook, say, transition, type RunRecord, type StopState } from '@steward/runbooks'
 import type { StoredRun } from '../../../data/store/tables/stored-run.ts'
 import { unixSeconds } from '../../../runtime/clock.ts'
 import type { BatchDeps } from './batch-deps.ts'
@@ -27,7 +27,10 @@ function verdictOf({ record, children, total }: Ended): { state: StopState; prob
     const failed = total - done - left
     const notStarted = left > 0 && { context: failed > 0 ? 'notStarted' : 'onlyNotStarted', done, left }
     const params = { failed, count: total, ...notStarted }
-    return { state: 'partly', problem: say(done === 0 ? 'many.all-failed' : 'many.some-failed', params) }
+    return {
+      state: 'partly',
+      problem: describeFailedReturn(record, states) ?? say(done === 0 ? 'many.all-failed' : 'many.some-failed', params),
+    }
   }
   const left = total - begun
   if (half.length > 0) {

@@ -1,11 +1,24 @@
 import { afterEach, describe, expect, test } from 'vitest'
-import { callAsRoot } from '../../../../testing/steward.ts'
+import { callAsRoot, eventually, passTime } from '../../../../testing/steward.ts'
 import { cluster, openWorldOf, params, type RunWorld } from '../../testing/world.ts'
 import { checkOf, failedChecksOf, gib, setUpSsh, thin } from './testing.ts'
 
 let world: RunWorld
 afterEach(() => world.end())
 const open = async (description: object, pve = '9.2') => void (world = await openWorldOf(description, { pve }))
+
+/** Returns the input that brings back the first. */
+async function takeTwoSavePoints(ageSec: number) {
+  for (const label of ['first', 'second']) {
+    const { input } = await world.plan('save-point', { label, vmids: [101] })
+    expect((await world.run('save-point', input)).state).toBe('succeeded')
+    await world.simulator.advance(5)
+  }
+  await world.simulator.advance(ageSec)
+  await world.root.signIn(cluster)
+  const { name } = (await world.root.call('listSavePoints', { params })).find(({ label }) => label === 'first') ?? {}
+  return { name, vmids: [101] }
+}
 
 describe('snapshots', () => {
   const withDisk = (storage: object, config: object, guest: object = {}, more: object = {}) =>
@@ -108,20 +121,27 @@ describe('snapshots', () => {
 
   test('of another tool are announced before later save points are removed, and found with SSH access', async () => {
     await withDisk({ type: 'zfspool', config: { sparse: 1, pool: 'rpool/data' }, foreignSnapshotsEvery: 3600 }, zvol(8))
-    for (const label of ['first', 'second']) {
-      const { input } = await world.plan('save-point', { label, vmids: [101] })
-      expect((await world.run('save-point', input)).state).toBe('succeeded')
-      await world.simulator.advance(5)
-    }
-    await world.simulator.advance(3700)
-    await world.root.signIn(cluster)
-    const { name } = (await world.root.call('listSavePoints', { params })).find(({ label }) => label === 'first') ?? {}
-    const back = () => world.plan('save-point-return', { name, vmids: [101] })
+    const input = await takeTwoSavePoints(3700)
+    const back = () => world.plan('save-point-return', input)
     expect(failedChecksOf(await back())).toContain('warning safety.zfs-other-tools')
 
     await setUpSsh(world)
     const plan = await back()
     expect([plan.blocked, checkOf(plan, 'safety.zfs-newer')?.says.params?.['count']]).toEqual([true, 2])
+  })
+
+  test.each([
+    [5, 'succeeded', ['first']],
+    [3700, 'paused', ['first', 'second']],
+  ])('of an hourly tool are ruled out in the terminal, %i s after the save points', async (ageSec, state, left) => {
+    await withDisk({ type: 'zfspool', config: { sparse: 1, pool: 'rpool/data' }, foreignSnapshotsEvery: 3600 }, zvol(8))
+    const { id } = await world.start('save-point-return', await takeTwoSavePoints(ageSec), { confirm: 'first' })
+    const { commands } = await eventually(async () => (await world.read(id)).manual, 'the check')
+    for (const command of commands) await world.simulator.ask('/terminal', command)
+    await passTime(world, 60)
+    await eventually(async () => (await world.read(id)).state === state, `the run to be ${state}`)
+    const points = await world.root.call('listSavePoints', { params })
+    expect(points.map(({ label }) => label).toSorted()).toEqual(left)
   })
 
   test('of an HA guest roll back through HA, and can be removed after the replication', async () => {
