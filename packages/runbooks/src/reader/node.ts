@@ -99,8 +99,11 @@ export type NodeReader = {
    * the node is offline. null if there are none, or if the user is no administrator.
    */
   savedSettings(node: string, installation?: string): Promise<SavedSettings | null>
-  /** Reads the node's report now, which takes some seconds. Refused while one of its storages hangs. */
-  report(node: string): Promise<NodeReport>
+  /**
+   * Reads the node's report now, which takes some seconds. Refused while one of its storages hangs. `maxAgeSec` lets the
+   * plans that a form requests while its user types share one report.
+   */
+  report(node: string, options?: { maxAgeSec: number }): Promise<NodeReport>
 
   network(node: string): Promise<NetworkNow>
   /** The hosts at which Steward calls this node, or a node that it cannot name. */

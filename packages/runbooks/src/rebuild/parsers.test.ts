@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { idRangesOf, parseConfig } from './guests/config-file.ts'
 import { parseMacAddresses } from './network/cards.ts'
 import { sourceOfPath } from './storages/sources.ts'
-import { printMounts } from './testing/situations.ts'
+import { printMounts } from '../testing/samples.ts'
 
 test('a card in a bond has its own MAC address, under each of its names', () => {
   const text =

@@ -1,7 +1,7 @@
 import { assert, expect, test } from 'vitest'
 import { describeManualAct } from '../channel/manual-step.ts'
 import { firewallOf } from '../firewall/testing/situation.ts'
-import { disk, otherIdentity } from '../testing/samples.ts'
+import { disk, otherIdentity, printMounts } from '../testing/samples.ts'
 import { combine, readerFor, type Situation } from '../testing/situation.ts'
 import { formatCall, planIn, plannedSteps } from '../testing/tables.ts'
 import { withSavedConfigs } from './guests/config-file.ts'
@@ -14,7 +14,6 @@ import {
   member,
   node,
   printCards,
-  printMounts,
   singleNode,
   summaryIn,
   survivor,

@@ -12,6 +12,7 @@ import { say } from '../say.ts'
 import { shellWord } from '../shell-words.ts'
 import { containerChange, containerChecks, type ContainerReadings } from './container.ts'
 import { formatPropertyLine, onOrAbsent, withProperties } from '../guest/config/lines.ts'
+import { isSmb, isWithin, readHostDirectory, refusesIdmap, type HostDirectory } from './host-directory.ts'
 
 /**
  * An absolute path with no comma or semicolon, which would end the value in its line, and no "." or "..", which PVE
@@ -26,6 +27,11 @@ function mountIn(about: FormContext) {
   return line === undefined ? null : parseDisk(key, line)
 }
 const isUnprivileged = ({ config }: FormContext) => isPveTrue(config?.['unprivileged'])
+/** The form only knows PVE's own shares; the plan finds the others. */
+const isOnShare = (about: FormContext) =>
+  about.storages.some(
+    ({ storage, kind }) => refusesIdmap(kind ?? '') && isWithin(fieldValueOf(about, 'folder'), `/mnt/pve/${storage}`),
+  )
 const oneUser = /^u:(\d+):(\d+):1;g:\1:\2:1$/
 const mappedIn = (about: FormContext) => oneUser.exec(mountIn(about)?.options['idmap'] ?? '')
 const id = { min: 0, max: 65_535, shown: (about: FormContext) => fieldValueOf(about, 'owners') === 'user' }
@@ -64,7 +70,8 @@ const Input = z.object({
     {
       label: 'setting.owners',
       shown: isUnprivileged,
-      suggest: (about) => (mountIn(about) === null || mappedIn(about) ? 'user' : 'keep'),
+      offers: (value, about) => value === 'shifted' || !isOnShare(about),
+      suggest: (about) => (isOnShare(about) ? 'shifted' : mountIn(about) === null || mappedIn(about) ? 'user' : 'keep'),
     },
   ).default('keep'),
   userInside: number({
@@ -82,7 +89,13 @@ const Input = z.object({
   }).default(1000),
 })
 type Input = z.infer<typeof Input>
-type Readings = ContainerReadings & { key: string | null; hasIdmap: boolean; pathUsedBy: string | null }
+type Readings = ContainerReadings & {
+  key: string | null
+  hasIdmap: boolean
+  pathUsedBy: string | null
+  /** Runs of earlier releases have not read it. */
+  directory?: HostDirectory & { isMapped: boolean }
+}
 
 /** Mounts a directory of the node in a container. It never changes the owners of files on the node. */
 export const guestBindMount = defineConfigRunbook({
@@ -100,13 +113,21 @@ export const guestBindMount = defineConfigRunbook({
     const maps = hasIdmap && isPveTrue(next['unprivileged'])
     const lines = key === null ? {} : { [key]: lineFor(input, next[key] ?? '', maps) }
     const change = await containerChange(config, lines, pve)
-    return { ...change, readings: { ...change.readings, key, hasIdmap, pathUsedBy } }
+    const found = guest?.kind === 'lxc' && (await readHostDirectory(plain(input.folder), guest, pve))
+    const isMapped = maps && parseDisks(lines).some(({ options }) => 'idmap' in options)
+    return {
+      ...change,
+      readings: { ...change.readings, key, hasIdmap, pathUsedBy, ...(found && { directory: { ...found, isMapped } }) },
+    }
   },
   title: ({ folder }) => say('setting.folder-title', { path: folder }),
   checks: (input, readings) =>
     listChecks(
       containerChecks(readings),
-      readings.guest?.kind === 'lxc' && [...placeChecks(input, readings), ...ownerChecks(input, readings)],
+      readings.guest?.kind === 'lxc' && [
+        ...placeChecks(input, readings),
+        ...(idmapChecks(input, readings) ?? ownerChecks(input, readings)),
+      ],
     ),
   needsRoot: () => true,
   impact: () => ({ ...noImpact, says: say('setting.folder-costs') }),
@@ -133,7 +154,7 @@ function lineFor(input: Input, before: string, maps: boolean): string {
 /** With write access to these directories, a container controls its node. */
 const systemFolder = /^\/(bin|boot|dev|etc|lib|lib64|proc|root|run|sbin|sys|usr)(\/|$)|^\/var(\/lib)?\/?$/
 
-function placeChecks(input: Input, { guest, key, before, pathUsedBy, isProtected }: Readings): RunCheck[] {
+function placeChecks(input: Input, { guest, key, before, pathUsedBy, isProtected, directory }: Readings): RunCheck[] {
   if (key === null) return [block('slot', say('import.no-place'))]
   const line = before[key] ?? null
   const isFolder = line !== null && isHostPath(parseDisk(key, line))
@@ -143,6 +164,9 @@ function placeChecks(input: Input, { guest, key, before, pathUsedBy, isProtected
     input.key !== undefined && !isFolder && block('key', say('setting.no-folder', { key })),
     pathUsedBy !== null && block('path', say('setting.path-used', { key: pathUsedBy, path: input.path })),
     systemFolder.test(input.folder) && warn('system', say('setting.system-folder', { path: input.folder })),
+    directory?.guestStorages.map((storage) =>
+      warn(`guests-${storage}`, say('setting.folder-of-guests', { path: input.folder, storage })),
+    ),
     guest?.ha.managed && warn('ha', say('device.ha')),
   )
 }
@@ -157,7 +181,46 @@ export function idOnNode(idMap: string, type: 'u' | 'g', inside: number): number
   return null
 }
 
-function ownerChecks(input: Input, { guest, hasIdmap, idMap, isUnprivileged: isShifted }: Readings): RunCheck[] {
+/** Replaces the checks of owners, unless the mapping is known to work. */
+function idmapChecks(input: Input, readings: Readings): RunCheck[] | null {
+  if (!readings.directory?.isMapped) return null
+  const { type } = readings.directory
+  const params = { path: input.folder, type: type ?? '' }
+  if (refusesIdmap(params.type))
+    return [
+      {
+        ...block('idmap', say('setting.idmap-on-share', params)),
+        instead: { runbook: 'guest-folder', input: { ...input, owners: 'shifted' } },
+      },
+    ]
+  if (type !== null && !type.startsWith('fuse')) return null
+  return [
+    { ...warn('idmap', say('setting.idmap-unsure', params)), unchecked: true },
+    ...ownerChecks(input, readings).filter(({ level }) => level !== 'ok'),
+  ]
+}
+
+/** A recursive `chown` is only offered where it is known to reach nothing that others rely on. */
+function writeAccessCheck(
+  folder: string,
+  directory: HostDirectory | undefined,
+  params: Record<'uid' | 'gid' | 'node', string> & { inside: number },
+): RunCheck {
+  const { type = null, isShared = false, guestStorages = [] } = directory ?? {}
+  if (type !== null && refusesIdmap(type))
+    return warn('owners', say(isSmb(type) ? 'setting.owners-smb' : 'setting.owners-server', params))
+  if (type === null || isShared || guestStorages.length > 0 || systemFolder.test(folder))
+    return warn('owners', say('setting.owners-grant', params))
+  return {
+    ...warn('owners', say('setting.owners-by-hand', params)),
+    command: `chown -R ${params.uid}:${params.gid} ${shellWord(plain(folder))}`,
+  }
+}
+
+function ownerChecks(
+  input: Input,
+  { guest, directory, hasIdmap, idMap, isUnprivileged: isShifted }: Readings,
+): RunCheck[] {
   const { owners, folder, userInside: inside, userOnNode } = input
   const node = guest?.node ?? ''
   if (!isShifted) return [ok('owners', say('setting.owners-are-same'))]
@@ -172,9 +235,6 @@ function ownerChecks(input: Input, { guest, hasIdmap, idMap, isUnprivileged: isS
     (owners === 'user' || owners === 'same') && warn('idmap', say('setting.no-idmap', { node })),
     input.readOnly
       ? ok('owners', say('setting.owners-read', params))
-      : {
-          ...warn('owners', say('setting.owners-by-hand', params)),
-          command: `chown -R ${uid}:${gid} ${shellWord(plain(folder))}`,
-        },
+      : writeAccessCheck(folder, directory, { ...params, gid: String(gid) }),
   )
 }

@@ -1,4 +1,4 @@
-import { parseAclRoles, parseNodeInterface } from '@steward/pve-format'
+import { parseAclRoles, parseNodeInterface, type NodeReport } from '@steward/pve-format'
 import type { BackupFile, CommandOutput, GuestNow, LiveTask, SnapshotNow, StuckNow } from '../pve-reader.ts'
 
 export const now = Date.UTC(2026, 11, 20) / 1000
@@ -78,3 +78,13 @@ export const aclRows = (byPath: Record<string, Record<string, string>>): object[
       [...parseAclRoles(line)].map(([roleid, isInherited]) => ({ path, ugid, roleid, propagate: Number(isInherited) })),
     ),
   )
+
+export const printMounts = (...mounts: string[]): string =>
+  ['TARGET SOURCE FSTYPE', '/ /dev/mapper/pve-root ext4', ...mounts]
+    .map((line) => `${line.replace(/^\S+/, (path) => path.padEnd(20))} OPTIONS`)
+    .join('\n')
+export const reportWithMounts = (...mounts: string[]): NodeReport => ({
+  files: {},
+  outputs: { 'findmnt --ascii': printMounts(...mounts) },
+  failed: [],
+})

@@ -12,7 +12,7 @@ import type {
 } from '../pve-reader.ts'
 import { readerWith } from '../reader/testing.ts'
 import type { Outputs } from '../text.ts'
-import { backup, containerConfig, gib, nic, nodeNames, now, vmConfig } from './samples.ts'
+import { backup, containerConfig, gib, nic, nodeNames, now, reportWithMounts, vmConfig } from './samples.ts'
 import { ReadRefused } from '../reader/errors.ts'
 
 type Group = Exclude<keyof PveReader, 'get' | 'at' | 'may' | 'user' | 'entry' | 'trustFor' | 'self' | 'now'>
@@ -204,6 +204,7 @@ function nodeAnswers(situation: Situation): Answers {
     'node.bridges': { all: [nic('vmbr0', 'bridge')], isFresh: true },
     'node.network': { interfaces: [], changes: null, address: null, guests: {} },
     'GET /nodes/{node}/hosts': ({ node }) => ({ data: `${find(node)?.address} ${node}`, digest: 'd1' }),
+    'node.report': reportWithMounts(),
     'node.uptime': 9000,
     'node.runCommand': null,
     'GET /nodes/{node}/status': {},

@@ -106,6 +106,22 @@ export const containerStart: readonly CauseDefinition[] = [
     examples: ["lxc-start produced output: unable to open file '/etc/hosts.tmp.7' - Disk quota exceeded"],
   },
   {
+    id: 'mount-idmap-unsupported',
+    match: /mount_setattr: Invalid argument/,
+    en: [
+      'a mount point’s owners cannot be mapped',
+      'A mount point has the option idmap, which file systems such as NFS and SMB do not support.',
+      'Edit the mount point, and choose “No mapping” for its file owners.',
+    ],
+    zh: [
+      '无法映射挂载点的所有者',
+      '某个挂载点设置了 idmap 选项，但 NFS 和 SMB 等文件系统不支持该选项。',
+      '请编辑该挂载点，将文件所有者改为不映射。',
+    ],
+    repairs: [editHardware],
+    examples: ['lxc-start produced output: mount_setattr: Invalid argument'],
+  },
+  {
     id: 'idmap-invalid',
     match: [
       /new[ug]idmap.*(?:(?<refusal>not allowed)|failed)|Failed to set up id mapping|invalid map entry '/,

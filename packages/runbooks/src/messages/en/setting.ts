@@ -101,6 +101,18 @@ export const setting = {
   'setting.no-idmap': '{{node}} cannot map owners for one mount point: that needs PVE 9.2',
   'setting.owners-read':
     'UID {{inside}} in the container is UID {{uid}} on {{node}}, and reads only the files that this UID may read',
+  'setting.folder-of-guests':
+    'Through {{path}}, the container can reach other guests’ disks or backups on {{storage}}. Choose a directory with only its own files.',
+  'setting.idmap-on-share':
+    '{{path}} is on a share ({{type}}), whose owners cannot be mapped. The container would not start. Choose “No mapping”.',
+  'setting.idmap-unsure':
+    'The file system of {{path}} may be unable to map owners. If it cannot, as with NFS and SMB, the container does not start.',
+  'setting.owners-smb':
+    'UID {{inside}} in the container is UID {{uid}} on {{node}}. To let it write, mount the share with the options uid={{uid}},gid={{gid}},dir_mode=0770,file_mode=0660.',
+  'setting.owners-server':
+    'UID {{inside}} in the container is UID {{uid}} on {{node}}. To let it write, allow that UID on the share’s server, or map all users to one there.',
+  'setting.owners-grant':
+    'UID {{inside}} in the container is UID {{uid}} on {{node}}. Others may rely on the owners in this directory, so give that UID access only to what it needs.',
   'setting.owners-by-hand':
     'UID {{inside}} in the container is UID {{uid}} on {{node}}. Steward does not change owners. To give it all files in the directory, run there:',
   'setting.device-form': 'Add a GPU or USB device to {{name}}',

@@ -100,6 +100,16 @@ export const setting = translationOf<typeof english>()({
   'setting.owners-mapped': '{{node}} 上 UID {{uid}} 的文件在容器内属于 UID {{inside}}。节点上的所有者不会改变。',
   'setting.no-idmap': '{{node}} 无法为单个挂载点映射所有者：需要 PVE 9.2',
   'setting.owners-read': '容器内的 UID {{inside}} 在 {{node}} 上是 UID {{uid}}，只能读取该 UID 有权读取的文件',
+  'setting.folder-of-guests':
+    '{{path}} 会让容器能访问 {{storage}} 上其他客户机的磁盘或备份。请选择只包含其自身文件的目录。',
+  'setting.idmap-on-share': '{{path}} 位于共享（{{type}}）上，无法映射其所有者，容器将无法启动。请改为不映射。',
+  'setting.idmap-unsure': '尚不清楚 {{path}} 的文件系统能否映射所有者。如果不能（例如 NFS 和 SMB），容器将无法启动。',
+  'setting.owners-smb':
+    '容器中的 UID {{inside}} 在 {{node}} 上是 UID {{uid}}。要允许其写入，请使用选项 uid={{uid}},gid={{gid}},dir_mode=0770,file_mode=0660 挂载该共享。',
+  'setting.owners-server':
+    '容器中的 UID {{inside}} 在 {{node}} 上是 UID {{uid}}。要允许其写入，请在共享的服务器上允许该 UID，或在服务器上将所有用户映射为同一用户。',
+  'setting.owners-grant':
+    '容器中的 UID {{inside}} 在 {{node}} 上是 UID {{uid}}。其他用户可能依赖此目录中的所有者设置，请只授予该 UID 所需的访问权限。',
   'setting.owners-by-hand':
     '容器内的 UID {{inside}} 在 {{node}} 上是 UID {{uid}}。Steward 不会更改所有者。如需将目录中的全部文件交给它，请在该节点上运行：',
   'setting.device-form': '为 {{name}} 添加 GPU 或 USB 设备',

@@ -3,7 +3,7 @@ import { guestConfigPath, savedReplyKey, type SavedGuest, type SavedSettings } f
 import { assert } from 'vitest'
 import { accessFrom, firewallOf, protectedCluster } from '../../firewall/testing/situation.ts'
 import { ReadRefused } from '../../reader/errors.ts'
-import { backup, nic, now, password, stopped, vmConfig } from '../../testing/samples.ts'
+import { backup, nic, now, password, printMounts, stopped, vmConfig } from '../../testing/samples.ts'
 import { combine, readerFor, type Situation } from '../../testing/situation.ts'
 import { planIn } from '../../testing/tables.ts'
 import { describeRebuild } from '../summary.ts'
@@ -19,10 +19,6 @@ export const localStorages = [local, fast, data]
 export const survivor = 'data:101/vm-101-disk-0.qcow2'
 export const uplink = { iface: 'vmbr0', type: 'bridge', bridge_ports: 'eno1', cidr: '192.0.2.1/24', autostart: 1 }
 
-export const printMounts = (...mounts: string[]): string =>
-  ['TARGET SOURCE FSTYPE', '/ /dev/mapper/pve-root ext4', ...mounts]
-    .map((line) => `${line.replace(/^\S+/, (path) => path.padEnd(20))} OPTIONS`)
-    .join('\n')
 export const printCards = (cards: Record<string, number>): string =>
   Object.entries(cards)
     .map(([name, id]) => `${id}: ${name}: <UP>\n    link/ether 02:00:00:00:00:0${id} brd ff:ff:ff:ff:ff:ff`)

@@ -1,11 +1,17 @@
 import { readPath } from '@steward/pve-client'
 import { ReadRefused, type NodeReader } from '@steward/runbooks'
+import type { NodeReport } from '@steward/pve-format'
 import { findHangingStorage, readReport } from '../../../pve/saved-settings/read-settings.ts'
 import type { ReaderContext } from './reader-context.ts'
 
+/** The last report that was read in each cluster for a caller that accepts an older one. */
+const recent = new WeakMap<object, { user: string; node: string; atMs: number; report: Promise<NodeReport> }>()
+
 export const savedSettingsReads = ({
   api,
+  clock,
   cluster,
+  user,
   clusterState,
   may,
 }: ReaderContext): Pick<NodeReader, 'savedSettings' | 'report'> => ({
@@ -16,9 +22,19 @@ export const savedSettingsReads = ({
       ? installations.toRebuild(node, clusterState().nodes.get(node)?.state === 'online')
       : installations.copies.newest(node, { installation })
   },
-  async report(node) {
+  async report(node, options) {
+    const last = recent.get(cluster)
+    if (
+      options &&
+      last?.user === user &&
+      last.node === node &&
+      clock.monotonic() - last.atMs < options.maxAgeSec * 1000
+    )
+      return last.report
     const hanging = findHangingStorage(clusterState(), node)
     if (hanging !== null) throw new ReadRefused(`the report of ${node} would wait for ${hanging}, which hangs`)
-    return readReport({ get: (path, ...[args]) => readPath(api(), path, args) }, node)
+    const report = readReport({ get: (path, ...[args]) => readPath(api(), path, args) }, node)
+    if (options) recent.set(cluster, { user, node, atMs: clock.monotonic(), report })
+    return report
   },
 })
