@@ -37,6 +37,7 @@ export { sortedNumberedKeys } from './guest/config.ts'
 export { parseGuestConfigFile } from './guest/config-text.ts'
 export {
   listPassthroughDevices,
+  pciName,
   type PassthroughDevice,
   type MappingRow,
   type PciRow,
@@ -131,3 +132,4 @@ export {
   type SavedSettings,
 } from './node/saved-settings.ts'
 export { isEmptyVmConfig } from './guest/empty-vm.ts'
+export { parseCardAddresses, pciAddressInName } from './node/card-addresses.ts'

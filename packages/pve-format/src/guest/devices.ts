@@ -7,6 +7,8 @@ import { parseProperty } from '../property.ts'
 export type UsbRow = {
   vendid: string
   prodid: string
+  busnum?: number | undefined
+  usbpath?: string | undefined
   class?: number | undefined
   product?: string | undefined
   manufacturer?: string | undefined
@@ -23,7 +25,7 @@ export type MappingRow = { id: string; map?: readonly string[] | undefined }
 
 /** A device of a node that can be passed through to a VM. */
 export type PassthroughDevice = {
-  /** `usb:1a86:55d4`, `pci:0000:01:00.0`, or a mapping by its name: `usb-mapping:stick`. */
+  /** `usb:1a86:55d4`, `usb:1-2.3` (a port), `pci:0000:01:00.0`, or a mapping by its name: `usb-mapping:stick`. */
   id: string
   kind: 'usb' | 'pci'
   name: string
@@ -32,6 +34,8 @@ export type PassthroughDevice = {
   iommuGroup: number | null
   /** PCI class, such as 0x030000. */
   type: string | null
+  /** For a USB device that is named by its port: the ID that it shares with another. */
+  sharedId?: string
 }
 
 type Lists = {
@@ -47,25 +51,31 @@ const hub = 9
 export const listPassthroughDevices = ({ usb, pci, usbMappings, pciMappings }: Lists): PassthroughDevice[] => [
   ...(usbMappings ?? []).map((row) => mapped('usb', row)),
   ...(pciMappings ?? []).map((row) => mapped('pci', row)),
-  ...(usb ?? [])
-    .filter((row) => row.class !== hub)
-    .map(({ vendid, prodid, manufacturer, product }): PassthroughDevice => ({
-      id: `usb:${vendid}:${prodid}`,
-      kind: 'usb',
-      name: [manufacturer, product].filter(Boolean).join(' ') || `${vendid}:${prodid}`,
-      nodes: null,
-      iommuGroup: null,
-      type: null,
-    })),
+  ...(usb ?? []).filter((row) => row.class !== hub).map((row, _, all) => usbDevice(row, all)),
   ...(pci ?? []).map((row): PassthroughDevice => ({
     id: `pci:${row.id}`,
     kind: 'pci',
-    name: [row.vendor_name, row.device_name].filter(Boolean).join(' ') || row.id,
+    name: pciName(row),
     nodes: null,
     iommuGroup: row.iommugroup,
     type: row.class,
   })),
 ]
+
+export const pciName = (row: PciRow): string => [row.vendor_name, row.device_name].filter(Boolean).join(' ') || row.id
+
+/** Of two devices with the same ID, QEMU takes whichever it finds first. */
+function usbDevice(
+  { vendid, prodid, manufacturer, product, busnum, usbpath }: UsbRow,
+  all: readonly UsbRow[],
+): PassthroughDevice {
+  const id = `usb:${vendid}:${prodid}`
+  const name = [manufacturer, product].filter(Boolean).join(' ') || `${vendid}:${prodid}`
+  const device = { id, kind: 'usb', name, nodes: null, iommuGroup: null, type: null } as const
+  const hasTwin = all.filter((other) => other.vendid === vendid && other.prodid === prodid).length > 1
+  if (!hasTwin || busnum === undefined || !usbpath) return device
+  return { ...device, id: `usb:${busnum}-${usbpath}`, name: `${name} (${busnum}-${usbpath})`, sharedId: id }
+}
 
 const mapped = (kind: PassthroughDevice['kind'], { id, map = [] }: MappingRow): PassthroughDevice => ({
   id: `${kind}-mapping:${id}`,

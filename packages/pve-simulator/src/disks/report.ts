@@ -53,6 +53,10 @@ const printLinks = ({ hardware }: Node): string =>
         .slice(0, 1)
         .map(({ path }) => linkLine(name, path)),
     ),
+    '\n/dev/disk/by-path/:\ntotal 0',
+    ...hardware.disks.flatMap(({ given: { controller, devpath } }, port) =>
+      controller ? linkLine(`pci-${controller}-ata-${port + 1}`, devpath) : [],
+    ),
     '\n/dev/disk/by-uuid/:\ntotal 0',
     ...allDevices(hardware).flatMap(({ device, path }) => (device.uuid ? linkLine(device.uuid, path) : [])),
   ])

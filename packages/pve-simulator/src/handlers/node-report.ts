@@ -57,13 +57,17 @@ function addresses(node: Node): string {
     const [port] = portsOf(rows.find(({ iface }) => iface === name) ?? {})
     return port === undefined || depth > 3 ? macOfCard(node, name) : usedMac(port, depth + 1)
   }
+  // The node's cards are its PCI network devices, in their order.
+  const cards = rows.filter(({ type }) => type === 'eth')
+  const devices = (node.description.pci ?? []).filter((device) => String(device['class']).startsWith('0x02'))
   const lines = rows.flatMap((row, index) => {
+    const address = devices[cards.indexOf(row)]?.['id']
     const name = String(row.iface)
     const master = rows.find((other) => portsOf(other).includes(name))
     const [own, used] = [usedMac(name), usedMac(master?.type === 'bond' ? String(master.iface) : name)]
     return [
       `${index + 2}: ${name}: <BROADCAST,MULTICAST,UP,LOWER_UP> mtu 1500 qdisc noqueue ${master ? `master ${String(master.iface)} ` : ''}state UP group default qlen 1000`,
-      `    link/ether ${used} brd ff:ff:ff:ff:ff:ff ${own === used ? '' : `permaddr ${own} `}promiscuity 0`,
+      `    link/ether ${used} brd ff:ff:ff:ff:ff:ff ${own === used ? '' : `permaddr ${own} `}promiscuity 0${address ? ` parentbus pci parentdev ${String(address)}` : ''}`,
       ...(row.type === 'eth' ? [] : [`    ${String(row.type)} `]),
       ...(row.cidr === undefined ? [] : [`    inet ${String(row.cidr)} scope global ${name}`]),
     ]

@@ -47,6 +47,8 @@ export const DiskSchema = z.strictObject({
   wearoutAttribute: nonNegativeNumber.exactOptional(),
   badSectors: nonNegativeNumber.exactOptional(),
   powerOnHours: nonNegativeNumber.exactOptional(),
+  /** The PCI address of its controller. */
+  controller: z.string().exactOptional(),
   /** Its ZFS pool. A pool that no disk names takes those with `used: 'ZFS'`. */
   pool: z.string().exactOptional(),
   /** False for a disk of `rpool` without boot partitions. */

@@ -18,7 +18,7 @@ import { addableOf, importableDisks } from './addable.ts'
 import { storageNamePattern } from './describe.ts'
 import { moveDiskHere, storageNameChecks } from './new-storage.ts'
 import { readDiskUses, type DiskUses } from './obstacles.ts'
-import { readDiskSources, readPool } from './read-layout.ts'
+import { readDiskSources, readPool } from '../shared/node/disk-layout.ts'
 import { stableLinkOf } from './stable-link.ts'
 import { diskPermissions } from './target.ts'
 

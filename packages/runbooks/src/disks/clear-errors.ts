@@ -7,7 +7,7 @@ import { say } from '../say.ts'
 import { shellLine } from '../shell-words.ts'
 import { touched } from '../touched.ts'
 import { hasDamagedData, PoolInput, whyPoolIsBusy } from './pool-state.ts'
-import { readPool } from './read-layout.ts'
+import { readPool } from '../shared/node/disk-layout.ts'
 import { diskLocks, diskPermissions } from './target.ts'
 
 async function isClear({ node, pool }: PoolInput, pve: PveReader): Promise<boolean> {

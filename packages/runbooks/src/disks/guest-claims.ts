@@ -1,17 +1,20 @@
-import { parseProperty } from '@steward/pve-format'
-import { carrierOfPath, disksOf, findDevice, type DiskLayout, type PhysicalDisk } from '@steward/verdicts/disks'
+import {
+  carrierOfPath,
+  disksOf,
+  findDevice,
+  isOnController,
+  linksOf,
+  type DiskLayout,
+  type PhysicalDisk,
+} from '@steward/verdicts/disks'
 import type { ConfigLine, DiskGuest, PveReader } from '../pve-reader.ts'
 import { nullIfUnreadable } from '../reader/errors.ts'
+import { devicesAt, readPciAddresses } from '../shared/node/pci-devices.ts'
 
 /** A guest that has a disk, or may have it. `name` is null if the user may not see the guest. */
 export type GuestClaim = { disk: string; name: string | null; through: string; isCertain: boolean }
 
 type Match = (disk: PhysicalDisk) => 'yes' | 'maybe' | 'no'
-
-const linksOf = ({ links }: DiskLayout, disk: PhysicalDisk, kind: string): string[] =>
-  Object.entries(links).flatMap(([link, device]) =>
-    device.disk === disk.id && link.startsWith(`/dev/disk/${kind}/`) ? link : [],
-  )
 
 const matchPath =
   (layout: DiskLayout, path: string): Match =>
@@ -29,29 +32,10 @@ const matchPath =
 
 /** While its VM is off, the disks of a controller that is passed through appear on the node. */
 async function matchControllers(pve: PveReader, node: string, layout: DiskLayout, line: string): Promise<Match> {
-  const { first, options } = parseProperty(line)
-  const mappings = options['mapping'] ? await pve.get('/cluster/mapping/pci').catch(nullIfUnreadable) : null
-  const mapped = mappings
-    ?.find(({ id }) => id === options['mapping'])
-    ?.map?.map((entry) => parseProperty(entry).options)
-  const hosts =
-    mapped?.flatMap((entry) => (entry['node'] === node ? (entry['path'] ?? []) : [])).join(';') ??
-    first ??
-    options['host']
+  const addresses = await readPciAddresses(line, node, pve)
   const devices = await pve.get('/nodes/{node}/hardware/pci', { node }).catch(nullIfUnreadable)
-  if (hosts === undefined || devices === null) return () => 'maybe'
-  const addresses = hosts
-    .split(';')
-    .filter(Boolean)
-    .map((address) => address.toLowerCase().replace(/^(?=\w\w:)/, '0000:'))
-  const passed = devices.filter(({ id }) => addresses.some((address) => id.startsWith(address)))
-  return (disk) => {
-    const paths = linksOf(layout, disk, 'by-path')
-    if (paths.length > 0)
-      return passed.some(({ id }) => paths.some((path) => path.includes(`pci-${id}`))) ? 'yes' : 'no'
-    const controllerClass = disk.type === 'nvme' ? /^0x0108/ : disk.type === 'usb' ? /^0x0c03/ : /^0x01(?!08)/
-    return passed.some((device) => controllerClass.test(device.class)) ? 'maybe' : 'no'
-  }
+  if (addresses === null || devices === null) return () => 'maybe'
+  return (disk) => isOnController(layout, disk, devicesAt(addresses, devices))
 }
 
 const matchUsb =

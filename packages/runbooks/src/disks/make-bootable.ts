@@ -6,7 +6,7 @@ import { say } from '../say.ts'
 import { nodeName } from '../shared/node/node-off.ts'
 import { bootLoaderStep, readBootLoader, type BootLoader } from './boot-loader.ts'
 import { describeDisk, Serial } from './describe.ts'
-import { readLayout } from './read-layout.ts'
+import { readLayout } from '../shared/node/disk-layout.ts'
 import { stableLinkOf } from './stable-link.ts'
 import { diskLocks, diskPermissions } from './target.ts'
 

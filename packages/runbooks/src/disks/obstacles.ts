@@ -11,7 +11,7 @@ import type { DiskGuest, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { shortName } from './describe.ts'
 import { readGuestClaims, type GuestClaim } from './guest-claims.ts'
-import { readLayout } from './read-layout.ts'
+import { readLayout } from '../shared/node/disk-layout.ts'
 
 export type DiskUses = { layout: DiskLayout; guests: readonly DiskGuest[]; claims: readonly GuestClaim[] }
 

@@ -18,7 +18,7 @@ import { bootLoaderStep } from './boot-loader.ts'
 import { describeDisk, shortName } from './describe.ts'
 import { guestUseOf, hasContent, nodeUseOf, readDiskUses } from './obstacles.ts'
 import { hasDamagedData, isScanning, scanOf } from './pool-state.ts'
-import { readDisk, readPool } from './read-layout.ts'
+import { readDisk, readPool } from '../shared/node/disk-layout.ts'
 import { whyPoolRefuses, type BootPartitions, type ReplaceInput, type ReplaceReadings } from './replace-readings.ts'
 import { requireDisk } from './target.ts'
 

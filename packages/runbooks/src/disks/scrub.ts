@@ -2,7 +2,7 @@ import type { TranslatableMessage } from '@steward/contracts'
 import { block, defineRunbook, listChecks, noImpact, ok, warn } from '../define-runbook.ts'
 import { say } from '../say.ts'
 import { isScanning, PoolInput, scanOf, whyPoolIsBusy } from './pool-state.ts'
-import { readPool } from './read-layout.ts'
+import { readPool } from '../shared/node/disk-layout.ts'
 import { diskLocks, diskPermissions } from './target.ts'
 
 /** Starts a scrub. It takes hours and survives a reboot, so the page and the rules report its result. */

@@ -23,7 +23,7 @@ import { say } from '../say.ts'
 import { addableOf } from './addable.ts'
 import { describePartitions, shortName } from './describe.ts'
 import { obstacleOf, readDiskUses, type DiskUses } from './obstacles.ts'
-import { readDiskSources } from './read-layout.ts'
+import { readDiskSources } from '../shared/node/disk-layout.ts'
 import { serialOfMember } from './replace-readings.ts'
 import { lossOf, ownMounts } from './survey-loss.ts'
 

@@ -5,7 +5,7 @@ import type { KnownDiskHealth, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { describeDisk, describePartitions, shortName } from './describe.ts'
 import { hasContent, obstacleOf, readDiskUses, type DiskUses } from './obstacles.ts'
-import { readDisks } from './read-layout.ts'
+import { readDisks } from '../shared/node/disk-layout.ts'
 
 /** A disk that a run overwrites. `disk` is null if the node has none with this serial number. */
 export type Target = { serial: string; disk: PhysicalDisk | null; obstacle: TranslatableMessage | null }

@@ -16,7 +16,7 @@ import { findStorageConfig, storageResource } from '../storage/config/resource.t
 import { describeDisk, roundedSize, Serial, shortName, storageNamePattern } from './describe.ts'
 import { moveDiskHere, storageNameChecks } from './new-storage.ts'
 import { readDiskUses } from './obstacles.ts'
-import { readDisks } from './read-layout.ts'
+import { readDisks } from '../shared/node/disk-layout.ts'
 import {
   asWiped,
   diskLocks,

@@ -8,7 +8,7 @@ import { nodeName } from '../shared/node/node-off.ts'
 import type { Step } from '../step.ts'
 import { describeDisk, describePartitions, Serial, shortName } from './describe.ts'
 import { readDiskUses } from './obstacles.ts'
-import { readDisk } from './read-layout.ts'
+import { readDisk } from '../shared/node/disk-layout.ts'
 import {
   diskLocks,
   diskPermissions,

@@ -51,7 +51,9 @@ export async function checkGuestStart(effect: StartsGuest, context: SafetyContex
   }
 }
 
-const asWarning = (check: RunCheck): RunCheck => (check.level === 'warning' ? check : warn(check.id, check.says))
+/** A start that would harm the node stays blocked: unlike the others, it does not simply fail. */
+const asWarning = (check: RunCheck): RunCheck =>
+  check.level === 'warning' || check.overrideKey ? check : warn(check.id, check.says)
 
 const readAgain = ['bridge-missing-on-node', 'storage-gone-in-use', 'storage-unavailable', 'storage-disabled-in-use']
 

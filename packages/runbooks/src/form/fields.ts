@@ -153,7 +153,7 @@ export const listedTemplate = ({
   register(z.string().regex(/^[\w.+-]{1,200}$/), { kind: 'listed-template', node: of }, say('rule.choose'), options)
 
 const deviceId =
-  /^(usb:[0-9a-f]{4}:[0-9a-f]{4}|pci:([0-9a-f]{4,}:)?[0-9a-f]{2}:[0-9a-f]{2}\.[0-7]|(usb|pci)-mapping:[A-Za-z][A-Za-z0-9_-]{1,99})$/
+  /^(usb:[0-9a-f]{4}:[0-9a-f]{4}|usb:\d{1,3}-\d{1,3}(\.\d{1,3}){0,6}|pci:([0-9a-f]{4,}:)?[0-9a-f]{2}:[0-9a-f]{2}\.[0-7]|(usb|pci)-mapping:[A-Za-z][A-Za-z0-9_-]{1,99})$/
 export const device = ({ node: of, ...options }: { node: (about: FormContext) => string | null } & FieldOptions) =>
   register(z.string().regex(deviceId), { kind: 'device', node: of }, say('rule.choose'), options)
 

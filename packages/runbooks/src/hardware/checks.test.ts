@@ -90,6 +90,8 @@ testChecks('guest-network', { input: { vmid: 101, bridge: 'vmbr0' } }, [
 
 const id = 'pci:0000:01:00.0'
 const device = (changes: Partial<PassthroughDevice>): Situation => ({
+  'node.pciDevices': null,
+  'GET /cluster/mapping/pci': [],
   'node.devices': [{ id, kind: 'pci', name: 'GPU', type: null, nodes: null, iommuGroup: 1, ...changes }],
 })
 

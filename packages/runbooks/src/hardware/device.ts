@@ -7,6 +7,9 @@ import { configPermissions, type ConfigReadings } from '../guest/config/config.t
 import { defineConfigRunbook } from '../guest/config/config-runbook.ts'
 import { freeDeviceSlot } from '../guest/config/slots.ts'
 import { say } from '../say.ts'
+import { displayName } from '../shared/guest/read-guest.ts'
+import type { PassthroughLoss } from '../shared/node/passthrough-losses.ts'
+import { addressToPass, readLossesOf } from './pci-passthrough.ts'
 
 const ofVm = guestField({ fits: ({ kind, template }) => kind === 'qemu' && !template })
 const Input = z.object({
@@ -16,8 +19,8 @@ const Input = z.object({
 type Readings = ConfigReadings & {
   key: string | null
   device: PassthroughDevice | null
-  /** Other devices of the same IOMMU group, which can only be passed through together. */
-  group: readonly string[]
+  /** Runs of earlier releases have not read them. */
+  losses?: readonly PassthroughLoss[]
 }
 
 /**
@@ -30,22 +33,22 @@ export const guestDeviceAdd = defineConfigRunbook({
   form: { title: 'device.form' },
   async change({ device: id }, { guest, now, taken }, pve) {
     const devices = guest ? await pve.node.devices(guest.node) : []
-    const device = devices.find((candidate) => candidate.id === id) ?? null
+    const twin = devices.find(({ sharedId }) => sharedId === id)
+    const device =
+      devices.find((candidate) => candidate.id === id) ?? (twin ? { ...twin, id, name: id.slice(4) } : null)
     const key = (device && freeDeviceSlot(taken, device.kind)) ?? null
-    const group = devices.filter(
-      (candidate) =>
-        device !== null &&
-        candidate.id !== id &&
-        candidate.iommuGroup !== null &&
-        candidate.iommuGroup >= 0 &&
-        candidate.iommuGroup === device.iommuGroup &&
-        cardOf(candidate.id) !== cardOf(id),
-    )
-    return {
-      set: device && key ? { [key]: lineFor(device, now.values['machine'] ?? '') } : {},
-      readings: { key, device, group: group.map(({ name }) => name) },
-    }
+    const readings: Omit<Readings, keyof ConfigReadings> = { key, device }
+    if (!guest || !device || !key) return { readings }
+    const mapping = device.nodes && `mapping=${device.name}`
+    const address = id.slice(4)
+    if (device.kind === 'usb') return { set: { [key]: mapping ?? `host=${address}` }, readings }
+    const all = await pve.node.pciDevices(guest.node)
+    const line = `${mapping ?? addressToPass(address, all)}${now.values['machine']?.includes('q35') ? ',pcie=1' : ''}`
+    readings.losses = await readLossesOf({ line, chosen: mapping ? null : address, all }, guest, pve)
+    return { set: { [key]: line }, readings }
   },
+  confirm: ({ vmid }, { guest, losses = [] }) =>
+    losses.some(({ isNeeded }) => isNeeded === 'maybe') ? displayName(vmid, guest) : null,
   title: (_, { device }) => say('device.title', { device: device?.name ?? '?' }),
   checks: (_, readings) => deviceChecks(readings),
   // Only root@pam may attach or detach a device without a mapping (qemu-server: src/PVE/API2/Qemu.pm).
@@ -59,34 +62,18 @@ export const guestDeviceAdd = defineConfigRunbook({
   ],
 })
 
-/** A PCI card is passed through with all its functions. */
-const cardOf = (id: string) => id.replace(/\.\d$/, '')
-
-function lineFor({ id, kind, nodes, name }: PassthroughDevice, machine: string): string {
-  const source = nodes ? `mapping=${name}` : kind === 'usb' ? `host=${id.slice(4)}` : cardOf(id.slice(4))
-  return kind === 'pci' && machine.includes('q35') ? `${source},pcie=1` : source
-}
-
-/** PCI classes that the node itself usually needs (pci.ids, list of classes). */
-const missed = [
-  [/^0x01/, 'device.storage'],
-  [/^0x02/, 'device.network'],
-  [/^0x03/, 'device.screen'],
-] as const
-
-function deviceChecks({ guest, device, key, group }: Readings): RunCheck[] {
+function deviceChecks({ guest, device, key, losses = [] }: Readings): RunCheck[] {
   const node = guest?.node ?? ''
   if (guest?.kind === 'lxc') return [block('kind', say('device.only-vm'))]
   if (!device) return [block('device', say('device.missing', { node }))]
   if (key === null) return [block('slot', say('device.no-slot'))]
-  const { nodes, iommuGroup, kind, type } = device
+  const { nodes, iommuGroup, kind } = device
   const others = nodes?.filter((name) => name !== node) ?? []
-  const loss = missed.find(([form]) => form.test(type ?? ''))?.[1]
   return listChecks(
     nodes && !nodes.includes(node) && block('mapping', say('device.not-here', { node, device: device.name })),
     kind === 'pci' && iommuGroup === -1 && block('iommu', say('device.no-iommu', { node })),
-    group.length > 0 && warn('group', say('device.group', { names: group.join(', ') })),
-    loss && warn('loss', say(loss, { node })),
+    losses.map(({ id, isNeeded, says }) => (isNeeded === 'yes' ? block : warn)(id, says)),
+    device.id === device.sharedId && { ...warn('twin', say('device.twin')), advisory: true },
     nodes === null ? warn('root', say('device.only-root')) : ok('mapping', say('device.mapped')),
     others.length > 0
       ? warn('migration', say('device.moves-off', { names: others.join(', ') }))

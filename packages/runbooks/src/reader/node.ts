@@ -1,4 +1,4 @@
-import type { PassthroughDevice, NodeInterface, NodeReport, SavedSettings } from '@steward/pve-format'
+import type { NodeInterface, NodeReport, PassthroughDevice, PciRow, SavedSettings } from '@steward/pve-format'
 import type { PveService, ShellCommand } from '../channel/commands.ts'
 import type { ConfiguredGuest, GuestNow } from './guest.ts'
 import type { LiveTask } from './task.ts'
@@ -117,8 +117,8 @@ export type NodeReader = {
    * false for a user to whom PVE does not show them all: then they are the ones that Steward read last.
    */
   bridges(node: string): Promise<{ all: readonly NodeInterface[]; isFresh: boolean } | null>
-  /** The addresses of a node's PCI devices; null if the user may not list them. */
-  pciDevices(node: string): Promise<readonly string[] | null>
+  /** All PCI devices of a node; null if the user may not list them. */
+  pciDevices(node: string): Promise<readonly PciRow[] | null>
   /** Whether the node has the device or directory of a resource mapping; null if the user may not see it. */
   hasMapping(node: string, wanted: { kind: 'pci' | 'usb' | 'dir'; mapping: string }): Promise<boolean | null>
   /** Whether the node can connect to a service at an address; null when it may not be asked to try. */

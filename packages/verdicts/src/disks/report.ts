@@ -1,5 +1,6 @@
 import {
   parseBootStatus,
+  parseCardAddresses,
   parseDiskLinks,
   parseMounts,
   reportOutput,
@@ -24,6 +25,8 @@ export type DiskReport = {
   efiDisks: string[]
   /** A share or a Backup Server at one of these is on the node itself. */
   addresses: string[]
+  /** The PCI addresses of the network cards, which may leave the node together with a disk controller. */
+  cards: Record<string, string>
 }
 
 // A node can have hundreds of these, and none holds a storage or the source of a bind mount.
@@ -54,6 +57,7 @@ export function diskReportOf(report: Pick<NodeReport, 'files' | 'outputs'>, rows
     links: Object.fromEntries(links),
     boot: parseBootStatus(reportOutput(report, 'proxmox-boot-tool status') ?? ''),
     addresses: reportOutput(report, 'ip -details -statistics address')?.match(/(?<=\binet6? )[^/\s]+/g) ?? [],
+    cards: parseCardAddresses(reportOutput(report, 'ip -details -statistics address') ?? ''),
     efiDisks: disks.filter(({ partitions }) => partitions.some(({ used }) => used === 'EFI')).map(({ id }) => id),
   }
 }

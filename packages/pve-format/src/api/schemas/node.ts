@@ -222,6 +222,8 @@ export const PackageVersion = z.object({
 export const UsbDevice = z.object({
   vendid: text,
   prodid: text,
+  busnum: optionalKey(numeric),
+  usbpath: optionalKey(text),
   class: optionalKey(numeric),
   product: optionalKey(text),
   manufacturer: optionalKey(text),

@@ -88,9 +88,23 @@ export const hardware = {
   'device.not-here': 'Mapping {{device}} has no device on {{node}}',
   'device.no-iommu':
     'IOMMU is off on {{node}}. Enable VT-d or AMD-Vi in its firmware; older Intel systems also need intel_iommu=on.',
-  'device.group': 'The node also loses these devices in the same IOMMU group: {{names}}',
   'device.storage': '{{node}} loses all disks of this controller',
   'device.network': '{{node}} loses this network card and every bridge that uses it',
+  'device.group': 'The node also loses these devices, which are on the same card or in the same IOMMU group: {{names}}',
+  'device.node-network':
+    'Starting the VM would take {{cards}} from {{node}}, and with it the node’s own network on {{iface}}',
+  'device.one-port':
+    '{{iface}} loses {{cards}}. Unless another of its ports is connected, {{node}} loses its network there.',
+  'device.guest-network': '{{iface}} loses {{cards}}, which these guests use: {{names}}',
+  'device.network-untraced':
+    'The network of {{node}} may depend on {{devices}}. If it does, starting the VM cuts the node off.',
+  'device.node-disks': 'Starting the VM would take disks from {{node}} that the node uses: {{disks}}',
+  'device.other-disks': '{{node}} and its other guests lose access to {{disks}}',
+  'device.disks-untraced': '{{node}} may use disks on {{devices}}. If it does, it loses them when the VM starts.',
+  'device.unread':
+    'The PCI devices of {{node}} could not be read. The node may lose its network or disks together with this one.',
+  'device.of-guests': 'These guests use the same device or IOMMU group, and cannot run at the same time: {{names}}',
+  'device.twin': 'Several devices have this ID, and the VM gets any one of them. Choose the device by its port.',
   'device.screen': '{{node}} may lose its own screen',
   'device.only-root': 'Not a mapping: only root@pam can add it',
   'device.mapped': 'The mapping can be used without root@pam',

@@ -1,22 +1,48 @@
-import { parseProperty, type ConfigValues } from '@steward/pve-format'
+import { parseProperty, type ConfigValues, type PciRow } from '@steward/pve-format'
 import type { GuestNow, PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import { uncheckedDevice, type DeviceProblem } from './network-devices.ts'
+import { detachedWith, detachingLines, readPciAddresses } from '../node/pci-devices.ts'
+import { readPassthroughLosses } from '../node/passthrough-losses.ts'
 
 type Place = Pick<GuestNow, 'kind' | 'node' | 'vmid'>
 
-/** Devices of the node that a VM would not get at its start. It starts without a USB device that is not mapped. */
+/** Devices of the node that a VM would not get at its start, or must not take. It starts without a USB device that is not mapped. */
 export async function readPassthroughProblems(
   guest: Place,
   lines: ConfigValues,
   pve: PveReader,
 ): Promise<DeviceProblem[]> {
-  const [missing, unmapped, taken] = await Promise.all([
-    readMissing(guest, lines, pve),
+  const hasPci = Object.keys(lines).some((key) => key.startsWith('hostpci'))
+  const present = hasPci ? await pve.node.pciDevices(guest.node) : null
+  const found = await Promise.all([
     readUnmapped(guest, lines, pve),
     readTaken(guest, lines, pve),
+    present ? readNeededByNode(guest, lines, present, pve) : [],
   ])
-  return [...missing, ...unmapped, ...taken]
+  return [...findMissing(guest, lines, present), ...found.flat()]
+}
+
+/**
+ * Uses the saved report, because a fresh one waits for every storage, which this very VM may serve. Cards may have been
+ * moved since, so the block can be overridden.
+ */
+async function readNeededByNode(
+  { node, vmid }: Place,
+  lines: ConfigValues,
+  present: readonly PciRow[],
+  pve: PveReader,
+): Promise<DeviceProblem[]> {
+  const addresses = await Promise.all(detachingLines(lines).map((line) => readPciAddresses(line, node, pve)))
+  const devices = detachedWith(
+    addresses.flatMap((some) => some ?? []),
+    present,
+  )
+  const losses = await readPassthroughLosses({ node, devices }, () => pve.disks.report(node), pve)
+  return losses.flatMap(({ id: part, isNeeded, says }): DeviceProblem | [] => {
+    if (isNeeded === 'yes') return { part, says, isSure: true, overrideKey: `${part}:${vmid}` }
+    return isNeeded === 'maybe' ? { part, says, isSure: false, unchecked: true } : []
+  })
 }
 
 /** PCI devices of the node. An address without a function means all functions. */
@@ -35,12 +61,11 @@ const shortAddress = (address: string): string => address.toLowerCase().replace(
 const isSame = (a: string, b: string) => a === b || a.startsWith(`${b}.`) || b.startsWith(`${a}.`)
 
 /** Addresses change when a card is added or moved (qemu-server: src/PVE/QemuServer/PCI.pm, parse_hostpci). */
-async function readMissing({ node }: Place, lines: ConfigValues, pve: PveReader): Promise<DeviceProblem[]> {
+function findMissing({ node }: Place, lines: ConfigValues, present: readonly PciRow[] | null): DeviceProblem[] {
   const own = devicesIn(lines)
-  const present = own.length === 0 ? null : await pve.node.pciDevices(node)
   if (present === null) return own.map(({ key, address }) => uncheckedDevice(key, address, node))
   return own
-    .filter(({ address }) => !present.some((other) => isSame(shortAddress(other), address)))
+    .filter(({ address }) => !present.some((other) => isSame(shortAddress(other.id), address)))
     .map(({ key, address }) => ({
       part: key,
       isSure: true,

@@ -6,7 +6,14 @@ import { say } from '../../say.ts'
 
 type Lines = Readonly<Record<string, string | null>>
 /** Why PVE could not start a guest, or attach one of its devices. `isSure`: false if it might still succeed. */
-export type DeviceProblem = { part: string; isSure: boolean; says: TranslatableMessage; unchecked?: true }
+export type DeviceProblem = {
+  part: string
+  isSure: boolean
+  says: TranslatableMessage
+  unchecked?: true
+  /** Set if PVE would start the guest, but harm its node by that. */
+  overrideKey?: string
+}
 
 export const uncheckedDevice = (part: string, item: string, node: string): DeviceProblem => ({
   part,
@@ -22,8 +29,10 @@ type Place = { kind: GuestKind; node: string }
  * change, and a later start fails.
  */
 export const deviceProblemChecks = (all: readonly DeviceProblem[], isNow = true): RunCheck[] =>
-  all.map(({ part, isSure, says, unchecked }) =>
-    isNow && isSure ? block(part, says) : { ...warn(part, says), ...(unchecked && { unchecked }) },
+  all.map(({ part, isSure, says, unchecked, overrideKey }) =>
+    isNow && isSure
+      ? { ...block(part, says), ...(overrideKey && { overrideKey }) }
+      : { ...warn(part, says), ...(unchecked && { unchecked }) },
   )
 
 /** Length limit of the kernel for interface names. */

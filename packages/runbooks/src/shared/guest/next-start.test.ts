@@ -4,6 +4,7 @@ import { readerWith, type ReaderOverrides } from '../../reader/testing.ts'
 import { networkCardProblems } from './network-devices.ts'
 import { guest } from '../../guest/testing/guest.ts'
 import { readMissingDisks, readNextStartProblems } from './next-start.ts'
+import { readerFor } from '../../testing/situation.ts'
 
 const bridge = (iface: string, more: object = {}): NodeInterface =>
   parseNodeInterface({ iface, type: 'bridge', active: 1, ...more })
@@ -48,13 +49,15 @@ test('a container’s network card that is disabled is not connected', () => {
 
 async function missed(lines: ConfigValues, more: ReaderOverrides = {}, read = readNextStartProblems) {
   const pve: ReaderOverrides = {
+    get: readerFor({ 'GET /cluster/mapping/pci': [] }).get,
     guest: {
       atNextStart: async () => lines,
       runningBeside: async () => [{ name: 'games', values: { hostpci0: '0000:01:00,pcie=1' } }],
     },
     node: {
       bridges: async () => null,
-      pciDevices: async () => ['0000:01:00.0', '0000:02:00.0'],
+      pciDevices: async () =>
+        ['0000:01:00.0', '0000:02:00.0'].map((id, iommugroup) => ({ id, iommugroup, class: '0x030000' })),
       hasMapping: async () => true,
       runCommand: async () => null,
     },

@@ -42,7 +42,7 @@ export function startReads(context: ReaderContext): StartReads {
       const all = { node, 'pci-class-blacklist': '' }
       const answer = await api().call('nodePci', all, { timeoutMs: answersWithinMs }).catch(nullIfUnreadable)
       // Every machine has PCI devices, so an empty list means that they could not be read.
-      return answer?.data.length ? answer.data.map(({ id }) => id) : null
+      return answer?.data.length ? answer.data : null
     },
     async hasMapping(node, { kind, mapping }) {
       // PVE leaves out mappings that the user may neither see nor use (pve-manager: PVE/API2/Cluster/Mapping/PCI.pm).

@@ -8,12 +8,12 @@ import {
   type PhysicalDisk,
   type Pool,
 } from '@steward/verdicts/disks'
-import type { PveReader } from '../pve-reader.ts'
+import type { PveReader } from '../../pve-reader.ts'
 
 type Reader = Pick<PveReader, 'get'>
 
 /** Without `skipsmart`, PVE wakes every disk. */
-const listDisks = (pve: Reader, node: string) =>
+export const listDisks = (pve: Reader, node: string) =>
   pve.get('/nodes/{node}/disks/list', { node, 'include-partitions': true, skipsmart: true })
 
 export const readDisks = async (pve: Reader, node: string): Promise<PhysicalDisk[]> =>
