@@ -10,6 +10,7 @@ export type ErrorCode = z.infer<typeof ErrorCode>
 
 export const RefusalKey = z
   .enum([
+    'all-guests-needed',
     'auditor-needed',
     'backup-damaged',
     'backup-downloaded',

@@ -1,5 +1,6 @@
 /** The sentence for each `RefusalKey` of the API. */
 export const refusals = {
+  'all-guests-needed': 'This names all guests, so it needs VM.Audit on every guest of {{name}}',
   'auditor-needed': 'The role PVEAuditor on / of the cluster is required',
   'backup-downloaded': 'This backup has already been downloaded. Create another one.',
   'board-no-token': 'This board has no API token for the cluster',

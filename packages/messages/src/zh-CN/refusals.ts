@@ -1,4 +1,5 @@
 export const refusals = {
+  'all-guests-needed': '此处会显示所有客户机，因此需要 {{name}} 中每个客户机的 VM.Audit 权限',
   'auditor-needed': '需要该集群 / 上的 PVEAuditor 角色',
   'backup-downloaded': '该备份已下载过，请重新创建。',
   'board-no-token': '该看板没有此集群的 API 令牌',

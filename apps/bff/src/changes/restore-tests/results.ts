@@ -12,7 +12,7 @@ import type { RunStore } from '../../data/store/tables/runs.ts'
 import { AppError } from '../../runtime/app-error.ts'
 import type { Cluster } from '../../pve/clusters/cluster.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
-import { canSeeGuest, hasPrivilege, isAdmin, type Viewer } from '../../users/access/actor.ts'
+import { canSeeGuest, hasPrivilege, isAdminOfAllGuests, type Viewer } from '../../users/access/actor.ts'
 import { inEnglish } from '../runs/english-messages.ts'
 import type { RunExecutor } from '../runs/execute/run-executor.ts'
 import { createStableInputs } from '../stable-inputs.ts'
@@ -120,7 +120,7 @@ export function createRestoreTestResults({ clock, store, runs, executor, token, 
         isSetUp: await token.isSetUp(cluster.record.id),
         tests: (await stored(cluster.record.id)).filter((test) => isVisible(test.vmid, test.at)),
         running: run && isVisible(vmid, run.startedAt) ? { run: run.id, vmid } : null,
-        leftovers: isAdmin(viewer) ? leftoversIn(cluster) : [],
+        leftovers: isAdminOfAllGuests(viewer) ? leftoversIn(cluster) : [],
       }
     },
     async screenshot(viewer, id) {

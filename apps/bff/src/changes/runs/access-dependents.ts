@@ -2,7 +2,7 @@ import type { ScheduleAction } from '@steward/contracts'
 import type { RunRecord, AccessDependent } from '@steward/runbooks'
 import type { Schedule } from '../../data/store/tables/schedules.ts'
 import type { Cluster } from '../../pve/clusters/cluster.ts'
-import { hasPrivilegeAt } from '../../pve/permissions/visibility.ts'
+import { isAdminOfAllGuests } from '../../users/access/actor.ts'
 import type { BoardTokens } from '../../users/boards/tokens.ts'
 import type { RestoreTestToken } from '../restore-tests/token.ts'
 import { targetOf } from '../schedules/guests.ts'
@@ -58,7 +58,7 @@ export const createDependentsOf =
   ({ schedules, runs, boardTokens, testToken }: Deps): DependentsOf =>
   async (cluster, user) => {
     const { id, token } = cluster.record
-    const isAdmin = hasPrivilegeAt(cluster.userAccess.get(user)?.permissions ?? {}, '/', 'Sys.Modify')
+    const isAdmin = isAdminOfAllGuests({ cluster, user })
     return [
       ...(token ? [ofToken('reader', token.slice(0, token.lastIndexOf('=')))] : []),
       ...((await testToken.isSetUp(id)) ? [ofToken('restore-tests', await testToken.idOf())] : []),

@@ -1,11 +1,11 @@
 import type { ScheduleRow } from '@steward/contracts'
 import type { RecurringSchedule } from '../../data/store/tables/schedules.ts'
-import { isAdmin, mayUseSsh, type Viewer } from '../../users/access/actor.ts'
+import { isAdminOfAllGuests, mayUseSsh, type Viewer } from '../../users/access/actor.ts'
 import { titleOf } from './guests.ts'
 import { problemOf } from './verdict.ts'
 
 export const maySee = (viewer: Viewer, { cluster, recurring }: RecurringSchedule): boolean =>
-  cluster === viewer.cluster.record.id && (recurring.owner === viewer.user || isAdmin(viewer))
+  cluster === viewer.cluster.record.id && (recurring.owner === viewer.user || isAdminOfAllGuests(viewer))
 
 export const mayEdit = ({ user }: Viewer, { actor }: RecurringSchedule): boolean =>
   actor.kind !== 'token' || actor.sshNodes === undefined || mayUseSsh(user)

@@ -7,6 +7,7 @@ import type { BoardService } from '../../changes/boards/service.ts'
 import type { Cookies } from '../plugins/cookies.ts'
 import type { RequestAuth } from './auth.ts'
 import type { Handlers } from './register-handlers.ts'
+import { requireAdminOfAllGuests } from './wide-access.ts'
 
 type Names =
   | 'openBoard'
@@ -46,7 +47,7 @@ export function installBoardSummary(app: FastifyInstance, boards: BoardService) 
 
 /** Handlers for boards. The first three serve tablets, which have a device key instead of a session. */
 export function boardHandlers({ requestAuth, registry, cookies, boards, embeds }: Deps): Pick<Handlers, Names> {
-  const admin = (request: FastifyRequest) => requestAuth.requireAllSettings(request)
+  const admin = (request: FastifyRequest) => requireAdminOfAllGuests(requestAuth, request)
   return {
     async openBoard(_args, { request, reply }) {
       const { key, reply: answer } = await boards.open(cookies.board(request), request.ip)

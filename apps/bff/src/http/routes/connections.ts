@@ -1,6 +1,3 @@
-import type { AuditLine } from '@steward/contracts'
-import { type AuditLog, runIdOfAuditRow } from '../../data/store/tables/audit.ts'
-import type { RunStore } from '../../data/store/tables/runs.ts'
 import type { ConnectionService } from '../../pve/connections/service.ts'
 import type { SessionOpener } from './open-session.ts'
 import { AppError } from '../../runtime/app-error.ts'
@@ -8,8 +5,6 @@ import type { RequestAuth } from './auth.ts'
 import type { Handlers } from './register-handlers.ts'
 
 type Names =
-  | 'listAudit'
-  | 'checkAudit'
   | 'probeAddress'
   | 'createConnection'
   | 'listConnections'
@@ -25,15 +20,11 @@ type Names =
 export function connectionHandlers({
   service,
   requestAuth,
-  audit,
-  runs,
   isDemo,
   openSession,
 }: {
   service: ConnectionService
   requestAuth: RequestAuth
-  audit: AuditLog
-  runs: Pick<RunStore, 'titles'>
   isDemo: boolean
   openSession: SessionOpener
 }): Pick<Handlers, Names> {
@@ -72,22 +63,6 @@ export function connectionHandlers({
       if (isDemo) throw new AppError('demo-keeps-cluster', 'The demo has only this cluster; it cannot be disconnected.')
       const auth = requestAuth.session(request)?.holders.get(params.cluster)?.auth ?? null
       return service.remove(params.cluster, body.removeReader, { actor, auth })
-    },
-    async listAudit({ query }, { request }): Promise<AuditLine[]> {
-      requestAuth.requireSettings(request, null)
-      const rows = await audit.list(query.before, query.text)
-      const own = new Set(requestAuth.settled(request).map(({ record }) => record.id))
-      const shown = rows.filter(({ cluster }) => cluster !== null && own.has(cluster))
-      const titles = await runs.titles(shown.flatMap((row) => runIdOfAuditRow(row) ?? []))
-      return rows.map((row) => {
-        const id = runIdOfAuditRow(row)
-        const title = id === null ? undefined : titles.get(id)
-        return id === null || !title ? row : { ...row, run: { id, title } }
-      })
-    },
-    checkAudit(_args, { request }) {
-      requestAuth.requireSettings(request, null)
-      return audit.check()
     },
   }
 }

@@ -6,19 +6,32 @@ import { readHistory } from '../../pve/history/read-history.ts'
 import type { Clock } from '../../runtime/clock.ts'
 import { credentialsOf, type RequestAuth } from './auth.ts'
 import type { Handlers } from './register-handlers.ts'
+import type { ClusterRegistry } from '../../pve/clusters/registry.ts'
+import type { ClusterView } from '../../pve/clusters/views.ts'
+import { userIn } from './wide-access.ts'
 
-type Deps = { requestAuth: RequestAuth; clock: Clock; store: HistoryStore }
+type Deps = { requestAuth: RequestAuth; registry: ClusterRegistry; clock: Clock; store: HistoryStore }
 
 export function historyHandlers({
   requestAuth,
+  registry,
   clock,
   store,
 }: Deps): Pick<Handlers, 'readHistory' | 'listEvents' | 'readGuestUsage'> {
+  /** A user's own readings are not filtered, but the history may be from a time with a reading token. */
+  async function historyView(request: FastifyRequest, id: string): Promise<ClusterView> {
+    const clusterView = await requestAuth.readingView(request, id)
+    const cluster = registry.get(id)
+    const own = cluster.userAccess.get(userIn(requestAuth, request, cluster))
+    if (cluster.sharedPoller() || own?.access.seesAll) return clusterView
+    const { view } = clusterView
+    return { ...clusterView, view: { ...view, access: { ...view.access, seesAll: false } } }
+  }
   const deps = async (request: FastifyRequest, cluster: string) => ({
     clock,
     store,
     cluster,
-    clusterView: await requestAuth.readingView(request, cluster),
+    clusterView: await historyView(request, cluster),
   })
   return {
     readHistory: async ({ params: { cluster, kind }, query }, { request }) =>

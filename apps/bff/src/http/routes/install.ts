@@ -36,6 +36,7 @@ import type { ServerCertificate } from '../certificate/service.ts'
 import { baseUrlWithPath } from '../plugins/base-path.ts'
 import type { Cookies } from '../plugins/cookies.ts'
 import { aboutHandlers, installBackupRoute } from './about.ts'
+import { auditHandlers } from './audit.ts'
 import type { RequestAuth } from './auth.ts'
 import { backupHandlers } from './backups.ts'
 import { boardHandlers, installBoardSummary } from './boards.ts'
@@ -118,7 +119,8 @@ export async function installRoutes(app: FastifyInstance, parts: Parts): Promise
   const openSession = createSessionOpener(parts)
   registerHandlers(app, {
     ...sessionHandlers({ ...parts, openSession, openId: createOpenIdService(parts), addressOf: ownAddress }),
-    ...connectionHandlers({ ...parts, openSession, runs: runs.store, isDemo: demo !== null }),
+    ...connectionHandlers({ ...parts, openSession, isDemo: demo !== null }),
+    ...auditHandlers({ ...parts, runs: runs.store }),
     ...clusterStateHandlers(parts),
     ...aboutHandlers({ ...parts, isDemo: demo !== null }),
     ...ownDataHandlers(parts),

@@ -6,6 +6,7 @@ import type { OwnAddresses } from '../../outbound/own-address.ts'
 import type { BaseUrlOf } from '../plugins/base-path.ts'
 import type { RequestAuth } from './auth.ts'
 import type { Handlers } from './register-handlers.ts'
+import { requireAdminOfAllGuests } from './wide-access.ts'
 
 type Names =
   | 'listTargets'
@@ -35,7 +36,7 @@ export function notificationHandlers({
   ownAddress,
   ownAddresses,
 }: Deps): Pick<Handlers, Names> {
-  const admin = (request: FastifyRequest) => requestAuth.requireAllSettings(request)
+  const admin = (request: FastifyRequest) => requireAdminOfAllGuests(requestAuth, request)
   return {
     listTargets(_args, { request }) {
       admin(request)

@@ -9,6 +9,7 @@ import type { Actor } from '../../users/access/actor.ts'
 import { signedInActor, type RequestAuth } from './auth.ts'
 import type { SessionOpener } from './open-session.ts'
 import type { Handlers } from './register-handlers.ts'
+import { requireAllGuests } from './wide-access.ts'
 
 type Deps = OwnAccessDeps & {
   config: Config
@@ -25,6 +26,7 @@ export function reinstalledHandlers(deps: Deps): Pick<Handlers, Names> {
   const ownAccess = createOwnAccessService(deps)
   function adminOf(request: FastifyRequest, cluster: string): Actor {
     requestAuth.requireSettings(request, cluster)
+    requireAllGuests(requestAuth, request, registry.get(cluster))
     return signedInActor(requestAuth, request, cluster)
   }
   return {

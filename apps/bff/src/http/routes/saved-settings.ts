@@ -9,6 +9,7 @@ import { maskedSettings, savedSettingsStatus } from '../../pve/saved-settings/qu
 import type { SettingsSaver } from '../../pve/saved-settings/saver.ts'
 import type { RequestAuth } from './auth.ts'
 import type { Handlers } from './register-handlers.ts'
+import { requireAllGuests } from './wide-access.ts'
 
 type Deps = {
   requestAuth: RequestAuth
@@ -30,6 +31,11 @@ export function savedSettingsHandlers({
     requestAuth.requireSettings(request, id)
     return registry.get(id)
   }
+  function withAllGuests(request: FastifyRequest, id: string): Cluster {
+    const cluster = administered(request, id)
+    requireAllGuests(requestAuth, request, cluster)
+    return cluster
+  }
   const copyOf = (cluster: Cluster, node: string) =>
     settingsCopyOf(cluster, node, ownData.externalCopies(), unixSeconds(clock))
   const statusOf = async (cluster: Cluster, node: string) => ({
@@ -38,12 +44,12 @@ export function savedSettingsHandlers({
   })
   return {
     async readRecoveryPlan({ params }, { request }) {
-      const cluster = administered(request, params.cluster)
+      const cluster = withAllGuests(request, params.cluster)
       return { ...(await readRecoveryPlan(cluster, params.node)), copy: copyOf(cluster, params.node) }
     },
     listSavedSettings: ({ params }, { request }) => statusOf(administered(request, params.cluster), params.node),
     readSavedSettings: ({ params, query }, { request }) =>
-      maskedSettings(administered(request, params.cluster), params.node, query),
+      maskedSettings(withAllGuests(request, params.cluster), params.node, query),
     async saveNodeSettings({ params }, { request }) {
       const cluster = administered(request, params.cluster)
       await settingsSaver.saveNow(cluster, params.node)

@@ -139,7 +139,7 @@ const auditPrivileges = [
 ] as const
 
 /** Whether a privilege propagates from a path, and no narrower role on a path below replaces it. */
-const coversAllBelow = (permissions: PermissionMap, root: string, privilege: string): boolean =>
+export const coversAllBelow = (permissions: PermissionMap, root: string, privilege: string): boolean =>
   granted(permissions, root, privilege) &&
   Object.keys(permissions).every((path) => !path.startsWith(`${root}/`) || hasPrivilegeAt(permissions, path, privilege))
 

@@ -1,7 +1,16 @@
 import type { RunActor } from '@steward/runbooks'
 import { expect, test } from 'vitest'
 import type { PermissionMap } from '../../pve/permissions/visibility.ts'
-import { canSeeRun, hasPrivilege, isAdmin, isGuestHidden, mayUseSshOn, tokenActor, toRunActor } from './actor.ts'
+import {
+  canSeeChecks,
+  canSeeRun,
+  hasPrivilege,
+  isAdmin,
+  isGuestHidden,
+  mayUseSshOn,
+  tokenActor,
+  toRunActor,
+} from './actor.ts'
 import { fakeActor, type ActorSetUp } from '../../changes/runs/testing/fake-actor.ts'
 
 const token = (more = {}): RunActor => ({ kind: 'token', scope: 'all', ...more })
@@ -65,7 +74,18 @@ test.each<[string, boolean, ActorSetUp & { record?: object; plan?: object; seesA
   ['the guest is hidden', false, { seesGuest: false }],
   ['the user started it', true, { seesGuest: false, user: 'lena@pve' }],
   ['a token acts for the user', true, { seesGuest: false, record: { actor: token({ owner: 'mia@pve' }) } }],
-  ['the user is an administrator', true, { seesGuest: false, permissions: { '/': { 'Sys.Modify': 1 } } }],
+  ['the user only has Sys.Modify', false, { seesGuest: false, permissions: { '/': { 'Sys.Modify': 1 } } }],
+  [
+    'the user administers and sees all guests',
+    true,
+    { seesGuest: false, permissions: { '/': { 'Sys.Modify': 1, 'VM.Audit': 1 } } },
+  ],
+  ['it is a rebuild', false, { plan: ofNode, permissions: auditsNode, record: { runbook: 'node-rebuild' } }],
+  [
+    'the user’s own readings may lack guests of its node',
+    false,
+    { plan: ofNode, permissions: auditsNode, hasReadingToken: false },
+  ],
   ['it was about a former guest', false, { record: { id: 5 } }],
   ['it was about a former guest, and the user sees everything', true, { record: { id: 5 }, seesAll: true }],
   [
@@ -108,4 +128,19 @@ test('a run of a node is hidden if one of several guests is', () => {
   })
   const run = (id: number) => ({ record: { id, user: 'lena@pve', actor: { kind: 'user' } }, plan: ofNode }) as never
   expect([canSeeRun(viewer, run(6)), canSeeRun(viewer, run(7))]).toEqual([false, true])
+})
+
+const auditor = { 'Sys.Audit': 1, 'VM.Audit': 1 }
+test.each<[PermissionMap, string[], boolean]>([
+  [{ '/': auditor }, [], true],
+  [{ '/': auditor }, ['storage/alder/nas'], true],
+  [{ '/': auditor }, ['guest/101'], false],
+  [{ '/': auditor }, ['guest/999'], true],
+  [{ '/': { ...auditor, 'VM.Audit': 0 } }, [], false],
+  [{ '/': auditor, '/vms/101': { 'VM.Console': 1 } }, [], false],
+  [{ '/': { 'VM.Audit': 1 } }, [], false],
+])('with %j and %j denied, the checks of another user’s run are shown: %s', (permissions, denied, isShown) => {
+  const viewer = fakeActor({ user: 'mia@pve', permissions })
+  Object.assign(viewer.cluster.userAccess.get('mia@pve') ?? {}, { denied })
+  expect(canSeeChecks(viewer, { user: 'lena@pve', actor: { kind: 'user' } } as never)).toBe(isShown)
 })

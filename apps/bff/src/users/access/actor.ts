@@ -5,7 +5,13 @@ import type { StoredRun } from '../../data/store/tables/stored-run.ts'
 import { AppError } from '../../runtime/app-error.ts'
 import type { Cluster } from '../../pve/clusters/cluster.ts'
 import type { ClusterView } from '../../pve/clusters/views.ts'
-import { fullAccess, hasPrivilegeAt, type AccessFilter, type PermissionMap } from '../../pve/permissions/visibility.ts'
+import {
+  coversAllBelow,
+  fullAccess,
+  hasPrivilegeAt,
+  type AccessFilter,
+  type PermissionMap,
+} from '../../pve/permissions/visibility.ts'
 import { withVnetZone } from '../../pve/permissions/vnet-permissions.ts'
 
 /** A user or token that reads a cluster. */
@@ -62,7 +68,24 @@ export type PermissionHolder = {
 
 const rightsOf = ({ cluster, user }: Pick<PermissionHolder, 'cluster' | 'user'>) =>
   cluster.userAccess.get(user)?.permissions ?? {}
+
+/** Whether the user may change Steward's settings for this cluster. That does not let them see any guest. */
 export const isAdmin = (viewer: Viewer): boolean => hasPrivilegeAt(rightsOf(viewer), '/', 'Sys.Modify')
+
+type UserInCluster = { user: string; cluster: Pick<Cluster, 'userAccess'> & Partial<Pick<Cluster, 'sharedPoller'>> }
+
+/** Whether PVE hides no guest from this user. Data that cannot be filtered by guest needs this. */
+export function seesAllGuests({ cluster, user }: UserInCluster): boolean {
+  const { permissions = {}, denied = [] } = cluster.userAccess.get(user) ?? {}
+  const guests = cluster.sharedPoller?.()?.clusterState().guests
+  // A guest that had just been removed was missing from the user's own list too.
+  const isHiddenGuest = (key: string) => key.startsWith('guest/') && (guests?.has(key.slice('guest/'.length)) ?? true)
+  return coversAllBelow(permissions, '/vms', 'VM.Audit') && (user === 'root@pam' || !denied.some(isHiddenGuest))
+}
+
+/** Whether the user may see all runs and schedules of other users, and the saved settings. */
+export const isAdminOfAllGuests = (viewer: UserInCluster): boolean =>
+  hasPrivilegeAt(rightsOf(viewer), '/', 'Sys.Modify') && seesAllGuests(viewer)
 
 /** Whether the user has a permission as PVE checks it, including permissions from the guest's pool. */
 export function hasPrivilege(viewer: PermissionHolder, need: Permission): boolean {
@@ -88,27 +111,28 @@ export const mayUseSshOn = ({ user, actor }: Pick<RunRecord, 'user' | 'actor'>, 
   actor.kind === 'user' ? mayUseSsh(user) : mayUseSsh(actor.owner ?? '') && (actor.sshNodes?.includes(node) ?? false)
 
 const isOwnerOrAdmin = (viewer: Viewer, record: RunRecord): boolean =>
-  record.user === viewer.user || ownerOf(record) === viewer.user || isAdmin(viewer)
+  record.user === viewer.user || ownerOf(record) === viewer.user || isAdminOfAllGuests(viewer)
 
 /** A plan's checks name whatever the user who made it could see, such as other guests, schedules and boards. */
 export const canSeeChecks = (viewer: Viewer, record: RunRecord): boolean =>
-  isOwnerOrAdmin(viewer, record) ||
-  ['Sys.Audit', 'VM.Audit'].every((privilege) => hasPrivilege(viewer, { path: '/', privilege }))
+  isOwnerOrAdmin(viewer, record) || (hasPrivilegeAt(rightsOf(viewer), '/', 'Sys.Audit') && seesAllGuests(viewer))
 
-/** Runs are visible to the user who started them, to administrators, and to users who may see their subject. */
+/** Runs are visible to the user who started them, to administrators who see all guests, and to users who may see their subject. */
 export function canSeeRun(viewer: Viewer, { record, plan }: StoredRun): boolean {
   if (isOwnerOrAdmin(viewer, record)) return true
   // Its steps show the node's saved settings.
   if (record.runbook === 'node-rebuild') return false
   const { kind, id } = plan.subject
   const guests = locksOf(plan).filter((hold) => hold.kind === 'guest')
-  const seesAll = viewer.clusterView.poller === viewer.cluster.sharedPoller() && viewer.clusterView.view.access.seesAll
+  const isShared = viewer.clusterView.poller === viewer.cluster.sharedPoller()
+  const seesAll = isShared && viewer.clusterView.view.access.seesAll
   // The run may be about a former guest with the same VMID.
   const seesItsGuest = (vmid: string) =>
     canSeeGuest(viewer, vmid) && (seesAll || record.id > viewer.clusterView.originOf(vmid).lastRun)
   if (guests.some((guest) => guest.cluster !== undefined || !seesItsGuest(guest.id))) return false
   if (kind === 'guest') return true
-  // The forecast of a node's run names the guests on it.
+  // The forecast of a node's run names the guests on it, and a user's own readings lack the hidden ones.
+  if (!isShared && !seesAllGuests(viewer)) return false
   const all = [...viewer.clusterView.poller.clusterState().guests.keys()]
   return kind === 'node' && hasPrivilegeAt(rightsOf(viewer), `/nodes/${id}`, 'Sys.Audit') && all.every(seesItsGuest)
 }

@@ -33,3 +33,10 @@ test('new and denied guests stay hidden while the permissions cannot be read', a
   await refresher.freshen(cluster as never, 'ann')
   expect(userAccess.get('ann')).toMatchObject({ denied: ['guest/101', 'guest/102'] })
 })
+
+test('without a reading token, the access list shows which guests a user is denied', async () => {
+  const permissions = { '/vms': { 'VM.Audit': 1 }, '/vms/102': { 'VM.Audit': 1 } }
+  const acl = ['/vms/101', '/vms/102', '/storage/nas'].map((path) => ({ path }))
+  const { cluster, auth } = fakeActor({ permissions, hasReadingToken: false, replies: { acl } })
+  expect((await readUserAccess(cluster, 'ann', cluster.api(auth), clock)).denied).toEqual(['guest/101'])
+})

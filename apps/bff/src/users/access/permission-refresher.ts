@@ -59,7 +59,6 @@ type RequestOptions = {
 async function withOwnList({ cluster, user, api, clock, permissions }: RequestOptions): Promise<UserAccess> {
   const poller = cluster.sharedPoller()
   const denied: string[] = []
-  // Without a shared poller users see only their own readings, so nothing must be hidden.
   if (poller) {
     const own = new Map((await api.call('clusterResources', {}, { answerMs })).data.map((row) => [row.id, row]))
     const known = poller.clusterState()
@@ -70,6 +69,11 @@ async function withOwnList({ cluster, user, api, clock, permissions }: RequestOp
     }
     for (const storage of known.storages.values())
       if (!own.has(`storage/${storage.id}`)) denied.push(`storage/${storage.id}`)
+  } else if (user !== 'root@pam' && hasPrivilegeAt(permissions, '/vms', 'VM.Audit')) {
+    // The user's own readings need no filter, but stored data does. A pool stands for its guests.
+    const paths = new Set((await api.call('acl', {}, { answerMs })).data.map(({ path }) => path))
+    for (const path of paths)
+      if (/^\/(?:vms|pool)\//.test(path) && !(path in permissions)) denied.push(`guest/${path.split('/')[2]}`)
   }
   return createUserAccess(user, permissions, onlyUnexpected(denied, permissions), clock.now())
 }

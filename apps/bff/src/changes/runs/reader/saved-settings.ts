@@ -3,6 +3,7 @@ import { ReadRefused, type NodeReader } from '@steward/runbooks'
 import type { NodeReport } from '@steward/pve-format'
 import { findHangingStorage, readReport } from '../../../pve/saved-settings/read-settings.ts'
 import type { ReaderContext } from './reader-context.ts'
+import { isAdminOfAllGuests } from '../../../users/access/actor.ts'
 
 /** The last report that was read in each cluster for a caller that accepts an older one. */
 const recent = new WeakMap<object, { user: string; node: string; atMs: number; report: Promise<NodeReport> }>()
@@ -13,11 +14,11 @@ export const savedSettingsReads = ({
   cluster,
   user,
   clusterState,
-  may,
+  user,
 }: ReaderContext): Pick<NodeReader, 'savedSettings' | 'report'> => ({
   async savedSettings(node, installation) {
     const { installations } = cluster
-    if (!installations || !may('/', 'Sys.Modify')) return null
+    if (!installations || !isAdminOfAllGuests({ cluster, user })) return null
     return installation === undefined
       ? installations.toRebuild(node, clusterState().nodes.get(node)?.state === 'online')
       : installations.copies.newest(node, { installation })

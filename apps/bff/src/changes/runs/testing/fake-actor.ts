@@ -27,6 +27,7 @@ export function fakeActor(setUp: ActorSetUp): Actor {
   const guest = { id: '101', vmid: 101, kind: 'qemu', node: 'alder', tags: [], pool: null, ...setUp.guest }
   const replies: Record<string, unknown> = {
     accessPermissions: permissions,
+    acl: [],
     roles: [],
     clusterResources: [],
     pools: [{ poolid: 'family' }],

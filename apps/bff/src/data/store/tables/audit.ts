@@ -15,10 +15,12 @@ const Calls = z.array(
 )
 const Outcome = z.enum(['done', 'failed', 'refused'])
 
+export const auditPageSize = 200
+
 export type AuditEntry = Omit<AuditRow, 'seq' | 'hash'>
 export type AuditLog = {
   append(entry: AuditEntry): Promise<void>
-  /** Newest first, at most 200; with `text`, only rows that contain it. */
+  /** Newest first, one page; with `text`, only rows that contain it. */
   list(before: number | undefined, text?: string): Promise<AuditRow[]>
   /**
    * Checks the whole chain of hashes. If rows are cut off at the end, the rest is still valid: keep a copy of the last
@@ -41,7 +43,7 @@ export function auditLog(database: Database): AuditLog {
       return written
     },
     async list(before, text) {
-      let query = database.selectFrom('audit').selectAll().orderBy('seq', 'desc').limit(200)
+      let query = database.selectFrom('audit').selectAll().orderBy('seq', 'desc').limit(auditPageSize)
       if (before !== undefined) query = query.where('seq', '<', before)
       if (text !== undefined && text.trim() !== '') query = query.where(holds(text.trim()))
       return (await query.execute()).map((row) => ({
