@@ -65,7 +65,9 @@ async function dataWithSecrets(env: Record<string, string> = {}) {
   await actorTokenStore(database, seal).save({ ...owner, token: 'secret' })
   const ticket = { kind: 'ticket' as const, ticket: 'secret', csrf: 'secret' }
   await runSignInStore(database, seal).save({ run: 1, until: 0, holders: [{ ...owner, ticket, ticketAt: 0 }] })
-  await (await createNightlyBackups({ clock: systemClock, log, database, seal, config })).setPassword('correct horse')
+  await (
+    await createNightlyBackups({ clock: systemClock, log, database, seal, config })
+  ).setPassword({ password: 'correct horse', isComplete: true })
   const sqlite = sqliteConnectionOf(database)
   async function recover() {
     const clock = { ...systemClock, sleep: () => new Promise<void>((done) => setImmediate(done)) }

@@ -14,6 +14,6 @@ export async function backupCommand(name: string | undefined, options: BackupOpt
   if (!existsSync(dirname(resolve(file)))) throw new UsageError(`There is no directory ${dirname(resolve(file))}.`)
   const password = await readNewPassword(options.passwordFile)
   exitOnSignal()
-  const { bytes } = await writeBackup(place, { file, password })
+  const { bytes } = await writeBackup(place, { file, password, isComplete: true })
   process.stdout.write(`${file} is written, ${Math.ceil(bytes / 1024)} KiB. Keep its password.\n`)
 }

@@ -43,7 +43,7 @@ function SessionBanner() {
 function OwnDataBanners() {
   const { t, locale } = useLocale()
   const state = useSession()
-  const { rollback, hasLostSecrets } = state?.ownData ?? {}
+  const { rollback, hasLostSecrets, needsBackupPassword } = state?.ownData ?? {}
   const link = state?.session?.admin && <Link {...paths.ownBackup()}>{t('shell:bannerDataLink')}</Link>
   return (
     <>
@@ -52,6 +52,11 @@ function OwnDataBanners() {
           {rollback.to === null
             ? t('shell:bannerRollback')
             : t('shell:bannerRollbackTo', { time: formatDateTime(rollback.to, locale) })}
+        </Banner>
+      )}
+      {needsBackupPassword && state?.session?.user === 'root@pam' && (
+        <Banner kind="stale" mark="notice" end={link}>
+          {t('shell:bannerBackupPassword')}
         </Banner>
       )}
       {hasLostSecrets && (

@@ -69,6 +69,10 @@ export const AboutInfo = z
 export type AboutInfo = z.infer<typeof AboutInfo>
 
 export const OwnBackup = z
-  .object({ id: z.string(), bytes: z.number() })
+  .object({
+    id: z.string(),
+    bytes: z.number(),
+    isComplete: z.boolean().describe('It holds the SSH key and entered passwords, because root@pam has made it.'),
+  })
   .describe("A backup of Steward's data that is ready to be downloaded once.")
 export type OwnBackup = z.infer<typeof OwnBackup>

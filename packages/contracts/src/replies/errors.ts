@@ -11,6 +11,8 @@ export type ErrorCode = z.infer<typeof ErrorCode>
 export const RefusalKey = z
   .enum([
     'all-guests-needed',
+    'all-privileges-needed',
+    'root-adds-clusters',
     'auditor-needed',
     'backup-damaged',
     'backup-downloaded',

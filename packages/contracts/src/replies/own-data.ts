@@ -21,7 +21,7 @@ export const LostSecret = z
       .describe('The id of the board or notification target, otherwise of the cluster; empty for `backup`.'),
     name: z.string(),
   })
-  .describe('A secret that was lost with the key and has not been entered again.')
+  .describe('A secret that was lost with the key, or left out of a restored backup, and has not been entered again.')
 export type LostSecret = z.infer<typeof LostSecret>
 
 export const DataRollback = z
@@ -37,7 +37,14 @@ export const DataRollback = z
 export type DataRollback = z.infer<typeof DataRollback>
 
 export const OwnDataNotices = z
-  .object({ rollback: DataRollback.pick({ to: true }).nullable(), hasLostSecrets: z.boolean() })
+  .object({
+    rollback: DataRollback.pick({ to: true }).nullable(),
+    hasLostSecrets: z.boolean(),
+    needsBackupPassword: z
+      .literal(true)
+      .exactOptional()
+      .describe('The nightly backups are incomplete until root@pam sets their password.'),
+  })
   .describe("Notices about Steward's own data that every signed-in user sees.")
 export type OwnDataNotices = z.infer<typeof OwnDataNotices>
 
@@ -46,6 +53,9 @@ export type BackupCopy = z.infer<typeof BackupCopy>
 
 export const NightlyBackup = z.object({
   isOn: z.boolean().describe('Nightly backups are on whenever a password is set.'),
+  isComplete: z
+    .boolean()
+    .describe('New copies hold the SSH key and entered passwords, because root@pam has set the password.'),
   dueAt: z.number().describe('When the next backup is due: 03:00, server time.'),
   folder: z.string(),
   isOnDataDisk: z.boolean().describe('The copies are on the same file system as the data, and would be lost with it.'),

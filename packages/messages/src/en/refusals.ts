@@ -1,6 +1,8 @@
 /** The sentence for each `RefusalKey` of the API. */
 export const refusals = {
   'all-guests-needed': 'This names all guests, so it needs VM.Audit on every guest of {{name}}',
+  'all-privileges-needed': 'A backup holds Steward’s tokens, so it needs all privileges on / of {{name}}',
+  'root-adds-clusters': 'Only root@pam can add a cluster, because its root could use Steward’s SSH key',
   'auditor-needed': 'The role PVEAuditor on / of the cluster is required',
   'backup-downloaded': 'This backup has already been downloaded. Create another one.',
   'board-no-token': 'This board has no API token for the cluster',

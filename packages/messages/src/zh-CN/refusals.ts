@@ -1,5 +1,7 @@
 export const refusals = {
   'all-guests-needed': '此处会显示所有客户机，因此需要 {{name}} 中每个客户机的 VM.Audit 权限',
+  'all-privileges-needed': '备份包含 Steward 的令牌，因此需要 {{name}} 中 / 上的全部特权',
+  'root-adds-clusters': '只有 root@pam 可以添加集群，因为该集群的 root 可以使用 Steward 的 SSH 密钥',
   'auditor-needed': '需要该集群 / 上的 PVEAuditor 角色',
   'backup-downloaded': '该备份已下载过，请重新创建。',
   'board-no-token': '该看板没有此集群的 API 令牌',

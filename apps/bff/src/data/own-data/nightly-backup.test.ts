@@ -5,9 +5,9 @@ import { readConfig } from '../../config.ts'
 import { hourMs, systemClock } from '../../runtime/clock.ts'
 import { createLog } from '../../runtime/log.ts'
 import { restoreBackup } from '../store/backup/restore.ts'
-import { openDatabase } from '../store/database.ts'
+import { sqliteConnectionOf, openDatabase } from '../store/database.ts'
 import { loadSecretCipher } from '../store/secret-cipher.ts'
-import { createTestData, createTestDirectory, tokenAfterStart } from '../store/testing/data.ts'
+import { kindsInBackup, createTestData, createTestDirectory, tokenAfterStart } from '../store/testing/data.ts'
 import { isBackupDue } from './backup-schedule.ts'
 import { createNightlyBackups } from './nightly-backup.ts'
 import { restoreSteps } from './restore-steps.ts'
@@ -34,13 +34,13 @@ async function setUp() {
     })
   const pass = (hours: number) => void (elapsedMs += hours * hourMs)
   const files = () => readdirSync(config.backupDir).filter((name) => !name.startsWith('.'))
-  return { share, folder: config.backupDir, start, pass, files }
+  return { share, folder: config.backupDir, start, pass, files, database, seal: loadSecretCipher(config.dataDir, null) }
 }
 
 test('keeps the last seven copies, and deletes no file that it did not write', async () => {
   const { folder: directory, start, pass, files } = await setUp()
   const nightly = await start()
-  await nightly.setPassword(password)
+  await nightly.setPassword({ password, isComplete: true })
   const others = ['steward-2020-01-01-0300.backup', 'steward-2027-01-10-1200.backup']
   expect(files()).toEqual(others.slice(1))
   for (const name of others) writeFileSync(join(directory, name), 'not by Steward')
@@ -59,7 +59,7 @@ test('keeps the last seven copies, and deletes no file that it did not write', a
 
 test('a restart repeats no backup, and catches up on a missed one', async () => {
   const { start, pass, files } = await setUp()
-  await (await start()).setPassword(password)
+  await (await start()).setPassword({ password, isComplete: true })
   await (await start()).runIfDue()
   expect(files()).toHaveLength(1)
   pass(72)
@@ -70,7 +70,7 @@ test('a restart repeats no backup, and catches up on a missed one', async () => 
 test('a share that is not mounted is reported, also after a restart, and tried again an hour later', async () => {
   const { share, folder: directory, start, pass, files } = await setUp()
   const nightly = await start()
-  await nightly.setPassword(password)
+  await nightly.setPassword({ password, isComplete: true })
   const first = readFileSync(join(directory, files()[0] ?? ''))
   renameSync(share, `${share}-away`)
   pass(24)
@@ -90,7 +90,7 @@ test('a share that is not mounted is reported, also after a restart, and tried a
 test('a backup that does not end within an hour counts as failed', async () => {
   const { start, pass } = await setUp()
   const nightly = await start()
-  const writing = nightly.setPassword(password)
+  const writing = nightly.setPassword({ password, isComplete: true })
   pass(1)
   expect(nightly.failure()?.message).toContain('does not respond')
   await writing
@@ -132,4 +132,18 @@ test('the commands for a restore name the file and the container', () => {
   ])
   const [nightly] = restoreSteps({ ...context, kind: 'container' }, { name: 'a.backup', directory: '/my data' })
   expect(nightly?.commands).toContain("docker compose run --rm steward steward restore '/my data/a.backup'")
+})
+
+test('a password from an earlier release keeps working, and does not count as root’s', async () => {
+  const { start, pass, files, database, folder, seal } = await setUp()
+  await (await start()).setPassword({ password, isComplete: true })
+  expect((await start()).isIncomplete()).toBe(false)
+  const sqlite = sqliteConnectionOf(database)
+  sqlite.exec("update settings set value = json_remove(value, '$.isComplete') where key = 'nightly-backup'")
+  sqlite.prepare("insert into channel_keys values (1, '', ?)").run(seal.seal('key', 'channel/key'))
+  const nightly = await start()
+  pass(24)
+  await nightly.runIfDue()
+  expect(nightly.isIncomplete()).toBe(true)
+  expect(await kindsInBackup(join(folder, files()[1] ?? ''), password)).toEqual(['token', 'backup'])
 })

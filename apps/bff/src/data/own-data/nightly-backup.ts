@@ -14,6 +14,7 @@ import { jsonSetting, saveSettingText } from '../store/tables/settings.ts'
 import { addNightlyBackup, listNightlyBackups } from './backup-directory.ts'
 import { isBackupDue, nextBackupDueMs } from './backup-schedule.ts'
 import { readShare, type NetworkShare } from './network-share.ts'
+import type { BackupPassword } from '../store/backup/remove-secrets.ts'
 
 export type NightlyBackups = {
   read(): Promise<NightlyBackup>
@@ -23,7 +24,9 @@ export type NightlyBackups = {
   /**
    * Sets the backup password and writes a backup with it. Null disables nightly backups but keeps the existing files.
    */
-  setPassword(password: string | null): Promise<void>
+  setPassword(password: BackupPassword | null): Promise<void>
+  /** Whether backups are on, but root@pam has not chosen their password. */
+  isIncomplete(): boolean
   runNow(): Promise<void>
   runIfDue(): Promise<void>
 }
@@ -36,7 +39,13 @@ type Deps = {
   config: Pick<Config, 'dataDir' | 'keyFile' | 'backupDir'>
 }
 export type SharedCopy = NetworkShare & { at: number }
-type State = { id: string; failure: NightlyBackup['failure']; share?: SharedCopy | null }
+type State = {
+  id: string
+  failure: NightlyBackup['failure']
+  share?: SharedCopy | null
+  /** Missing for a password from a release that did not record who chose it. */
+  isComplete?: boolean
+}
 
 const passwordKey = 'backup-password'
 const retryMs = 3_600_000
@@ -98,7 +107,11 @@ export async function createNightlyBackups({ clock, log, database, seal, config 
     if (password === null) return
     const started = { atMs: clock.now(), monotonicMs: clock.monotonic() }
     try {
-      await addNightlyBackup(config, directory, unixSeconds(clock), { password, live: sqliteConnectionOf(database) })
+      await addNightlyBackup(config, directory, unixSeconds(clock), {
+        password,
+        isComplete: state.isComplete === true,
+        live: sqliteConnectionOf(database),
+      })
     } catch (error) {
       failedMs = started.monotonicMs
       log.error({ cause: errorMessageOf(error) }, 'the nightly backup failed')
@@ -135,18 +148,25 @@ export async function createNightlyBackups({ clock, log, database, seal, config 
   return {
     read: async () => ({
       isOn: password !== null,
+      isComplete: state.isComplete === true,
       dueAt: nextBackupDueMs(clock.now()) / 1000,
       folder: directory.path,
       ...(await readDirectory()),
       failure: currentFailure(),
     }),
     failure: currentFailure,
+    isIncomplete: () => password !== null && !state.isComplete,
     share: () => state.share ?? null,
     setPassword: (next) =>
       inTurn(async () => {
-        await stored.save(state)
-        await saveSettingText(database, passwordKey, next === null ? null : seal.seal(next, passwordKey))
-        password = next
+        const saved = { ...state, isComplete: next?.isComplete ?? false }
+        // Together, so that no crash leaves another user's password with root's flag.
+        await database.transaction().execute(async (transaction) => {
+          await jsonSetting<State>(transaction, 'nightly-backup').save(saved)
+          await saveSettingText(transaction, passwordKey, next && seal.seal(next.password, passwordKey))
+        })
+        state = saved
+        password = next?.password ?? null
         await (next === null ? setFailure(null) : run())
       }),
     runNow: () => inTurn(run),

@@ -121,7 +121,7 @@ test('a restored backup says so for a week, and its tablets are no longer paired
   const source = { dataDir: createTestDirectory(), keyFile: null }
   const key = await (await start(source.dataDir, 1000)).pair('Kitchen')
   const file = join(createTestDirectory(), 'backup')
-  await writeBackup(source, { file, password: 'correct horse' })
+  await writeBackup(source, { file, password: 'correct horse', isComplete: true })
   const place = { dataDir: createTestDirectory(), keyFile: null }
   const { rollback } = await restoreBackup(place, { file, passwords: async () => ['correct horse'] })
   const { time, devices, rollbacks } = await start(place.dataDir, rollback.at)
@@ -157,7 +157,7 @@ test('the ids of lost runs are not used again after a rollback or a restore', as
     .insertInto('schedules')
     .values({ runbook: 'restore-test', ...texts, ...numbers })
     .execute()
-  await writeBackup(source, { file, password: 'correct horse' })
+  await writeBackup(source, { file, password: 'correct horse', isComplete: true })
   const snapshot = before.snapshot()
   const lostId = await before.nextRunId()
 

@@ -98,7 +98,11 @@ export async function createOwnDataServices(deps: Deps) {
     },
     notices(): OwnDataNotices {
       const rollback = rollbacks.current()
-      return { rollback: rollback && { to: rollback.to }, hasLostSecrets: missingSecrets().length > 0 }
+      return {
+        rollback: rollback && { to: rollback.to },
+        hasLostSecrets: missingSecrets().length > 0,
+        ...(nightly.isIncomplete() && { needsBackupPassword: true }),
+      }
     },
     /** A backup command that was killed leaves its copy of the database. */
     removeAbandonedFolders: () => removeAbandonedWorkDirectories(dataDir),

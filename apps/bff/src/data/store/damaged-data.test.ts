@@ -50,7 +50,9 @@ test.each(Object.entries(damages))(
     writeFileSync(databasePath(place), damaged)
     await expect(openDatabase(place.dataDir)).rejects.toThrow(/steward\.db is damaged.*steward restore FILE/)
     const file = join(createTestDirectory(), 'new.backup')
-    await expect(writeBackup(place, { file, password })).rejects.toThrow(/is damaged.*no backup was written/)
+    await expect(writeBackup(place, { file, password, isComplete: true })).rejects.toThrow(
+      /is damaged.*no backup was written/,
+    )
     expect(existsSync(file)).toBe(false)
     const bad = earlierBackupOf(place)
     const { beside } = await restoreBackup(place, { file: good, passwords })
@@ -80,7 +82,7 @@ test('a backup names a lost or foreign key, and a restore brings the key back', 
   writeFileSync(keyFile, formatKeyFile(generateEncryptionKey()))
   const place = await createTestData({ dataDir: createTestDirectory(), keyFile }, 'token')
   const file = earlierBackupOf(place)
-  const backUp = () => writeBackup(place, { file: join(createTestDirectory(), 'backup'), password })
+  const backUp = () => writeBackup(place, { file: join(createTestDirectory(), 'backup'), password, isComplete: true })
   writeFileSync(keyFile, formatKeyFile(generateEncryptionKey()))
   await expect(backUp()).rejects.toThrow(`${keyFile} is not the key`)
   rmSync(keyFile)

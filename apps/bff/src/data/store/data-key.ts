@@ -13,7 +13,7 @@ import {
   unusedFileName,
   type DataLocation,
 } from './files.ts'
-import { discardUnreadableSecrets } from './lost-secrets.ts'
+import { discardSecrets } from './lost-secrets.ts'
 import { formatKeyFile, generateEncryptionKey, readKeyFile, createSecretCipher } from './secret-cipher.ts'
 
 /**
@@ -57,6 +57,7 @@ export async function startWithNewKey(place: DataLocation, sqlite: SQLite.Databa
     const copy = unusedFileName(`${databasePath(place)}.old-key`)
     await sqlite.backup(copy)
     await chmod(copy, 0o600)
-    discardUnreadableSecrets(sqlite, createSecretCipher(key))
+    const seal = createSecretCipher(key)
+    discardSecrets(sqlite, seal, undecryptableValues(sqlite, seal))
   })
 }

@@ -99,7 +99,8 @@ test('an interrupted backup leaves a whole file or none, nothing readable, and o
   await createTestData(placeIn(template), 'token')
   mkdirSync(join(template, 'nas'))
   writeFileSync(join(template, 'nas/steward.db'), 'a copy made by hand')
-  const backUp = (root: string) => writeBackup(placeIn(root), { file: join(root, 'nas/steward'), password })
+  const backUp = (root: string) =>
+    writeBackup(placeIn(root), { file: join(root, 'nas/steward'), password, isComplete: true })
   for (const { root, how } of await interrupt(template, backUp)) {
     const file = join(root, 'nas/steward')
     if (how !== 'killed') expect(existsSync(file)).toBe(how === 'finished')
@@ -123,7 +124,7 @@ test.each([
 ])('an interrupted restore leaves the old or the new data, each with %s', async (_key, hasSeparateKey) => {
   const source = await createTestData(placeIn(createTestDirectory()), 'new')
   const file = join(createTestDirectory(), 'backup')
-  await writeBackup(source, { file, password })
+  await writeBackup(source, { file, password, isComplete: true })
   const template = createTestDirectory()
   mkdirSync(join(template, 'secret'))
   writeFileSync(join(template, 'secret/key'), formatKeyFile(generateEncryptionKey()))

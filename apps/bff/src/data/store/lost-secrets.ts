@@ -1,22 +1,14 @@
 import type { LostSecret } from '@steward/contracts'
 import type SQLite from 'better-sqlite3'
-import {
-  deleteEncryptedValue,
-  replaceEncryptedValue,
-  undecryptableValues,
-  type EncryptedValue,
-} from './encrypted-values.ts'
+import { deleteEncryptedValue, replaceEncryptedValue, type EncryptedValue } from './encrypted-values.ts'
 import type { SecretCipher } from './secret-cipher.ts'
 
 export const lostSecretsKey = 'lost-secrets'
 
-/** Removes the secrets that `seal` cannot open, keeps everything around them, and records what has to be entered again. */
-export function discardUnreadableSecrets(sqlite: SQLite.Database, seal: SecretCipher): void {
+/** Removes these secrets, keeps everything around them, and records what has to be entered again. */
+export function discardSecrets(sqlite: SQLite.Database, seal: SecretCipher, values: readonly EncryptedValue[]): void {
   sqlite.transaction(() => {
-    const all = [
-      ...lostSecrets(sqlite),
-      ...undecryptableValues(sqlite, seal).flatMap((value) => discard(sqlite, seal, value)),
-    ]
+    const all = [...lostSecrets(sqlite), ...values.flatMap((value) => discard(sqlite, seal, value))]
     const lost = [...new Map(all.map((secret) => [`${secret.kind}/${secret.id}`, secret])).values()]
     sqlite
       .prepare('insert or replace into settings (key, value) values (?, ?)')

@@ -17,6 +17,7 @@ import { build, version } from '../../version.ts'
 import { AppError } from '../../runtime/app-error.ts'
 import type { RequestAuth } from './auth.ts'
 import type { Handlers } from './register-handlers.ts'
+import { requireAllPrivileges } from './wide-access.ts'
 
 type Deps = {
   requestAuth: RequestAuth
@@ -76,8 +77,8 @@ export function aboutHandlers({
       return releases.save(body, requestAuth.requireAllSettings(request))
     },
     async makeBackup({ body }, { request }) {
-      const actor = requestAuth.requireAllSettings(request)
-      const made = await backups.make(body.password)
+      const actor = await requireAllPrivileges(requestAuth, request)
+      const made = await backups.make({ password: body.password, isComplete: actor.isRoot })
       await writeOrDefer(database, `backup/${made.id}`, () => note('backup-made', actor, `${made.bytes} bytes`))
       return made
     },
@@ -94,8 +95,8 @@ export function installBackupRoute(
     ownData,
   }: Pick<Deps, 'requestAuth' | 'backups' | 'clock'> & { ownData: OwnDataServices },
 ) {
-  app.get<{ Params: { id: string } }>(backupPath(':id'), (request, reply) => {
-    requestAuth.requireAllSettings(request)
+  app.get<{ Params: { id: string } }>(backupPath(':id'), async (request, reply) => {
+    await requireAllPrivileges(requestAuth, request)
     const file = backups.find(request.params.id)
     if (file === null)
       throw new AppError('not-found', 'This backup has already been downloaded. Create another one.', {

@@ -3,6 +3,10 @@ import type { SessionOpener } from './open-session.ts'
 import { AppError } from '../../runtime/app-error.ts'
 import type { RequestAuth } from './auth.ts'
 import type { Handlers } from './register-handlers.ts'
+import type { ClusterRegistry } from '../../pve/clusters/registry.ts'
+import type { SshAccessService } from '../../changes/channel/service.ts'
+import { mayUseSsh } from '../../users/access/actor.ts'
+import { userIn } from './wide-access.ts'
 
 type Names =
   | 'probeAddress'
@@ -20,11 +24,15 @@ type Names =
 export function connectionHandlers({
   service,
   requestAuth,
+  registry,
+  channel,
   isDemo,
   openSession,
 }: {
   service: ConnectionService
   requestAuth: RequestAuth
+  registry: ClusterRegistry
+  channel: Pick<SshAccessService, 'publicKey'>
   isDemo: boolean
   openSession: SessionOpener
 }): Pick<Handlers, Names> {
@@ -33,7 +41,16 @@ export function connectionHandlers({
       requestAuth.requireSettings(request, null)
       return service.probe(body.address, body.joins)
     },
-    createConnection: ({ body }, { request }) => service.create(body, requestAuth.requireSettings(request, null)),
+    async createConnection({ body }, { request }) {
+      const actor = requestAuth.requireSettings(request, null)
+      const first = registry.first()
+      // All clusters share the key, and anybody can be root@pam of a cluster of their own.
+      if (first && !mayUseSsh(userIn(requestAuth, request, first)) && (await channel.publicKey()) !== null)
+        throw new AppError('forbidden', 'Steward has an SSH key, so only root@pam can add a cluster.', {
+          reason: { key: 'root-adds-clusters' },
+        })
+      return service.create(body, actor)
+    },
     listConnections: (_args, { request }) => requestAuth.settled(request).map((cluster) => cluster.connection()),
     updateConnection: ({ params, body }, { request }) =>
       service.update(params.cluster, body, requestAuth.requireSettings(request, params.cluster)),

@@ -3,6 +3,7 @@ import type { SettingsAuditor } from '../../data/store/tables/settings-auditor.t
 import { AppError } from '../../runtime/app-error.ts'
 import type { RequestAuth } from './auth.ts'
 import type { Handlers } from './register-handlers.ts'
+import { requireAllPrivileges } from './wide-access.ts'
 
 type Deps = { requestAuth: RequestAuth; ownData: OwnDataServices; note: SettingsAuditor }
 type Names = 'readOwnData' | 'saveNightlyBackup' | 'runNightlyBackup' | 'dismissDataNotice' | 'replaceKey'
@@ -14,7 +15,9 @@ export const ownDataHandlers = ({ requestAuth, ownData, note }: Deps): Pick<Hand
   },
   async saveNightlyBackup({ body: { password } }, { request }) {
     const actor = requestAuth.requireAllSettings(request)
-    await ownData.nightly.setPassword(password)
+    await ownData.nightly.setPassword(
+      password === null ? null : { password, isComplete: (await requireAllPrivileges(requestAuth, request)).isRoot },
+    )
     await note(password === null ? 'nightly-backup-disabled' : 'nightly-backup-set', actor, '')
     return ownData.read()
   },

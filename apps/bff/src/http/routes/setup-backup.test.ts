@@ -15,7 +15,7 @@ async function backupAfter(change: string): Promise<Buffer> {
   const place = await createTestData({ dataDir: createTestDirectory(), keyFile: null }, 'a@pve!b=c')
   new SQLite(databasePath(place)).exec(change).close()
   const file = join(place.dataDir, 'steward.backup')
-  await writeBackup(place, { file, password })
+  await writeBackup(place, { file, password, isComplete: true })
   return readFileSync(file)
 }
 

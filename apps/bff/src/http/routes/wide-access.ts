@@ -1,9 +1,11 @@
 import type { FastifyRequest } from 'fastify'
+import type { PveApi } from '@steward/pve-client'
 import type { Cluster } from '../../pve/clusters/cluster.ts'
 import type { Requester } from '../../pve/connections/service.ts'
 import { AppError } from '../../runtime/app-error.ts'
 import { seesAllGuests } from '../../users/access/actor.ts'
 import type { RequestAuth } from './auth.ts'
+import { readRoles } from '../../pve/permissions/grants.ts'
 
 // `Sys.Modify` allows changing Steward's settings. These checks are for the settings that reveal more than it does.
 
@@ -26,4 +28,30 @@ export function requireAdminOfAllGuests(requestAuth: RequestAuth, request: Fasti
   const actor = requestAuth.requireAllSettings(request)
   for (const cluster of inUse(requestAuth.settled(request))) requireAllGuests(requestAuth, request, cluster)
   return actor
+}
+
+/** For Steward's backup. `isRoot`: the user is root@pam in every cluster. */
+export async function requireAllPrivileges(
+  requestAuth: RequestAuth,
+  request: FastifyRequest,
+): Promise<Requester & { isRoot: boolean }> {
+  const actor = requestAuth.requireAllSettings(request)
+  const clusters = inUse(requestAuth.settled(request))
+  // Root needs no answer from PVE, and so can also make a backup during an outage.
+  const others = clusters.filter((cluster) => userIn(requestAuth, request, cluster) !== 'root@pam')
+  for (const { record } of others) {
+    const { cluster, user, auth } = requestAuth.ticket(request, record.id)
+    if (!seesAllGuests({ cluster, user }) || !(await hasAllPrivileges(cluster.api(auth))))
+      throw new AppError('forbidden', `This needs all privileges on / of ${record.name}.`, {
+        reason: { key: 'all-privileges-needed', params: { name: record.name } },
+      })
+  }
+  return { ...actor, isRoot: clusters.length > 0 && others.length === 0 }
+}
+
+/** Privileges differ between versions of PVE, and its built-in role has all of them. */
+async function hasAllPrivileges(api: PveApi): Promise<boolean> {
+  const [roles, { data }] = await Promise.all([readRoles(api), api.call('accessPermissions', { path: '/' })])
+  const all = roles.get('Administrator')
+  return all !== undefined && [...all].every((privilege) => data['/']?.[privilege] === 1)
 }

@@ -122,8 +122,8 @@ test('a run of a node is hidden if one of several guests is', () => {
     ['101', {}],
     ['102', {}],
   ])
+  Object.assign(viewer.clusterView.poller, { clusterState: () => ({ guests }) })
   Object.assign(viewer.clusterView, {
-    poller: { clusterState: () => ({ guests }) },
     originOf: (vmid: string) => ({ lastRun: vmid === '102' ? 6 : 0 }),
   })
   const run = (id: number) => ({ record: { id, user: 'lena@pve', actor: { kind: 'user' } }, plan: ofNode }) as never

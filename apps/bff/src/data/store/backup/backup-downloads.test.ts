@@ -18,7 +18,7 @@ beforeAll(async () => {
   loadSecretCipher(from, null)
   await database.insertInto('settings').values({ key: 'mark', value: 'kept over all' }).execute()
   const backups = createBackupDownloads({ dataDir: from, keyFile: null }, database)
-  const { id, bytes } = await backups.make('correct horse')
+  const { id, bytes } = await backups.make({ password: 'correct horse', isComplete: true })
   const file = backups.find(id) ?? ''
   expect(bytes).toBeGreaterThan(1000)
   backup = join(to, 'a.backup')

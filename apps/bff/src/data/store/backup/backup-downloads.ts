@@ -6,22 +6,23 @@ import { sqliteConnectionOf, type Database } from '../database.ts'
 import { fileProblemOf } from '../file-errors.ts'
 import { removeQuietly, type DataLocation } from '../files.ts'
 import { writeBackup } from './write-backup.ts'
+import type { BackupPassword } from './remove-secrets.ts'
 
 /** On-demand backups of Steward's data that are waiting to be downloaded. */
 export type BackupDownloads = {
-  make(password: string): Promise<OwnBackup>
+  make(password: BackupPassword): Promise<OwnBackup>
   /** The path of the backup; the caller removes it after sending. */
   find(id: string): string | null
 }
 
 export function createBackupDownloads(place: DataLocation, database: Database): BackupDownloads {
   const made = new Map<string, string>()
-  async function makeIn(directory: string, password: string): Promise<OwnBackup> {
+  async function makeIn(directory: string, password: BackupPassword): Promise<OwnBackup> {
     const id = randomBytes(12).toString('hex')
     const file = join(directory, `steward-backup-${id}`)
-    const { bytes } = await writeBackup(place, { file, password, live: sqliteConnectionOf(database) })
+    const { bytes } = await writeBackup(place, { file, ...password, live: sqliteConnectionOf(database) })
     made.set(id, file)
-    return { id, bytes }
+    return { id, bytes, isComplete: password.isComplete }
   }
   return {
     async make(password) {

@@ -19,10 +19,10 @@ import { findDatabaseCorruption, hasTable } from '../integrity.ts'
 import { describeKeyProblem, readKeyFile, createSecretCipher } from '../secret-cipher.ts'
 import { decodeBackup, encodeBackup, backupFingerprintOf, type BufferChunks } from './backup-file.ts'
 import { removeAbandonedWorkDirectories, withWorkDirectory } from './work-directory.ts'
+import { removeSecretsFromCopy, type BackupPassword } from './remove-secrets.ts'
 
 export type WrittenBackup = { bytes: number; fingerprint: string }
-export type BackupOptions = {
-  password: string
+export type BackupOptions = BackupPassword & {
   /** The server's database connection, if the server writes the backup itself. */
   live?: SQLite.Database
 }
@@ -41,45 +41,58 @@ export const backupFileName = (atMs: number): string => `steward-${new Date(atMs
 export function writeBackup(place: DataLocation, options: WriteOptions): Promise<WrittenBackup> {
   return withFileErrorsExplained(place.dataDir, async () => {
     await removeAbandonedWorkDirectories(place.dataDir)
-    return withCopy(place, options.live, (sqlite, content) => {
-      const key = checkCopy(place, sqlite)
-      return withFileErrorsExplained(dirname(resolve(options.file)), () => writeVerified(key, content, options))
-    })
+    return withCopy(place, options, (key, content) =>
+      withFileErrorsExplained(dirname(resolve(options.file)), () => writeVerified(key, content, options)),
+    )
   })
 }
 
-type UseCopy = (sqlite: SQLite.Database, content: () => BufferChunks) => Promise<WrittenBackup>
+type UseCopy = (key: Buffer, content: () => BufferChunks) => Promise<WrittenBackup>
 
-/** Copies the database into a work directory, or into memory if the data directory is full or read-only. */
-async function withCopy(place: DataLocation, live: SQLite.Database | undefined, use: UseCopy): Promise<WrittenBackup> {
+/**
+ * Copies the database into a work directory, or into memory if the data directory is full or read-only. The copy is
+ * vacuumed, so that no removed secret stays in a free page.
+ */
+async function withCopy(place: DataLocation, options: BackupOptions, use: UseCopy): Promise<WrittenBackup> {
+  const { live } = options
   const file = databasePath(place)
+  function prepare(sqlite: SQLite.Database): Buffer {
+    const key = checkCopy(place, sqlite)
+    removeSecretsFromCopy(sqlite, createSecretCipher(key), options)
+    return key
+  }
+  function withImage(image: Buffer): Promise<WrittenBackup> {
+    // Header bytes 18 and 19 select WAL mode, which an in-memory database does not support.
+    if (image.length > 20) image.fill(1, 18, 20)
+    return withDatabase(new SQLite(image), (sqlite) => {
+      const key = prepare(sqlite)
+      sqlite.pragma('temp_store = MEMORY')
+      const vacuumed = sqlite.exec('vacuum').serialize()
+      return use(key, () => [vacuumed])
+    })
+  }
   // After a start on a full disk, no second connection can read.
-  if (live && isInExclusiveMode(live)) return withImage(live.serialize(), use)
+  if (live && isInExclusiveMode(live)) return withImage(live.serialize())
   let isCopied = false
   try {
     return await withWorkDirectory(place.dataDir, async (directory) => {
-      const copy = join(directory, 'steward.db')
+      const [copy, vacuumed] = [join(directory, 'steward.db'), join(directory, 'vacuumed.db')]
       await withDatabase(new SQLite(file, { readonly: true }), (source) => source.backup(copy))
-      return withDatabase(new SQLite(copy), (sqlite) => {
-        // Without shared memory, reading needs no further space.
-        sqlite.pragma('locking_mode = EXCLUSIVE')
-        sqlite.pragma('user_version')
-        isCopied = true
-        return use(sqlite, () => createReadStream(copy))
+      const key = await withDatabase(new SQLite(copy), async (sqlite) => {
+        const prepared = prepare(sqlite)
+        sqlite.prepare('vacuum into ?').run(vacuumed)
+        return prepared
       })
+      await removeQuietly(copy)
+      isCopied = true
+      return use(key, () => createReadStream(vacuumed))
     })
   } catch (error) {
     const problem = fileProblemOf(error, place.dataDir)
-    if (problem === 'damaged' && !isCopied) throw damaged(place, errorCode(error))
+    if (problem === 'damaged' && !isCopied && !(error instanceof DataError)) throw damaged(place, errorCode(error))
     if (isCopied || (problem !== 'disk-full' && problem !== 'read-only')) throw error
   }
-  return withImage(await readImage(file), use)
-}
-
-function withImage(image: Buffer, use: UseCopy): Promise<WrittenBackup> {
-  // Header bytes 18 and 19 select WAL mode, which an in-memory database does not support.
-  if (image.length > 20) image.fill(1, 18, 20)
-  return withDatabase(new SQLite(image), (sqlite) => use(sqlite, () => [image]))
+  return withImage(await readImage(file))
 }
 
 async function readImage(file: string): Promise<Buffer> {

@@ -7,9 +7,11 @@ import { finishInterruptedRestore } from '../backup/restore.ts'
 import { removeBackupLeftovers } from '../backup/work-directory.ts'
 import { findKeyProblem } from '../data-key.ts'
 import { sqliteConnectionOf, openDatabase } from '../database.ts'
-import { databasePath, type DataLocation } from '../files.ts'
+import { writePrivateFile, databasePath, type DataLocation } from '../files.ts'
 import { loadSecretCipher } from '../secret-cipher.ts'
 import { connectionStore } from '../tables/connections.ts'
+import { decodeBackup } from '../backup/backup-file.ts'
+import { listEncryptedValues } from '../encrypted-values.ts'
 
 /** A directory that is removed after the test. */
 export function createTestDirectory(): string {
@@ -48,4 +50,19 @@ export function firstTablePageRange(place: DataLocation, table: string): { start
   const size = Number(sqlite.pragma('page_size', { simple: true }))
   sqlite.close()
   return { start: (page - 1) * size, end: page * size }
+}
+
+/** The database in a backup, byte for byte. */
+export async function unpackBackup(file: string, password: string): Promise<string> {
+  const database = join(createTestDirectory(), 'steward.db')
+  await decodeBackup(file, [password], (content) => writePrivateFile(database, content))
+  return database
+}
+
+/** The kinds of secrets that a backup holds. */
+export async function kindsInBackup(file: string, password: string): Promise<string[]> {
+  const sqlite = new SQLite(await unpackBackup(file, password))
+  const kinds = listEncryptedValues(sqlite).map(({ kind }) => kind)
+  sqlite.close()
+  return kinds
 }

@@ -32,6 +32,9 @@ export const ownData = {
   changeNote: 'Existing copies still need the old password',
   download: 'Download',
   downloadWhy: 'A backup of the current state. The password that you enter here is not stored.',
+  onlyRoot:
+    'A backup includes the SSH key and entered passwords only if root@pam chooses its password. It never includes PVE tickets.',
+  incomplete: 'New copies lack the SSH key and entered passwords. To include them, set the password again as root@pam.',
   downloadPassword: 'Password of the backup',
   downloadAction: 'Download backup',
   restore: 'Restore',
@@ -63,7 +66,7 @@ export const ownData = {
   pairAgain: 'Pair again',
   dismiss: 'Dismiss',
   lost: 'Secrets to enter again',
-  lostWhy: 'These were encrypted with the lost key. All other settings and the history are unchanged.',
+  lostWhy: 'These were encrypted with a lost key, or left out of the restored backup. The other settings are kept.',
   'lost-token': 'API token of the cluster',
   'effect-token': 'Until then, the cluster is read only while a user is signed in, and sends no notifications',
   'lost-board': 'API token of the household board',

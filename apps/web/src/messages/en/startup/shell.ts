@@ -68,7 +68,9 @@ export const shell = {
   bannerStalled: 'Steward has stopped reading this cluster, so what you see is out of date. Restart Steward.',
   bannerRollback: 'Steward’s data has gone back to an earlier state',
   bannerRollbackTo: 'Steward’s data has gone back to {{time}}',
-  bannerSecrets: 'Steward has a new key. Tokens and passwords have to be entered again.',
+  bannerSecrets: 'Some of Steward’s tokens and passwords have to be entered again',
+  bannerBackupPassword:
+    'Set the nightly backup’s password again, so that it includes the SSH key and entered passwords',
   bannerDataLink: 'Details',
   bannerSave: 'Steward cannot save its data, so changes are refused. Its own disk is full or not writable.',
   bannerJoined: 'This node has joined {{cluster}}, which is already in Steward. Remove this connection.',

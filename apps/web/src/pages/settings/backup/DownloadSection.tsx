@@ -14,7 +14,9 @@ export function DownloadSection() {
   return (
     <Section label={t('ownData:download')}>
       <div className="grid content-start gap-4">
-        <p className="max-w-[68ch]">{t('ownData:downloadWhy')}</p>
+        <p className="max-w-[68ch]">
+          {t('ownData:downloadWhy')} {t('ownData:onlyRoot')}
+        </p>
         <PasswordForm label={t('ownData:downloadPassword')} action={t('ownData:downloadAction')} onSubmit={download} />
       </div>
     </Section>

@@ -15,12 +15,13 @@ const setPassword = (password: string | null) => show(api.saveNightlyBackup({ bo
 
 export function NightlySection({ nightly }: { nightly: NightlyBackup }) {
   const t = useT()
-  const { isOn, folder, isOnDataDisk, copies, failure } = nightly
+  const { isOn, isComplete, folder, isOnDataDisk, copies, failure } = nightly
   const retry = useSubmit(() => show(api.runNightlyBackup()))
   const disable = useSubmit(() => setPassword(null))
   const form = (
     <>
       <Notice tone="warn">{t('ownData:keepPassword')}</Notice>
+      <p className="max-w-[68ch] text-sm text-ink-2">{t('ownData:onlyRoot')}</p>
       <PasswordForm
         label={t('ownData:nightlyPassword')}
         action={t(isOn ? 'ownData:change' : 'ownData:enable')}
@@ -51,6 +52,7 @@ export function NightlySection({ nightly }: { nightly: NightlyBackup }) {
         <Notice>{t(isOnDataDisk ? 'ownData:sameDisk' : 'ownData:folderHint')}</Notice>
         {isOn ? (
           <>
+            {!isComplete && <Notice tone="warn">{t('ownData:incomplete')}</Notice>}
             <Disclosure summary={t('ownData:change')}>
               <p className="max-w-[68ch] text-sm text-ink-2">{t('ownData:changeNote')}</p>
               {form}
