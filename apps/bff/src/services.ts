@@ -142,6 +142,10 @@ export async function createServices(deps: AppDeps) {
     ...deps,
     note,
     unpairDevices: () => devices.unpairAll(),
+    endSessions: () => {
+      runs.roots.clear()
+      return sessions.endAll()
+    },
     renumberSchedules: () => runs.renumberSchedules(),
     ownContainer: () => findOwnContainer(registry.all()),
     clusterTasks: () => registry.all().map(rollbackEvidence),

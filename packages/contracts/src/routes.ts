@@ -172,6 +172,7 @@ export const routes = {
   pasteBoardToken: { method: 'PUT', path: '/api/boards/:board/access/:cluster' },
   listEmbeds: { method: 'GET', path: '/api/boards/:board/embeds' },
   createEmbed: { method: 'POST', path: '/api/boards/:board/embeds' },
+  confirmEmbed: { method: 'POST', path: '/api/boards/:board/embeds/:embed/confirm' },
   removeEmbed: { method: 'DELETE', path: '/api/boards/:board/embeds/:embed' },
   listBoardDevices: { method: 'GET', path: '/api/board-devices' },
   approveBoardDevice: { method: 'POST', path: '/api/board-devices' },

@@ -196,6 +196,9 @@ export const BoardEmbed = z
     id: z.string(),
     name: z.string(),
     origins: z.array(z.string()).describe('The origins that may show it in a frame.'),
+    isPaused: z
+      .boolean()
+      .describe('After a restore or rollback of Steward’s data, its key is refused until it is confirmed.'),
     createdAt: z.number(),
     lastSeenAt: z.number().nullable(),
   })

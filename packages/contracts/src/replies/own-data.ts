@@ -89,5 +89,8 @@ export const OwnData = z.object({
     ),
   rollback: DataRollback.nullable(),
   lostSecrets: z.array(LostSecret),
+  pausedEmbeds: z
+    .array(z.object({ id: z.string(), board: z.string(), name: z.string() }))
+    .describe('The embeds that wait for confirmation after a restore or rollback.'),
 })
 export type OwnData = z.infer<typeof OwnData>

@@ -164,6 +164,12 @@ export const boards = {
     body: z.object({ name: z.string().trim().min(1).max(60), origins: z.array(origin).min(1).max(10) }),
     response: (r) => r.BoardEmbed.extend({ key: z.string() }),
   },
+  confirmEmbed: {
+    summary: 'Confirm an embed that a restore has paused',
+    access: 'admin',
+    params: boardParams.extend(embedParams.shape),
+    response: emptyResponse,
+  },
   removeEmbed: {
     summary: 'Remove an embed',
     access: 'admin',

@@ -42,6 +42,8 @@ test('after PVE has rolled back its guest, Steward uses new run numbers, and say
   // As after a real rollback, the schedule is due before Steward has noticed anything.
   const dueAt = nowOf(world)
   await world.root.call('decideRun', { params: { cluster, run: String(next?.run) }, body: { what: 'start-now' } })
+  await later(async () => (await world.root.call('readSession')).session === null, 'the session to end')
+  await world.root.signIn(cluster)
   expect((await waitForScheduleResult(world, id, dueAt)).run).toBeGreaterThan(1000)
 
   await later(async () => {

@@ -36,6 +36,7 @@ async function start(dataDir: string, at: number) {
     database,
     note,
     unpairDevices: () => devices.unpairAll(),
+    endSessions: async () => {},
     renumberSchedules: async () => {},
   })
   async function pair(name: string) {
@@ -50,7 +51,17 @@ async function start(dataDir: string, at: number) {
     cpSync(dataDir, copy, { recursive: true })
     return copy
   }
-  return { database, time, devices, rollbacks, pair, visit, snapshot, nextRunId: () => runStore(database).reserveId() }
+  return {
+    database,
+    store,
+    time,
+    devices,
+    rollbacks,
+    pair,
+    visit,
+    snapshot,
+    nextRunId: () => runStore(database).reserveId(),
+  }
 }
 
 const tasksOf = (...tasks: [subject: string, startedAt: number, state?: 'failed'][]): ClusterTasks => ({
@@ -171,4 +182,14 @@ test('the ids of lost runs are not used again after a rollback or a restore', as
   const { run: reserved } = await restored.database.selectFrom('schedules').select('run').executeTakeFirstOrThrow()
   expect(reserved).toBeGreaterThan(lostId)
   expect(await restored.nextRunId()).toBeGreaterThan(reserved)
+})
+
+test('a rollback pauses the embeds that exist, and dismissing its notice confirms none', async () => {
+  const { store, rollbacks } = await start(createTestDirectory(), 1000)
+  const embed = { board: 'b', name: '', origins: [], keyHash: '', lastSeenAt: null }
+  await store.saveEmbed({ ...embed, id: 'old', createdAt: 1 })
+  await rollbacks.noteNewerKey([])
+  await store.saveEmbed({ ...embed, id: 'new', createdAt: 2 })
+  await rollbacks.dismiss()
+  expect((await store.embeds()).map(({ isPaused }) => isPaused)).toEqual([true, false])
 })

@@ -1,7 +1,13 @@
 import type { DataRollback, TaskRow } from '@steward/contracts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import type { Log } from '../../runtime/log.ts'
-import { lastStoredAt, rollbackSettingKey, seenTasksSettingKey, skipRunIds } from '../store/backup/rollback-record.ts'
+import {
+  lastStoredAt,
+  pauseEmbeds,
+  rollbackSettingKey,
+  seenTasksSettingKey,
+  skipRunIds,
+} from '../store/backup/rollback-record.ts'
 import { sqliteConnectionOf, type Database } from '../store/database.ts'
 import { jsonSetting } from '../store/tables/settings.ts'
 import type { SettingsAuditor } from '../store/tables/settings-auditor.ts'
@@ -35,6 +41,7 @@ type Deps = {
   note: SettingsAuditor
   /** Unpairs all board devices and returns their names. */
   unpairDevices: () => Promise<string[]>
+  endSessions: () => Promise<void>
   renumberSchedules: () => Promise<void>
 }
 
@@ -57,6 +64,7 @@ export async function createRollbackDetector({
   database,
   note,
   unpairDevices,
+  endSessions,
   renumberSchedules,
 }: Deps): Promise<RollbackDetector> {
   const stored = jsonSetting<DataRollback>(database, rollbackSettingKey)
@@ -68,6 +76,8 @@ export async function createRollbackDetector({
 
   async function record(rollback: DataRollback) {
     last = rollback
+    await endSessions()
+    pauseEmbeds(sqliteConnectionOf(database))
     skipRunIds(sqliteConnectionOf(database))
     await renumberSchedules()
     await stored.save(rollback)

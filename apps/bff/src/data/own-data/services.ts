@@ -30,6 +30,7 @@ type Deps = {
   seal: SecretCipher
   note: SettingsAuditor
   unpairDevices: () => Promise<string[]>
+  endSessions: () => Promise<void>
   renumberSchedules: () => Promise<void>
   ownContainer: () => number | null
   /** The tasks of each cluster. `isComplete`: all that would show a rollback has been read. */
@@ -83,7 +84,8 @@ export async function createOwnDataServices(deps: Deps) {
       const downloadName = backupFileName(clock.now())
       const [newest] = status.copies
       const rollback = rollbacks.current()
-      const devices = rollback ? await householdBoardStore(database, deps.seal).devices() : []
+      const boards = householdBoardStore(database, deps.seal)
+      const devices = rollback ? await boards.devices() : []
       const paired = devices.flatMap(({ board, name }) => (board === null ? [] : [name]))
       return {
         nightly: status,
@@ -94,6 +96,9 @@ export async function createOwnDataServices(deps: Deps) {
         },
         rollback: rollback && withoutPairedDevices(rollback, paired),
         lostSecrets: missingSecrets(),
+        pausedEmbeds: (await boards.embeds()).flatMap(({ id, board, name, isPaused }) =>
+          isPaused ? { id, board, name } : [],
+        ),
       }
     },
     notices(): OwnDataNotices {

@@ -24,6 +24,7 @@ type Names =
   | 'readEmbed'
   | 'listEmbeds'
   | 'createEmbed'
+  | 'confirmEmbed'
   | 'removeEmbed'
   | 'listBoardDevices'
   | 'approveBoardDevice'
@@ -98,6 +99,10 @@ export function boardHandlers({ requestAuth, registry, cookies, boards, embeds }
       return embeds.list(params.board)
     },
     createEmbed: ({ params, body }, { request }) => embeds.create({ board: params.board, ...body }, admin(request)),
+    async confirmEmbed({ params }, { request }) {
+      await embeds.confirm(params.embed, admin(request))
+      return { ok: true }
+    },
     async removeEmbed({ params }, { request }) {
       await embeds.remove(params.embed, admin(request))
       return { ok: true }

@@ -1,6 +1,7 @@
 import { once } from 'node:events'
 import { get, type IncomingMessage } from 'node:http'
-import { openApiPath } from '@steward/contracts'
+import { join } from 'node:path'
+import { boardKeyHeader, openApiPath } from '@steward/contracts'
 import type { OpenApiDocument } from '@steward/contracts/openapi'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { WebSocket } from 'ws'
@@ -8,6 +9,8 @@ import { cluster, openWorld, params, pressKey, type RunWorld } from '../../chang
 import { requestEveryOperation } from '../every-operation.ts'
 import { callAsRoot, eventually, guestsOf, passTime, type TestBrowser } from '../steward.ts'
 import { untrackedAgent } from '../io.ts'
+import { writeBackup } from '../../data/store/backup/write-backup.ts'
+import { restoreBackup } from '../../data/store/backup/restore.ts'
 
 let world: RunWorld
 let document: OpenApiDocument
@@ -73,7 +76,10 @@ async function openEverything(browser: TestBrowser) {
   return () => [...open]
 }
 
-async function expectRefusedEverywhere(headers: Record<string, string>, access = ['session', 'token', 'admin']) {
+async function expectRefusedEverywhere(headers: { cookie: string }) {
+  // First, because a live stream that is not refused never ends.
+  expect(await modeOf(world.steward.browser(headers.cookie))).toBeUndefined()
+  const access = ['session', 'token', 'admin']
   const { 401: refused, ...others } = await requestEveryOperation(world.steward, document, { access, headers })
   expect(others).toEqual({})
   expect(refused).toContain('listGuests')
@@ -166,4 +172,31 @@ test('a session from before a restart ends if its account has changed meanwhile'
   await passTime(world, 1)
   for (const { browser } of [disabled, reset]) await expectRefusedEverywhere({ cookie: browser.cookie() })
   expect(await modeOf(world.steward.browser(unchanged.browser.cookie()))).toBe('known')
+})
+
+test('a restore ends all sessions, and pauses embed keys until they are confirmed', async () => {
+  await world.root.signIn(cluster)
+  const board = 'board0000000000001'
+  await world.root.call('saveBoard', {
+    params: { board },
+    body: { name: 'Home', locale: 'en', notices: [], version: 0, tiles: [] },
+  })
+  const { id, key } = await world.root.call('createEmbed', {
+    params: { board },
+    body: { name: 'Wall', origins: ['http://127.0.0.1:9'] },
+  })
+  const statusOfEmbed = async () =>
+    (await world.steward.app.inject({ url: `/api/embeds/${id}`, headers: { [boardKeyHeader]: key } })).statusCode
+  const cookie = world.root.cookie()
+  const place = { dataDir: world.steward.dataDir, keyFile: null }
+  const file = join(place.dataDir, 'backup')
+  await writeBackup(place, { file, password, isComplete: true })
+  await world.restart(undefined, () => restoreBackup(place, { file, passwords: async () => [password] }))
+
+  await expectRefusedEverywhere({ cookie })
+  expect(await statusOfEmbed()).toBe(401)
+  await world.root.signIn(cluster)
+  expect((await world.root.call('readOwnData')).pausedEmbeds).toEqual([{ id, board, name: 'Wall' }])
+  await world.root.call('confirmEmbed', { params: { board, embed: id } })
+  expect(await statusOfEmbed()).toBe(200)
 })

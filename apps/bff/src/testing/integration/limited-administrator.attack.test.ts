@@ -1,11 +1,11 @@
-import { mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { backupPath } from '@steward/contracts'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { cluster, openWorld, params, type RunWorld } from '../../changes/runs/testing/world.ts'
 import { kindsInBackup } from '../../data/store/testing/data.ts'
-import { callAsRoot, eventually, type TestBrowser } from '../steward.ts'
+import { callAsRoot, type TestBrowser } from '../steward.ts'
 
 const password = 'correct horse'
 let world: RunWorld

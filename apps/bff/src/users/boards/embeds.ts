@@ -14,6 +14,8 @@ export type BoardEmbedService = {
     requested: { board: string; name: string; origins: string[] },
     actor: Requester,
   ): Promise<BoardEmbed & { key: string }>
+  /** Lets a paused key work again. */
+  confirm(id: string, actor: Requester): Promise<void>
   remove(id: string, actor: Requester): Promise<void>
   /** The board that this key shows; throws for any other. */
   boardOf(id: string, key: string | undefined): Promise<string>
@@ -25,18 +27,24 @@ const maxEmbeds = 30
 const seenEverySec = 600
 
 const hash = (key: string) => createHash('sha256').update(key).digest('hex')
-const shown = ({ id, name, origins, createdAt, lastSeenAt }: StoredEmbed): BoardEmbed => ({
+const shown = ({ id, name, origins, createdAt, lastSeenAt, isPaused }: StoredEmbed): BoardEmbed => ({
   id,
   name,
   origins,
   createdAt,
   lastSeenAt,
+  isPaused,
 })
 
 type Deps = { clock: Clock; note: SettingsAuditor; store: HouseholdBoardStore }
 
 export function createBoardEmbedService({ clock, note, store }: Deps): BoardEmbedService {
   const find = async (id: string) => (await store.embeds()).find((embed) => embed.id === id) ?? null
+  async function get(id: string): Promise<StoredEmbed> {
+    const embed = await find(id)
+    if (!embed) throw new AppError('not-found', 'This no longer exists.')
+    return embed
+  }
   return {
     list: async (board) => (await store.embeds()).filter((embed) => embed.board === board).map(shown),
     async create({ board, name, origins }, actor) {
@@ -48,14 +56,27 @@ export function createBoardEmbedService({ clock, note, store }: Deps): BoardEmbe
         })
       const key = randomBytes(24).toString('base64url')
       const id = randomBytes(12).toString('hex')
-      const embed = { id, board, name, origins, keyHash: hash(key), createdAt: unixSeconds(clock), lastSeenAt: null }
+      const embed = {
+        id,
+        board,
+        name,
+        origins,
+        keyHash: hash(key),
+        createdAt: unixSeconds(clock),
+        lastSeenAt: null,
+        isPaused: false,
+      }
       await store.saveEmbed(embed)
       await note('board-embed-created', actor, `${name}: ${origins.join(', ')}`)
       return { ...shown(embed), key }
     },
+    async confirm(id, actor) {
+      const embed = await get(id)
+      await store.confirmEmbed(id)
+      await note('board-embed-confirmed', actor, embed.name)
+    },
     async remove(id, actor) {
-      const embed = await find(id)
-      if (!embed) throw new AppError('not-found', 'This no longer exists.')
+      const embed = await get(id)
       await store.removeEmbed(id)
       await note('board-embed-removed', actor, embed.name)
     },
@@ -63,6 +84,8 @@ export function createBoardEmbedService({ clock, note, store }: Deps): BoardEmbe
       const embed = await find(id)
       if (!embed || !timingSafeEqual(Buffer.from(hash(key)), Buffer.from(embed.keyHash)))
         throw new AppError('signed-out', 'This address no longer shows a board.')
+      if (embed.isPaused)
+        throw new AppError('signed-out', 'Steward’s data was restored. An administrator has to confirm this address.')
       const now = unixSeconds(clock)
       if (Math.abs(now - (embed.lastSeenAt ?? 0)) > seenEverySec) await store.saveEmbed({ ...embed, lastSeenAt: now })
       return embed.board

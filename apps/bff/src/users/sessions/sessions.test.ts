@@ -39,6 +39,7 @@ test.each<[string, (setup: Setup) => Promise<unknown>, number[]]>([
     ({ sessions }) => Promise.all(sessions.ofUser('lab', 'ann').map((session) => sessions.end(session))),
     [0, 1],
   ],
+  ['signing everybody out', ({ sessions }) => sessions.endAll(), [0, 1, 2, 3]],
   ['signing in again', ({ sessions, session }) => sessions.open(null, session, place), [0]],
   ['removing the cluster', ({ sessions }) => sessions.forgetCluster('lab', 'ending'), [0, 1, 2]],
 ])('%s ends only the affected sessions, and a restart does not bring them back', async (_, end, ended) => {
@@ -79,4 +80,13 @@ test('a kept ticket serves only its run, expires, and is removed by signing out 
   expect((await restart()).kept(1)).toBe('signed-out')
   await Promise.all(sessions.ofUser('lab', 'ann').map((session) => sessions.end(session)))
   expect((await restart()).kept(1)).toBe('ended')
+})
+
+test('after everybody was signed out, a scheduled change waits for its user', async () => {
+  const { sessions, restart, open } = await setUp()
+  await sessions.keepFor(1, [ann], sessionLimits.absoluteMs)
+  await sessions.endAll()
+  expect([sessions.kept(1), (await restart()).kept(1)]).toEqual(['signed-out', 'signed-out'])
+  await open('ann')
+  expect(sessions.kept(1)).toBe('signed-in')
 })

@@ -38,6 +38,8 @@ export type Sessions = {
   /** Whether the session was ended because its user opened too many. */
   wasReplaced(id: string | undefined): boolean
   end(session: LiveSession): Promise<void>
+  /** Signs everybody out. Scheduled changes lose their tickets, and wait for the next sign-in. */
+  endAll(): Promise<void>
   ofUser(cluster: string, user: string): readonly LiveSession[]
   /** The other sessions of the same user. */
   others(session: LiveSession): readonly LiveSession[]
@@ -142,6 +144,11 @@ export async function createSessions(deps: {
       return session
     },
     end: (session) => drop([session]),
+    async endAll() {
+      for (const { holders } of sessions.values()) for (const holder of holders.values()) holder.auth = null
+      await drop(api.all().filter(({ run }) => run === null))
+      for (const session of api.all()) await api.save(session)
+    },
     ofUser,
     others(session) {
       const own = new Set([...session.holders.values()].map((holder) => `${holder.cluster}/${holder.user}`))

@@ -29,7 +29,7 @@ export type RunWorld = {
   /**
    * Restarts Steward with the same data, without any signed-in user. Jumps of its clock are undone unless one is given.
    */
-  restart(clock?: TestClock): Promise<void>
+  restart(clock?: TestClock, whileStopped?: () => Promise<unknown>): Promise<void>
   end(): Promise<void>
 }
 
@@ -82,8 +82,9 @@ async function connectTo(simulator: Simulator): Promise<RunWorld> {
       const { id } = await world.start(runbook, input, more)
       return world.settled(id)
     },
-    async restart(clock = testClock()) {
+    async restart(clock = testClock(), whileStopped) {
       await world.steward.end(true)
+      await whileStopped?.()
       world.steward = await startSteward(env, world.steward.dataDir, played, clock)
       world.root = world.steward.browser()
     },

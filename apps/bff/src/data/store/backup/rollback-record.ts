@@ -7,6 +7,17 @@ export const rollbackSettingKey = 'data-rollback'
 /** The key of the per-cluster setting that holds the start time of the newest PVE task seen so far. */
 export const seenTasksSettingKey = (cluster: string): string => `seen-tasks/${cluster}`
 
+/** A setting rather than a column, because restored data may be from any earlier release. */
+export const pausedEmbedPrefix = 'paused-embed/'
+
+/** An embed may have been removed in the lost data, so its key waits for an administrator's confirmation. */
+export function pauseEmbeds(sqlite: SQLite.Database): void {
+  if (!hasTable(sqlite, 'board_embeds')) return
+  sqlite
+    .prepare("insert or replace into settings (key, value) select ? || id, 'true' from board_embeds")
+    .run(pausedEmbedPrefix)
+}
+
 /** The time of the newest record in the data; null if there is none. */
 export function lastStoredAt(sqlite: SQLite.Database): number | null {
   const query =
@@ -44,6 +55,10 @@ export function markRestored(sqlite: SQLite.Database, cause: 'restore' | 'downgr
     devices.push(...names.pluck().all())
     sqlite.exec('delete from board_devices')
   }
+  // Any session may have been ended since. Scheduled changes wait for their user's next sign-in.
+  sqlite.exec('delete from sessions')
+  if (hasTable(sqlite, 'kept_sign_ins')) sqlite.exec('update kept_sign_ins set sealed = null')
+  pauseEmbeds(sqlite)
   skipRunIds(sqlite)
   reserveNewRunIds(sqlite)
   const rollback: DataRollback = { cause, at, to: lastStoredAt(sqlite), devices }

@@ -3,6 +3,8 @@ import { sql } from 'kysely'
 import { z } from 'zod'
 import type { Database } from '../database.ts'
 import type { SecretCipher } from '../secret-cipher.ts'
+import { pausedEmbedPrefix } from '../backup/rollback-record.ts'
+import { saveSettingText } from './settings.ts'
 
 export type StoredDevice = {
   id: string
@@ -42,7 +44,8 @@ export type HouseholdBoardStore = {
   saveAccess(access: StoredBoardToken): Promise<void>
   removeAccess(cluster: string): Promise<void>
   embeds(): Promise<StoredEmbed[]>
-  saveEmbed(embed: StoredEmbed): Promise<void>
+  saveEmbed(embed: Omit<StoredEmbed, 'isPaused'>): Promise<void>
+  confirmEmbed(id: string): Promise<void>
   removeEmbed(id: string): Promise<void>
   devices(): Promise<StoredDevice[]>
   saveDevice(device: StoredDevice): Promise<void>
@@ -94,11 +97,17 @@ export const householdBoardStore = (database: Database, seal: SecretCipher): Hou
     })
   },
   async embeds() {
-    const rows = await database.selectFrom('board_embeds').selectAll().orderBy('created_at').execute()
+    const rows = await database
+      .selectFrom('board_embeds')
+      .selectAll()
+      .select(sql<number>`${pausedEmbedPrefix} || id in (select key from settings)`.as('paused'))
+      .orderBy('created_at')
+      .execute()
     return rows.map((row) => ({
       id: row.id,
       board: row.board,
       name: row.name,
+      isPaused: row.paused === 1,
       origins: Origins.parse(JSON.parse(row.origins)),
       keyHash: row.key_hash,
       createdAt: row.created_at,
@@ -120,6 +129,7 @@ export const householdBoardStore = (database: Database, seal: SecretCipher): Hou
       .onConflict((conflict) => conflict.column('id').doUpdateSet(values))
       .execute()
   },
+  confirmEmbed: (id) => saveSettingText(database, `${pausedEmbedPrefix}${id}`, null),
   async removeEmbed(id) {
     await database.deleteFrom('board_embeds').where('id', '=', id).execute()
   },

@@ -99,6 +99,7 @@ export const boards = {
   embedWorks: 'Works',
   embedBroken: 'Does not work',
   embedUnknown: 'Cannot tell',
+  embedPaused: 'Paused after a restore: confirm or remove it',
   embedNever: 'not shown yet',
   embedRemove: 'Remove {{name}}',
   token: 'API token from the shell',

@@ -152,6 +152,7 @@ export const settings = {
   'action-web-page-approved': 'Checks of a web page approved',
   'action-board-token-pasted': 'API token for a household board entered',
   'action-board-embed-created': 'address of a household board created',
+  'action-board-embed-confirmed': 'address of a household board confirmed',
   'action-board-embed-removed': 'address of a household board removed',
   'action-board-saved': 'household board saved',
   'action-board-removed': 'household board removed',

@@ -96,6 +96,7 @@ export const boards = translationOf<typeof en>()({
   embedWorks: '正常',
   embedBroken: '无法使用',
   embedUnknown: '状态未知',
+  embedPaused: '还原后已暂停：请确认或移除',
   embedNever: '尚未显示',
   embedRemove: '移除 {{name}}',
   token: '来自 Shell 的 API 令牌',

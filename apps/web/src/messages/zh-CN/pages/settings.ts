@@ -150,6 +150,7 @@ export const settings = translationOf<typeof english>()({
   'action-web-page-approved': '已批准检查网页',
   'action-board-token-pasted': '已为家庭看板填写 API 令牌',
   'action-board-embed-created': '已创建家庭看板的地址',
+  'action-board-embed-confirmed': '已确认家庭看板的地址',
   'action-board-embed-removed': '已移除家庭看板的地址',
   'action-board-saved': '已保存家庭看板',
   'action-board-removed': '已移除家庭看板',

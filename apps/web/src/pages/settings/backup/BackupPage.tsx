@@ -4,7 +4,7 @@ import { ErrorNotice } from '../../../cluster/index.ts'
 import { useT } from '../../../messages/index.ts'
 import { Loading, PageHead } from '../../../ui/index.ts'
 import { SettingsCrumbs } from '../SettingsCrumbs.tsx'
-import { LostSecretsSection, RollbackSection } from './DataNotices.tsx'
+import { LostSecretsSection, PausedEmbedsSection, RollbackSection } from './DataNotices.tsx'
 import { DownloadSection } from './DownloadSection.tsx'
 import { NightlySection } from './NightlySection.tsx'
 import { ShareGuide } from './ShareGuide.tsx'
@@ -21,6 +21,7 @@ export function BackupPage() {
       {data ? (
         <>
           {data.rollback && <RollbackSection rollback={data.rollback} />}
+          {data.pausedEmbeds.length > 0 && <PausedEmbedsSection embeds={data.pausedEmbeds} />}
           {data.lostSecrets.length > 0 && <LostSecretsSection secrets={data.lostSecrets} />}
           <NightlySection nightly={data.nightly} />
           <ShareGuide />

@@ -1,4 +1,4 @@
-import type { DataRollback, LostSecret } from '@steward/contracts'
+import type { DataRollback, LostSecret, OwnData } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
 import { api, invalidate, useSubmit } from '../../../api/index.ts'
 import { FormError } from '../../../cluster/index.ts'
@@ -30,6 +30,35 @@ export function RollbackSection({ rollback: { cause, at, to, devices } }: { roll
           </StatusList>
         )}
         <Dismiss notice="rollback" />
+      </div>
+    </Section>
+  )
+}
+
+export function PausedEmbedsSection({ embeds }: { embeds: OwnData['pausedEmbeds'] }) {
+  const t = useT()
+  const decide = useSubmit(async (decision: Promise<unknown>) => {
+    await decision
+    await invalidate('readOwnData', 'listEmbeds')
+  })
+  return (
+    <Section label={t('ownData:embeds')} heavy>
+      <div className="grid max-w-[68ch] content-start gap-4">
+        <p>{t('ownData:embedsWhy')}</p>
+        {embeds.map(({ id: embed, board, name }) => (
+          <div key={embed} role="group" aria-label={name} className="flex flex-wrap items-center gap-2">
+            <Link className="link mr-auto" {...paths.board(board)}>
+              <UntrustedText text={name} max={60} />
+            </Link>
+            <Button onClick={() => decide.run(api.confirmEmbed({ params: { board, embed } }))}>
+              {t('ownData:embedConfirm')}
+            </Button>
+            <Button onClick={() => decide.run(api.removeEmbed({ params: { board, embed } }))}>
+              {t('ownData:embedRemove')}
+            </Button>
+          </div>
+        ))}
+        <FormError error={decide.error} />
       </div>
     </Section>
   )

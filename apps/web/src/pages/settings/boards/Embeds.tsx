@@ -1,6 +1,7 @@
 import { type Board, boardKeyHeader, type BoardEmbed, boardSummaryPath } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { type FormEvent, useState } from 'react'
+import { Link } from '@tanstack/react-router'
 import { api, absoluteUrlOf, invalidate, apiQuery, usePublicUrl, useSubmit } from '../../../api/index.ts'
 import { FormError } from '../../../cluster/index.ts'
 import { formatDateTime } from '../../../format/index.ts'
@@ -17,6 +18,7 @@ import {
   StatusLabel,
   TextField,
 } from '../../../ui/index.ts'
+import { paths } from '../../../routes/index.ts'
 
 type Made = BoardEmbed & { key: string }
 
@@ -54,6 +56,11 @@ export function Embeds({ board: { id } }: { board: Board }) {
                   {embed.origins.join(' ')} ·{' '}
                   {embed.lastSeenAt === null ? t('boards:embedNever') : formatDateTime(embed.lastSeenAt, locale)}
                 </p>
+                {embed.isPaused && (
+                  <Link className="link text-sm" {...paths.ownBackup()}>
+                    {t('boards:embedPaused')}
+                  </Link>
+                )}
                 {made?.id === embed.id && <Addresses embed={made} />}
               </Entry>
             ))}
