@@ -5,6 +5,7 @@ import { belongsToCurrentObject } from '../clusters/guest-identities.ts'
 import { timeSeriesFromBlocks } from '../../data/store/tables/history-blocks.ts'
 import type { HistoryDeps } from './read-history.ts'
 import { storageHistoryId } from './track-objects.ts'
+import { withoutPastPackages } from '../permissions/visibility.ts'
 
 const maxChanges = 200
 const maxStorages = 5
@@ -35,7 +36,9 @@ export async function listEvents(
     since,
     changes: changes.slice(0, maxChanges),
     more: Math.max(0, changes.length - maxChanges),
-    problems: clusterView.view.access.seesAll ? (await store.problems(cluster, since)).filter(isNews) : null,
+    problems: clusterView.view.access.seesAll
+      ? withoutPastPackages(clusterView.view.access, await store.problems(cluster, since)).filter(isNews)
+      : null,
     storages: await growthOf({ store, cluster, sees, since, now }),
   }
 }

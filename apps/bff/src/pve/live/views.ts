@@ -73,7 +73,8 @@ export function createFilteredCollections(
     const storages = withoutHeld('storage', filter('storages', source.storages), source.held)
     const nodes = filter('nodes', source.nodes)
     const tasks = filter('tasks', source.tasks)
-    if (access.seesAll && !source.held?.size) return { guests, storages, nodes, tasks, findings: source.findings }
+    if (access.seesAll && !source.held?.size)
+      return { guests, storages, nodes, tasks, findings: filter('findings', source.findings) }
     const names = createRedactor(source, { guests, storages }, source.nodes.keys())
     return {
       guests: new Map(

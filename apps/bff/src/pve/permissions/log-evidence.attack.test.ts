@@ -1,7 +1,7 @@
 import { explain } from '@steward/causes'
 import type { FindingRow, LogSource } from '@steward/contracts'
 import { expect, test } from 'vitest'
-import { accessFilterOf } from './visibility.ts'
+import { fullAccess, withoutPastPackages, accessFilterOf } from './visibility.ts'
 
 const task = (user: string): LogSource => ({
   kind: 'task',
@@ -30,4 +30,11 @@ test.each([
   const seen = accessFilterOf('lena@pve', permissions, new Set()).row.findings(row)
   expect(seen?.explanation?.cause?.id).toBe('bridge-missing')
   expect(JSON.stringify(seen).includes('secret0')).toBe(isShown)
+})
+
+test('past problems name packages only to users from whom nothing is hidden', () => {
+  const problems = [{ params: { packages: 'openssl' } }]
+  const access = accessFilterOf('lena@pve', { '/': auditor }, new Set())
+  expect(withoutPastPackages(access, problems)).toMatchObject([{ params: { packages: '…' } }])
+  expect(withoutPastPackages(fullAccess, problems)).toEqual(problems)
 })

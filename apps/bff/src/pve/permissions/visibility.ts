@@ -211,11 +211,13 @@ const namesGuests = new Set(['node-offline', 'quorum-lost', 'quorum-split', 'ha-
 const withoutGuestNames = (row: FindingRow): FindingRow =>
   namesGuests.has(row.rule) ? { ...row, params: { ...row.params, names: '…', movable: '…' } } : row
 
+const hiddenPackages = { packages: '…', log: '…' }
+
 function withoutPackages(permissions: PermissionMap, row: FindingRow): FindingRow {
   if (row.subject.kind !== 'guest' || !('packages' in row.params)) return row
   if (packagePrivileges.some((privilege) => hasPrivilegeAt(permissions, `/vms/${row.subject.id}`, privilege)))
     return row
-  return { ...row, params: { ...row.params, packages: '…', log: '…' }, evidence: [] }
+  return { ...row, params: { ...row.params, ...hiddenPackages }, evidence: [] }
 }
 
 function seesStorage(permissions: PermissionMap, denied: ReadonlySet<string>, row: StorageRow): boolean {
@@ -271,3 +273,14 @@ function seesSubject(
 }
 
 const ownsTask = (user: string, task: TaskRow) => task.user === user
+
+/** Past problems keep their parameters, but no longer say whose permissions apply. */
+export const withoutPastPackages = <Problem extends Pick<FindingRow, 'params'>>(
+  access: AccessFilter,
+  problems: Problem[],
+): Problem[] =>
+  problems.map((problem) =>
+    access === fullAccess || !('packages' in problem.params)
+      ? problem
+      : { ...problem, params: { ...problem.params, ...hiddenPackages } },
+  )
