@@ -12,6 +12,8 @@ import { startPeriodicJobs, type PeriodicJob } from './runtime/periodic-jobs.ts'
 import { createServer } from './server.ts'
 import { createServices, type AppDeps, type Services } from './services.ts'
 import { type SetupGate, type ReadOnlyAccessCode } from './users/sessions/setup-gate.ts'
+import { loadTextKey } from './data/store/sealed-json.ts'
+import { sealStoredTexts } from './data/store/migrations/seal-stored-texts.ts'
 
 export type Steward = {
   app: FastifyInstance
@@ -26,6 +28,8 @@ export type Steward = {
 }
 
 export async function buildApp(deps: AppDeps): Promise<Steward> {
+  loadTextKey(deps.database, deps.seal)
+  sealStoredTexts(deps.database)
   const services = await createServices(deps)
   const { registry, runs, notifications, signIn, access } = services
   const app = createServer(deps)

@@ -30,6 +30,7 @@ import { sshAccessStore } from './data/store/tables/ssh-access.ts'
 import { createTestData, createTestDirectory } from './data/store/testing/data.ts'
 import { buildKeyRecoveryServer } from './key-recovery.ts'
 import { createNightlyBackups } from './data/own-data/nightly-backup.ts'
+import { loadTextKey, toSealedJson } from './data/store/sealed-json.ts'
 
 const log = createLog('silent')
 
@@ -63,6 +64,8 @@ async function dataWithSecrets(env: Record<string, string> = {}) {
   await pushKeyStore(database, seal).save({ publicKey: 'public', privateKey: 'secret' })
   await secretStore(database, seal).keep(owner, 'secret', 0)
   await actorTokenStore(database, seal).save({ ...owner, token: 'secret' })
+  loadTextKey(database, seal)
+  toSealedJson(database, { yaml: 'secret' })
   const ticket = { kind: 'ticket' as const, ticket: 'secret', csrf: 'secret' }
   await runSignInStore(database, seal).save({ run: 1, until: 0, holders: [{ ...owner, ticket, ticketAt: 0 }] })
   await (

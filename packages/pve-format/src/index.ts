@@ -122,6 +122,7 @@ export { averageRrdPoints, rrdStepSec } from './rrd.ts'
 export { isStartSetting } from './guest/start-settings.ts'
 export { enrollsCertificates, enrollsCertificatesSince, lacksSecureBootCertificates } from './guest/secure-boot.ts'
 export { canonicalNetwork, parseAddressRange, rangeContains } from './address-ranges.ts'
+export { hasMaskedCloudInit, maskGuestSecrets, stringifyGuestSecrets } from './guest-secrets.ts'
 export { maskPasswords } from './node/mask-passwords.ts'
 export { parseNodeReport, reportOutput, type NodeReport } from './node/report.ts'
 export {

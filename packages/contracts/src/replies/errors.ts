@@ -80,6 +80,7 @@ export const RefusalKey = z
     'schedule-too-far',
     'schedule-window',
     'second-factor-needed',
+    'secret-masked',
     'sessions-full',
     'token-invalid',
     'token-no-root',

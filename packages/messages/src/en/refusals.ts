@@ -76,6 +76,7 @@ export const refusals = {
   'schedule-too-far': 'The start must be within the next seven days',
   'schedule-window': 'The latest start must be in the future, and up to 24 hours after the start',
   'second-factor-needed': 'This account uses two-factor authentication. Enter the current code too.',
+  'secret-masked': 'A text of this change is masked or no longer stored. Enter it again.',
   'sessions-full': 'Too many users are signed in. Retry later.',
   'token-invalid': 'PVE does not accept this API token. Format: user@realm!name=secret',
   'token-no-root': 'A request with an API token cannot sign in as root@pam',

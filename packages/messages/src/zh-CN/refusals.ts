@@ -71,6 +71,7 @@ export const refusals = {
   'schedule-too-far': '开始时间必须在未来七天之内',
   'schedule-window': '最晚开始时间必须晚于当前时间，且在开始时间之后的 24 小时以内',
   'second-factor-needed': '该账户启用了两步验证，请同时输入当前验证码。',
+  'secret-masked': '此操作中的文本已被隐藏或不再保存，请重新输入。',
   'sessions-full': '同时登录的用户过多，请稍后重试。',
   'token-invalid': 'PVE 不接受该 API 令牌。格式：user@realm!name=secret',
   'token-no-root': '使用 API 令牌的请求不能以 root@pam 登录',

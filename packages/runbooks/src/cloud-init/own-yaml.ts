@@ -54,21 +54,18 @@ export async function checkOwnYaml(text: string, part: 'vendor' | 'user'): Promi
     return isSeq(commands) && commands.items.some(isMap)
   })
   if (unquoted !== undefined) return { problem: say('snippet.needs-quotes', { key: unquoted }) }
-  return { document, warnings: warningsAbout(keys, text, part) }
+  return { document, warnings: warningsAbout(keys, part) }
 }
 
 const syntaxProblem = (message: string): TranslatableMessage =>
   say('snippet.syntax', { words: message.replace(/:?\n.*/s, '') })
 
-function warningsAbout(keys: readonly string[], text: string, part: 'vendor' | 'user'): TranslatableMessage[] {
+function warningsAbout(keys: readonly string[], part: 'vendor' | 'user'): TranslatableMessage[] {
   const unknown = keys.filter((key) => ![listKeys, mapKeys, otherKeys].some((known) => known.has(key)))
   const overridden = part === 'vendor' ? keys.filter((key) => pveKeys.has(key)) : []
   return [
     ...(unknown.length > 0 ? [say('snippet.unknown-keys', { keys: unknown.join(', ') })] : []),
     ...(overridden.length > 0 ? [say('snippet.overridden', { keys: overridden.join(', ') })] : []),
     ...(part === 'user' && !keys.some((key) => loginKeys.has(key)) ? [say('snippet.no-login')] : []),
-    ...(/(?:passwd|password|token)["']?:/.test(text.replaceAll(/(?:ch|lock_)passwd/g, ''))
-      ? [say('snippet.secret')]
-      : []),
   ]
 }

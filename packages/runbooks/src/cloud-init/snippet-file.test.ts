@@ -62,3 +62,8 @@ test.each([
 ] as const)('%j as %s data gets the warnings %j', async (yaml, yamlAs, keys) => {
   expect((await build({ yaml, yamlAs })).warnings.map(({ key }) => key)).toEqual(keys)
 })
+
+test('warns of a secret in the commands too', async () => {
+  const { warnings } = await buildSnippet({ agent: false, commands: 'vpn up --authkey=abc' })
+  expect(warnings.map(({ key }) => key)).toEqual(['snippet.secret'])
+})

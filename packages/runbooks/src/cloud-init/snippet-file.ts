@@ -61,8 +61,19 @@ export async function buildSnippet(settings: CustomSettings): Promise<BuiltSnipp
   if (containsPrivateKey(content)) return refused(say('snippet.private-key'))
   if (!isSafeSnippet(content)) return refused(say('snippet.control'))
   const name = `steward-${agent ? 'guest-agent' : 'settings'}-${fnv1a(content)}.yaml`
-  return { file: { name, content, part }, problem: null, warnings }
+  return {
+    file: { name, content, part },
+    problem: null,
+    warnings: [...warnings, ...secretWarnings(`${yaml}\n${settings.commands ?? ''}`)],
+  }
 }
+
+const secretWarnings = (text: string): TranslatableMessage[] =>
+  /(?:passwd|password|token|secret|(?:auth|api|setup)[-_]?key)["']?[:= ]/i.test(
+    text.replaceAll(/(?:ch|lock_)passwd/g, ''),
+  )
+    ? [say('snippet.secret')]
+    : []
 
 const refused = (problem: TranslatableMessage): BuiltSnippet => ({ file: null, problem, warnings: [] })
 

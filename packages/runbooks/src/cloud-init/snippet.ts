@@ -96,7 +96,11 @@ export function snippetChecks(snippet: SnippetReadings | null): RunCheck[] {
   const effect = file.part === 'user' ? warn('snippet', say('snippet.replaces')) : ok('snippet', say('snippet.adds'))
   return listChecks(
     file.name !== agentFile.name && effect,
-    warnings.map((says) => warn(says.key, says)),
+    // A change that was scheduled before its commands were searched for secrets must still start.
+    warnings.map((says) => ({
+      ...warn(says.key, says),
+      ...(says.key === 'snippet.secret' && { advisory: true as const }),
+    })),
     absentOn.length === 0
       ? ok('snippet-nodes', say('snippet.on-all', place))
       : warn('snippet-nodes', say('snippet.on-some', { ...place, others: absentOn.join(', ') })),

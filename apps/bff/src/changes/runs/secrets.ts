@@ -1,7 +1,9 @@
 import { isSecretValue, TypedSecret, type Json, type Secret } from '@steward/runbooks'
+import { hasMaskedCloudInit } from '@steward/pve-format'
 import type { SecretOwner, SecretStore } from '../../data/store/tables/secrets.ts'
 import { AppError } from '../../runtime/app-error.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
+import { hasLostSecret } from '../../data/store/sealed-json.ts'
 
 /** Secrets for a run that was never started are kept as long as a run may wait for its first write. */
 const unusedSec = 12 * 3600
@@ -57,6 +59,10 @@ export function createRunSecrets({ clock, store, inputsInUse }: Deps): RunSecret
       return JSON.parse(text)
     },
     async check(owner, input) {
+      if (hasMaskedCloudInit(input) || hasLostSecret(input))
+        throw new AppError('bad-input', 'A text of this change is masked or no longer stored. Enter it again.', {
+          reason: { key: 'secret-masked' },
+        })
       const found = secretsIn(input)
       if (await store.has(owner, idsIn(input))) return
       const fields = Object.fromEntries(found.map(({ path }) => [path.join('.'), 'type it again']))

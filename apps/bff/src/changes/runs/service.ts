@@ -24,6 +24,7 @@ import type { Scheduler } from './schedule/scheduler.ts'
 import { createRunStarter, type StarterDeps } from './starter.ts'
 import { readRebuildDetails } from './rebuild-details.ts'
 import { toRunReply, toRunRow } from './views.ts'
+import { maskRunReply, maskRunRow } from './masking.ts'
 
 type ClientRequest = PlanRequest & {
   /** Set for requests over HTTP. Only those are checked for ignored fields, so that stored inputs keep working. */
@@ -88,6 +89,8 @@ export function createRunService(deps: Deps): RunService {
     record: executor.live(stored.record.id) ?? stored.record,
   })
 
+  const rowFor = async (viewer: Viewer, run: StoredRun) => maskRunRow(await toRunRow(run, store), run.record, viewer)
+
   async function find(viewer: Viewer, id: number): Promise<StoredRun> {
     const cluster = viewer.cluster.record.id
     const schedule = scheduler.ofRun(id)
@@ -144,15 +147,18 @@ export function createRunService(deps: Deps): RunService {
       const visible = [...byId.values()]
         .filter((run) => canSeeRun(viewer, run))
         .toSorted((a, b) => b.record.id - a.record.id)
-      return Promise.all(visible.map((run) => toRunRow(asItStands(run), store)))
+      return Promise.all(visible.map((run) => rowFor(viewer, asItStands(run))))
     },
     async listChildren(viewer) {
       const visible = (await store.newestChildren(viewer.cluster.record.id, 500)).filter((run) =>
         canSeeRun(viewer, run),
       )
-      return Promise.all(visible.map((run) => toRunRow(asItStands(run), store)))
+      return Promise.all(visible.map((run) => rowFor(viewer, asItStands(run))))
     },
-    read: async (viewer, id) => toRunReply(await find(viewer, id), { viewer, store, now: unixSeconds(clock) }),
+    async read(viewer, id) {
+      const run = await find(viewer, id)
+      return maskRunReply(await toRunReply(run, { viewer, store, now: unixSeconds(clock) }), run.record, viewer)
+    },
     async decide(actor, id, what) {
       await find(actor, id)
       for (let schedule = scheduler.ofRun(id); schedule; schedule = scheduler.ofRun(id))

@@ -15,6 +15,7 @@ const places = {
   push: { table: 'settings', column: 'value', purpose: "iif(key = 'push-keys', key, null)" },
   backup: { table: 'settings', column: 'value', purpose: "iif(key = 'backup-password', key, null)" },
   run: { table: 'run_secrets', column: 'sealed', purpose: "'run-secret/' || id" },
+  text: { table: 'text_keys', column: 'sealed', purpose: "'text-key'" },
   actor: { table: 'actor_tokens', column: 'sealed', purpose: "'actor-token/' || cluster || '/' || user" },
   settings: {
     table: 'saved_settings',

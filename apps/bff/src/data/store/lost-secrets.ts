@@ -69,6 +69,7 @@ function discard(sqlite: SQLite.Database, seal: SecretCipher, value: EncryptedVa
     // Push keys are generated when needed, and a change reports its own missing password, token or sign-in.
     case 'push':
     case 'actor':
+    case 'text':
     case 'run':
       deleteEncryptedValue(sqlite, value)
       return []

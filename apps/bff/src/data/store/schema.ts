@@ -115,6 +115,8 @@ export type Tables = {
   }
   /** Secrets that were typed for runs, sealed with AES-256-GCM. */
   run_secrets: { id: string; cluster: string; user: string; created_at: number; sealed: string }
+  /** The sealed key of `sealed-json.ts`; at most one row. */
+  text_keys: { id: number; sealed: string }
   drafts: {
     cluster: string
     user: string

@@ -1,5 +1,6 @@
 import type { AuditLine, AuditRow } from '@steward/contracts'
 import type { FastifyRequest } from 'fastify'
+import { maskGuestSecrets } from '@steward/pve-format'
 import { auditPageSize, runIdOfAuditRow, type AuditLog } from '../../data/store/tables/audit.ts'
 import type { RunStore } from '../../data/store/tables/runs.ts'
 import type { ClusterRegistry } from '../../pve/clusters/registry.ts'
@@ -22,7 +23,7 @@ export function auditHandlers({
   runs,
 }: Deps): Pick<Handlers, 'listAudit' | 'checkAudit'> {
   /** Any row can name a guest, so users who do not see all only get their own rows and those of visible runs. */
-  function rowFilter(request: FastifyRequest): (row: AuditRow) => Promise<AuditRow | null> {
+  function rowFilter(request: FastifyRequest, text = ''): (row: AuditRow) => Promise<AuditRow | null> {
     const viewers = registry
       .all()
       .filter(({ record }) => record.reading !== null)
@@ -31,20 +32,23 @@ export function auditHandlers({
     return async (row) => {
       const viewer = viewers.find(({ cluster }) => cluster.record.id === row.cluster)
       if (row.user === (viewer ?? viewers[0])?.user) return row
-      if (!viewer) return viewers.every(({ seesAll }) => seesAll) ? row : null
-      if (viewer.seesAll) return row
+      const masked = maskGuestSecrets(row)
+      // A search must not reveal what is masked.
+      if (masked !== row && !JSON.stringify(masked).toLowerCase().includes(text.trim().toLowerCase())) return null
+      if (!viewer) return viewers.every(({ seesAll }) => seesAll) ? masked : null
+      if (viewer.seesAll) return masked
       const { cluster, user } = viewer
       const id = runIdOfAuditRow(row)
       const run = id === null ? null : await runs.find(cluster.record.id, id)
       const clusterView = user === '' ? null : cluster.clusterView(user)
-      return run && clusterView && canSeeRun({ cluster, user, clusterView }, run) ? row : null
+      return run && clusterView && canSeeRun({ cluster, user, clusterView }, run) ? masked : null
     }
   }
 
   return {
     async listAudit({ query }, { request }): Promise<AuditLine[]> {
       requestAuth.requireSettings(request, null)
-      const filter = rowFilter(request)
+      const filter = rowFilter(request, query.text)
       const rows: AuditRow[] = []
       // Clients take a short page for the last one.
       for (let { before } = query; rows.length < auditPageSize;) {

@@ -10,6 +10,7 @@ import {
   subjectKey,
   defaultConfirmSec,
 } from '@steward/diagnostics'
+import { maskGuestSecrets } from '@steward/pve-format'
 import { withoutProblemsCausedByRuns } from './expected-problems.ts'
 import { repairFieldsOf } from './finding-repairs.ts'
 
@@ -151,7 +152,9 @@ function seen(finding: DetectedProblem, held: FindingRow | undefined, step: Find
     ...(rule?.pastEvent && { eventAt: finding.began ?? since }),
     ...(tellFrom === undefined ? {} : { tellFrom }),
   }
-  return held && sameJson(held, row) ? held : row
+  if (held && sameJson(held, row)) return held
+  const masked = maskGuestSecrets(row)
+  return held && masked !== row && sameJson(held, masked) ? held : masked
 }
 
 function notSeen(

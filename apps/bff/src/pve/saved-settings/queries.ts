@@ -1,5 +1,5 @@
 import type { SavedNodeSettings, SavedSettingsStatus } from '@steward/contracts'
-import { maskPasswords } from '@steward/pve-format'
+import { maskGuestSecrets, maskPasswords } from '@steward/pve-format'
 import type { CopyFilter } from '../../data/store/tables/saved-settings.ts'
 import { AppError } from '../../runtime/app-error.ts'
 import type { Cluster } from '../clusters/cluster.ts'
@@ -28,6 +28,8 @@ export async function maskedSettings(
   const settings = await installations.copies.newest(node, filter)
   if (!settings) throw new AppError('not-found', `There are no such saved settings of ${node}.`)
   return JSON.parse(
-    JSON.stringify(settings, (_key, value: unknown) => (typeof value === 'string' ? maskPasswords(value) : value)),
+    JSON.stringify(maskGuestSecrets(settings), (_key, value: unknown) =>
+      typeof value === 'string' ? maskPasswords(value) : value,
+    ),
   )
 }

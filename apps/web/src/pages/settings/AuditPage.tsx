@@ -65,6 +65,8 @@ const known = [
   'brought-along-told',
   'board-saved',
   'board-removed',
+  'board-embed-confirmed',
+  'board-embed-removed',
   'board-device-approved',
   'board-device-removed',
   'freeze',

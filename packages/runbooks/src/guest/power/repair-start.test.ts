@@ -26,6 +26,11 @@ testChecks(id, fewerCores, [
   isTemplate,
   ['it runs', { guest: { status: 'running', qmp: 'running' } }, 'repair-start.running'],
   ['the setting was edited meanwhile', { config: { cores: '4' } }, 'repair-start.outdated'],
+  [
+    'its password is masked',
+    { ...changing('args', '********', null), config: { cores: '1', args: '-spice password=a' } },
+    null,
+  ],
   ['the setting is already right', { config: { cores: '1' } }, null],
   [
     'the mount point is gone',

@@ -1,5 +1,12 @@
 import type { RunCheck } from '@steward/contracts'
-import { type ConfigValues, isDiskKey, isHostPath, isStartSetting, parseDisk } from '@steward/pve-format'
+import {
+  maskGuestSecrets,
+  type ConfigValues,
+  isDiskKey,
+  isHostPath,
+  isStartSetting,
+  parseDisk,
+} from '@steward/pve-format'
 import * as z from 'zod'
 import { pveAct } from '../../acts.ts'
 import { block, defineRunbook, listChecks, noImpact, warn } from '../../define-runbook.ts'
@@ -92,7 +99,10 @@ const needed = /^(?:hookscript|args|cicustom|(?:dev|hostpci|usb|serial|parallel|
 
 function ownChecks({ changes, prepare, debug }: Input, { before, prepared }: Readings, guest: GuestNow): RunCheck[] {
   const isEdited = changes.some(
-    ({ key, from, to }) => ![from, to].some((line) => isSameConfigValue(key, before[key] ?? null, line)),
+    ({ key, from, to }) =>
+      ![from, to].some((line) => isSameConfigValue(key, before[key] ?? null, line)) &&
+      // A problem has the masked value of a setting with a password.
+      from !== maskGuestSecrets(before)[key],
   )
   const detached = changes.filter(
     ({ key, from, to }) => isDiskKey(key) && from !== null && to === null && !isCdrom(from),

@@ -44,7 +44,7 @@ export const snippet = {
     'PVE’s settings win over these keys of the YAML: {{keys}}. To use them, let the YAML replace PVE’s settings.',
   'snippet.no-login': 'The YAML has no user, key or password to sign in with',
   'snippet.secret':
-    'The YAML seems to contain a secret. It is stored unencrypted, on the storage and with this change.',
+    'The text seems to contain a secret. Steward masks it for other users, but anyone with access to the storage or the guest can read the file.',
   'snippet.no-storage':
     'Storage {{storage}} is unavailable or cannot hold files. Choose another for the cloud-init file.',
   'snippet.adds': 'Own cloud-init settings checked. Host name, user, keys and network still come from PVE.',

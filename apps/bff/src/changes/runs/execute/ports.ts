@@ -46,6 +46,7 @@ import { findTaskOfIntent } from './wait-task.ts'
 import { responseText, callText, shellText, type WireLog } from './wire-log.ts'
 import type { AccessChanges } from '../../../users/access/access-changes.ts'
 import type { Sessions } from '../../../users/sessions/sessions.ts'
+import { hasLostSecret } from '../../../data/store/sealed-json.ts'
 
 export type PortDeps = {
   clock: Clock
@@ -253,6 +254,8 @@ async function send(deps: PortDeps, cluster: Cluster, { run, act, taken, ways }:
     return { kind: 'refused', words: 'A household board only starts, restarts and shuts down' }
   if (run.actor.kind === 'token' && run.actor.scope === 'restore-test' && !mayTestSend(act))
     return { kind: 'refused', words: 'A restore test only changes its own copy' }
+  if (hasLostSecret(act))
+    return { kind: 'refused', words: 'A secret of this change is no longer stored. Plan it again.' }
   if (act.kind === 'shell') return sendShell(deps, run, act)
   if (act.kind === 'person') return { kind: 'by-hand' }
   const api = await ways.forWriting(act)

@@ -6,6 +6,7 @@ import {
   type WriteResult,
   type ShellAct,
 } from '@steward/runbooks'
+import { maskGuestSecrets } from '@steward/pve-format'
 import type { AuditLog } from '../../../data/store/tables/audit.ts'
 import type { RunStore } from '../../../data/store/tables/runs.ts'
 import type { StoredPlan } from '../../../data/store/tables/stored-run.ts'
@@ -37,7 +38,7 @@ export type WireLog = ReturnType<typeof createWireLog>
 /** Records each call of a run with its answer, and adds them to the audit log when the run ends. */
 export function createWireLog({ clock, store, audit }: { clock: Clock; store: RunStore; audit: AuditLog }) {
   const note = (run: RunRecord, kind: 'call' | 'answer', text: string) =>
-    store.note(run.id, unixSeconds(clock), run.user, { step: null, kind, text })
+    store.note(run.id, unixSeconds(clock), run.user, { step: null, kind, text: maskGuestSecrets(text, run) })
 
   async function callsOf(run: RunRecord) {
     const lines = await store.log(run.id)

@@ -11,7 +11,7 @@ import { writeBackup } from './write-backup.ts'
 const password = 'correct horse'
 
 test.each([
-  [true, 'NORMAL', ['token', 'ssh', 'target', 'backup', 'run']],
+  [true, 'NORMAL', ['token', 'ssh', 'target', 'backup', 'run', 'text']],
   [false, 'NORMAL', ['token']],
   [false, 'EXCLUSIVE', ['token']],
 ])('with isComplete %s and locking mode %s, a backup’s bytes hold only %j', async (isComplete, mode, expected) => {
@@ -24,6 +24,7 @@ test.each([
     live.prepare(`insert into ${values}`).run(seal.seal('secret', purpose))
   insert("channel_keys values (1, 'public', ?)", 'channel/key')
   insert("settings values ('backup-password', ?)", 'backup-password')
+  insert('text_keys values (1, ?)', 'text-key')
   insert("run_secrets values ('a', 'home', 'root@pam', 0, ?)", 'run-secret/a')
   insert("notification_targets (id, created_at, choices, secrets) values ('t', 0, '{}', ?)", 'notification-target/t')
   for (const run of [1, 2])

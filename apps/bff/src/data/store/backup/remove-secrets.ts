@@ -16,6 +16,7 @@ const heldBy: Record<EncryptedValueKind, 'all' | 'complete' | 'none'> = {
   settings: 'all',
   ssh: 'complete',
   run: 'complete',
+  text: 'complete',
   target: 'complete',
   backup: 'complete',
   signIn: 'none',

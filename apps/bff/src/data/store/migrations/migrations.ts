@@ -249,4 +249,12 @@ export const migrations: Record<string, Migration> = {
       )
     },
   },
+  '0031-text-keys': {
+    async up(db) {
+      await sql`create table text_keys (id integer primary key, sealed text not null) strict`.execute(db)
+      await sql`insert into settings (key, value) select 'unsealed-texts', 'true' where exists (select 1 from runs union all select 1 from schedules union all select 1 from drafts)`.execute(
+        db,
+      )
+    },
+  },
 }

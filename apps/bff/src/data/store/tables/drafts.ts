@@ -1,6 +1,7 @@
 import type { Draft, DraftRow } from '@steward/contracts'
 import { z } from 'zod'
 import type { Database } from '../database.ts'
+import { parseSealedJson, toSealedJson } from '../sealed-json.ts'
 
 export type DraftOwner = { cluster: string; user: string }
 
@@ -47,18 +48,18 @@ export function draftStore(database: Database): DraftStore {
         runbook,
         guest,
         savedAt: saved_at,
-        name: nameIn(Kept.parse(JSON.parse(typed))),
+        name: nameIn(Kept.parse(parseSealedJson(database, typed))),
       }))
     },
     async find(owner, id) {
       const row = await select(owner).selectAll().where('id', '=', id).executeTakeFirst()
       if (!row) return null
       const { runbook, guest, version, typed, saved_at } = row
-      const all = Kept.parse(JSON.parse(typed))
+      const all = Kept.parse(parseSealedJson(database, typed))
       return { id, runbook, guest, version, savedAt: saved_at, name: nameIn(all), typed: all }
     },
     async save(owner, { id, runbook, guest, version, savedAt, typed }) {
-      const values = { runbook, guest, version: version + 1, saved_at: savedAt, typed: JSON.stringify(typed) }
+      const values = { runbook, guest, version: version + 1, saved_at: savedAt, typed: toSealedJson(database, typed) }
       if (version > 0) {
         const { numUpdatedRows } = await database
           .updateTable('drafts')

@@ -1,5 +1,6 @@
 import type { FindingRow, RuleSettings } from '@steward/contracts'
 import { z } from 'zod'
+import { maskGuestSecrets } from '@steward/pve-format'
 import type { Database } from '../database.ts'
 
 /** The findings with their history, the observations, and the settings of the rules. */
@@ -38,7 +39,7 @@ export function findingStore(database: Database): FindingStore {
       return rows.flatMap(({ row }) => {
         const { data } = Row.safeParse(JSON.parse(row))
         // Earlier releases did not distinguish a returning problem from a lasting one.
-        return data ? [{ ...data, since: data.since ?? data.firstSeenAt }] : []
+        return data ? [{ ...maskGuestSecrets(data), since: data.since ?? data.firstSeenAt }] : []
       })
     },
     async save(cluster, rows, gone) {

@@ -2,6 +2,7 @@ import { randomUUID } from 'node:crypto'
 import type { FindingRow, Notification, TargetSettings } from '@steward/contracts'
 import { sql } from 'kysely'
 import { z } from 'zod'
+import { maskGuestSecrets } from '@steward/pve-format'
 import type { Database } from '../database.ts'
 import { writeOrDefer } from '../deferred-writes.ts'
 import type { SecretCipher } from '../secret-cipher.ts'
@@ -153,7 +154,11 @@ export function notificationStore(database: Database, seal: SecretCipher): Notif
         .where('target', '=', target)
         .where('cluster', '=', cluster)
         .execute()
-      return rows.map(({ finding, at, row }) => ({ id: finding, at, ...NotifiedRow.parse(JSON.parse(row)) }))
+      return rows.map(({ finding, at, row }) => ({
+        id: finding,
+        at,
+        ...maskGuestSecrets(NotifiedRow.parse(JSON.parse(row))),
+      }))
     },
     async note(attempt, learned) {
       // The "disk is full" notification must be sent exactly once, so every delivery is queued. Of failed attempts,

@@ -3,6 +3,7 @@ import type { RunbookId, RunLock, RunLogEntry, RunSubject, TranslatableMessage }
 import { upgradeRun, type LogLine, type RunRecord, type StoredRecord } from '@steward/runbooks'
 import { sql } from 'kysely'
 import { z } from 'zod'
+import { maskGuestSecrets } from '@steward/pve-format'
 import type { Database } from '../database.ts'
 import {
   assertNoInterveningRun,
@@ -16,6 +17,7 @@ import {
   lockStateOf,
 } from './run-locks.ts'
 import type { RunCheckpoint, StoredPlan, StoredRun } from './stored-run.ts'
+import { parseSealedJson, toSealedJson } from '../sealed-json.ts'
 
 export type NewRun = { record: Omit<RunRecord, 'id'>; plan: StoredPlan }
 
@@ -86,16 +88,16 @@ export type RunStore = {
 
 const Record = z.custom<StoredRecord>((value) => typeof value === 'object' && value !== null && 'steps' in value)
 const Plan = z.custom<StoredPlan>((value) => typeof value === 'object' && value !== null && 'subject' in value)
-export const parseRunRecord = (row: { id: number; record: string }): RunRecord =>
-  upgradeRun({ ...Record.parse(JSON.parse(row.record)), id: row.id })
+export const parseRunRecord = (database: Database, row: { id: number; record: string }): RunRecord =>
+  upgradeRun({ ...Record.parse(parseSealedJson(database, row.record)), id: row.id })
 const listed = 300
 const listedChildRuns = 50
 
 // oxlint-disable-next-line max-lines-per-function -- a flat list of queries
 export function runStore(database: Database): RunStore {
   type Row = { id: number; record: string; plan: string }
-  const readPlan = (text: string): StoredPlan => Plan.parse(JSON.parse(text))
-  const read = (row: Row): StoredRun => ({ record: parseRunRecord(row), plan: readPlan(row.plan) })
+  const readPlan = (text: string): StoredPlan => Plan.parse(parseSealedJson(database, text))
+  const read = (row: Row): StoredRun => ({ record: parseRunRecord(database, row), plan: readPlan(row.plan) })
   /** The confirmed plans of runs that schedules have yet to create. */
   async function scheduledPlans() {
     const plans = sql<string>`confirmed -> '$.plan'`.as('plan')
@@ -167,8 +169,8 @@ export function runStore(database: Database): RunStore {
         subject: lockKey(plan.subject),
         active: lockStateOf(record),
         started_at: record.startedAt,
-        record: JSON.stringify(record),
-        plan: JSON.stringify(plan),
+        record: toSealedJson(database, record),
+        plan: toSealedJson(database, plan, record),
       }
       try {
         // The database decides, because two requests may arrive at the same time.
@@ -192,7 +194,7 @@ export function runStore(database: Database): RunStore {
       const write = (active: number) =>
         database
           .updateTable('runs')
-          .set({ record: JSON.stringify(record), active })
+          .set({ record: toSealedJson(database, record), active })
           .where('id', '=', record.id)
           .execute()
       const lock = lockStateOf(record)
@@ -233,7 +235,7 @@ export function runStore(database: Database): RunStore {
     async note(run, at, user, { step, kind, text }) {
       // In one statement: the engine and a user may add a line at the same moment.
       await sql`insert into run_log (run, seq, at, step, kind, text, user)
-        select ${run}, coalesce(max(seq), 0) + 1, ${at}, ${step}, ${kind}, ${text.slice(0, 4000)}, ${user}
+        select ${run}, coalesce(max(seq), 0) + 1, ${at}, ${step}, ${kind}, ${maskGuestSecrets(text).slice(0, 4000)}, ${user}
         from run_log where run = ${run}`.execute(database)
     },
     async find(cluster, id) {

@@ -21,6 +21,7 @@ import type { Database } from '../database.ts'
 import type { Tables } from '../schema.ts'
 import type { Transaction } from './runs.ts'
 import type { StoredPlan } from './stored-run.ts'
+import { parseSealedJson, toSealedJson } from '../sealed-json.ts'
 
 /** The settings and recent history of a schedule that repeats. It plans its run from them each time. */
 export type Recurring = Readonly<{
@@ -106,13 +107,14 @@ export type ScheduleStore = {
 }
 
 export const scheduleStore = (database: Database): ScheduleStore => ({
-  list: async () => (await database.selectFrom('schedules').selectAll().orderBy('id').execute()).map(fromRow),
+  list: async () =>
+    (await database.selectFrom('schedules').selectAll().orderBy('id').execute()).map((row) => fromRow(database, row)),
   async create(schedule) {
-    const insert = database.insertInto('schedules').values(toRow(schedule))
+    const insert = database.insertInto('schedules').values(toRow(database, schedule))
     return { ...schedule, ...(await insert.returning('id').executeTakeFirstOrThrow()) }
   },
   async save(schedule, transaction = database) {
-    await transaction.updateTable('schedules').set(toRow(schedule)).where('id', '=', schedule.id).execute()
+    await transaction.updateTable('schedules').set(toRow(database, schedule)).where('id', '=', schedule.id).execute()
   },
   async remove(id, transaction = database) {
     await transaction.deleteFrom('schedules').where('id', '=', id).execute()
@@ -126,10 +128,10 @@ export const scheduleStore = (database: Database): ScheduleStore => ({
 
 type Row = Selectable<Tables['schedules']>
 
-const toRow = (schedule: Omit<Schedule, 'id'>): Omit<Row, 'id'> => ({
+const toRow = (database: Database, schedule: Omit<Schedule, 'id'>): Omit<Row, 'id'> => ({
   cluster: schedule.cluster,
   runbook: schedule.runbook,
-  input: JSON.stringify(schedule.input),
+  input: toSealedJson(database, schedule.input),
   recurring: schedule.recurring && JSON.stringify(schedule.recurring),
   window_from: schedule.window.from,
   window_until: schedule.window.until,
@@ -141,17 +143,17 @@ const toRow = (schedule: Omit<Schedule, 'id'>): Omit<Row, 'id'> => ({
   follows: schedule.follows,
   run: schedule.run,
   key: schedule.key,
-  confirmed: JSON.stringify(schedule.confirmed),
-  status: JSON.stringify(schedule.status),
+  confirmed: toSealedJson(database, schedule.confirmed),
+  status: toSealedJson(database, schedule.status),
 })
 
-function fromRow(row: Row): Schedule {
-  const confirmed: Schedule['confirmed'] = JSON.parse(row.confirmed)
+function fromRow(database: Database, row: Row): Schedule {
+  const confirmed: Schedule['confirmed'] = parseSealedJson(database, row.confirmed)
   return {
     id: row.id,
     cluster: row.cluster,
     runbook: row.runbook,
-    input: JSON.parse(row.input),
+    input: parseSealedJson(database, row.input),
     recurring: JSON.parse(row.recurring ?? 'null'),
     window: { from: row.window_from, until: row.window_until },
     mustMatch: row.must_match === 1,
@@ -167,7 +169,7 @@ function fromRow(row: Row): Schedule {
       record: { ...upgrade(confirmed.record), steps: confirmed.record.steps.map(({ id }) => newStepRecord(id)) },
       children: confirmed.children?.map(upgrade) ?? null,
     },
-    status: JSON.parse(row.status),
+    status: parseSealedJson(database, row.status),
   }
 }
 

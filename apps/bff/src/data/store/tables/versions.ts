@@ -239,7 +239,7 @@ export function versionStore(database: Database): VersionStore {
         .where('started_at', '<=', until)
         .orderBy('id', 'desc')
         .execute()
-      return rows.map(parseRunRecord)
+      return rows.map((row) => parseRunRecord(database, row))
     },
     async noteRead(cluster, kind, times) {
       if (times.size === 0) return

@@ -1,0 +1,16 @@
+import type { RunReply, RunRow } from '@steward/contracts'
+import { maskGuestSecrets } from '@steward/pve-format'
+import type { RunRecord } from '@steward/runbooks'
+import { hasLostSecret } from '../../data/store/sealed-json.ts'
+import { ownerOf, type Viewer } from '../../users/access/actor.ts'
+
+/** Only a run's owner reads its cloud-init text, environment and arguments. */
+export const maskRunRow = <Row extends RunRow>(row: Row, record: RunRecord, { user }: Viewer): Row =>
+  user === record.user || user === ownerOf(record) ? row : maskGuestSecrets(row, record)
+
+/** Leaves out a manual step whose command is incomplete: run in a terminal, it would write the mask. */
+export function maskRunReply(reply: RunReply, record: RunRecord, viewer: Viewer): RunReply {
+  const { manual, ...rest } = maskRunRow(reply, record, viewer)
+  const isComplete = JSON.stringify(manual) === JSON.stringify(reply.manual) && !hasLostSecret(manual)
+  return { ...rest, ...(manual && isComplete && { manual }) }
+}
