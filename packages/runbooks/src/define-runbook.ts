@@ -147,6 +147,8 @@ export type ReadingsUpgrade<Input, Readings> = {
   version: number
   /** Annotate `old` with the earlier type. The result must produce the same steps as when the run was started. */
   upgrade(old: never, from: { version: number; input: Input }): Readings
+  /** Today's values of the flags that only keep a started run's steps. A scheduled change does not stop for them. */
+  beforeStart?: Readonly<Record<string, boolean>>
 }
 
 export type AutomaticRollback = {

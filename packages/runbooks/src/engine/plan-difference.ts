@@ -12,7 +12,7 @@ type Planning = { input: unknown; readings: Json }
  * stored hash also depends on the release that computed it.
  */
 export function planDifference(book: Runbook, confirmed: Planning, now: Planning): TranslatableMessage | null {
-  const before = comparableSteps(book, confirmed.input, confirmed.readings)
+  const before = comparableSteps(book, confirmed.input, withCurrentFlags(book, confirmed.readings))
   const after = comparableSteps(book, now.input, now.readings)
   const added = after.find(({ id }) => !before.some((step) => step.id === id))
   if (added) return say('planned.step-added', { number: after.indexOf(added) + 1 })
@@ -28,6 +28,9 @@ export function planDifference(book: Runbook, confirmed: Planning, now: Planning
   }
   return null
 }
+
+const withCurrentFlags = ({ stored }: Runbook, readings: Json): Json =>
+  stored?.beforeStart ? Object.assign({}, readings, stored.beforeStart) : readings
 
 /** A digest covers the whole configuration, but only the settings that the step overwrites matter. */
 function callOf({ act }: Step): string {

@@ -25,6 +25,7 @@ import {
   update,
   working,
 } from './testing/situations.ts'
+import { planDifference } from '../engine/plan-difference.ts'
 
 const configured = (changes: Partial<typeof settings>): Situation => ({
   'guestUpdate.stored': { settings: { ...settings, ...changes }, count, obstacle: null },
@@ -200,3 +201,10 @@ testCalls('guest-update-clean-up', { input: { vmid: 101, label } }, [
     ],
   ],
 ])
+
+test('an update that an earlier release has scheduled starts with the steps added since', async () => {
+  const { book, input, plan } = await planIn('guest-update', byUser)
+  const { canResume: _, ...stored } = Object(plan.readings)
+  const readings = upgradeReadings(book, stored, { version: 1, input })
+  expect(planDifference(book, { input, readings }, { input, readings: plan.readings })).toBeNull()
+})

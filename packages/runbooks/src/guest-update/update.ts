@@ -22,7 +22,7 @@ export const guestUpdate = defineRunbook<UpdateInput, UpdateReadings>({
   id: 'guest-update',
   input: UpdateInput,
   read: readForUpdate,
-  stored: upgradeWithDefaults(2, { canResume: false }),
+  stored: { ...upgradeWithDefaults<UpdateReadings>(2, { canResume: false }), beforeStart: { canResume: true } },
   title: ({ vmid }, { guest }) => say('guest-update.title', guestTitleParams(vmid, guest)),
   checks: updateChecks,
   locks: ({ by }, readings) => [

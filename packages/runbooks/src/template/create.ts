@@ -57,6 +57,7 @@ export const templateCreate = defineRunbook<TemplateInput, TemplateReadings>({
   read: readTemplate,
   stored: {
     version: 3,
+    beforeStart: { writesUpgrade: true },
     upgrade: (
       old: WithOptional<TemplateReadings, 'hvm' | 'number' | 'snippet' | 'missingFiles' | 'writesUpgrade'>,
       { input },
