@@ -71,7 +71,12 @@ test.each([
 test('a known cause is told in both languages', () => {
   expect(explainPveError({ words: "bridge 'vmbr7' does not exist" }, 'engine.refused').says).toMatchObject({
     key: 'engine.cause',
-    params: { cause: 'bridge-missing', title: 'A network bridge is missing', 'title.zh-CN': '缺少网桥' },
+    params: {
+      cause: 'bridge-missing',
+      title: 'A network bridge is missing',
+      'title.zh-CN': '缺少网桥',
+      words: "bridge 'vmbr7' does not exist",
+    },
   })
 })
 

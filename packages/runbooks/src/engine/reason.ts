@@ -26,13 +26,15 @@ export function explainPveError(
   const line = cause?.isConclusive ? lines[0]?.text : saysNothing.test(status) ? keyLines(failure)[0] : undefined
   const isEnough = !saysNothing.test(status) && explain({ ...failure, log: [] }).cause?.isConclusive
   const words = (isEnough ? status : (line?.replace(prefix, '') ?? status)).trim()
-  if (cause) return { says: causeMessage(cause), words }
+  if (cause) return { says: causeMessage(cause, words), words }
   return { says: words === '' ? say(otherwise) : say(`${otherwise}-words`, { words }), words }
 }
 
-const causeMessage = ({ id, title, detail, remedy }: Cause): TranslatableMessage =>
+const causeMessage = ({ id, title, detail, remedy }: Cause, words: string): TranslatableMessage =>
   say('engine.cause', {
     cause: id,
+    // The sentence does not use it, but scripts do.
+    words,
     ...toParams('title', { ...title, en: capitalize(title.en) }),
     ...toParams('detail', detail ?? { en: '', 'zh-CN': '' }),
     ...toParams('remedy', remedy),
