@@ -11,7 +11,7 @@ let simulator: Simulator
 let steward: TestSteward
 
 beforeAll(async () => {
-  simulator = await openSimulator(['--scenario', 'healthy'])
+  simulator = await openSimulator(['--scenario', 'home-lab'])
   const tokenFile = join(mkdtempSync(join(tmpdir(), 'steward-token-')), 'token')
   writeFileSync(tokenFile, simulator.readingToken)
   steward = await startSteward(simulatorEnvironment(simulator, tokenFile))
@@ -19,6 +19,18 @@ beforeAll(async () => {
 afterAll(async () => {
   await steward.end()
   await simulator.stop()
+})
+
+test('a template is marked with a number, also once its configuration has been read', async () => {
+  const root = steward.browser()
+  await root.signIn(params.cluster)
+  const poller = steward.registry.get(params.cluster).sharedPoller()
+  await eventually(() => {
+    steward.clock.jump(5)
+    const templates = [...(poller?.clusterState().guests.values() ?? [])].filter(({ template }) => template)
+    return templates.length > 0 && templates.every(({ id }) => poller?.gathered().inputs.guestConfigs.read.has(id))
+  }, 'the configuration')
+  expect(JSON.stringify(await root.call('readWorld', { params })).match(/"template":[^,}]+/)?.[0]).toBe('"template":1')
 })
 
 test('only users who may see the whole cluster get a copy of it', async () => {

@@ -78,7 +78,8 @@ function configOf(row: GuestRow, context: Context): WorldEntry {
   // The lock is written separately.
   const { lock: _, ...values } = anonymizeGuestConfig(config.values, names)
   return {
-    config: values,
+    // Exports have always had a number here.
+    config: { ...values, ...(row.template && { template: 1 }) },
     ...(waiting.length > 0 && { pending: Object.fromEntries(waiting) }),
     ...(going.length > 0 && { pendingDelete: going }),
   }
