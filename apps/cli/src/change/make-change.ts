@@ -22,7 +22,7 @@ export async function makeChange(
   }
   terminal.print(...formatPlan(await withBlocksOfGuests(plan, session), t))
   if (plan.blocked || plan.busyWith !== null) throw new CommandError('blocked', t('unchanged'))
-  const name = nameToConfirm(plan, cluster)
+  const name = nameToConfirm(flags.yes && plan.isConfirmOptional ? { ...plan, confirm: null } : plan, cluster)
   if (flags.dryRun) {
     if (name !== null) terminal.print(confirmHint(name, t))
     terminal.print(t('unchanged'))

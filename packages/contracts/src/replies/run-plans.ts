@@ -222,6 +222,10 @@ export const RunPlan = z
     impact: RunImpact,
     rebuild: RebuildSummary.exactOptional(),
     comparison: z.array(ComparisonRow).exactOptional().describe('What is true before and after the run, in words.'),
+    isConfirmOptional: z
+      .literal(true)
+      .exactOptional()
+      .describe('The web app asks for `confirm`, but a script may leave it out.'),
     confirm: z
       .string()
       .nullable()

@@ -29,6 +29,7 @@ import { withOverrideOffer, assertMayOverride, withOverrideKeys } from './overri
 import { parseInput } from './parse-input.ts'
 import { createPlanReader, type PlanReaderDeps } from './plan-reader.ts'
 import { planUnread } from './unread.ts'
+import { withOptionalConfirm } from './start-conditions.ts'
 
 /**
  * `override`: keys of the blocks that the user overrides. `keepsBusy`: a batch includes the guests that are locked or
@@ -208,7 +209,8 @@ export function createPlanner(deps: Deps): Planner {
     const since = await store.moment()
     if (wanted.override?.length) await assertMayOverride(actor)
     const made = await planAll(actor, wanted, shared)
-    return { ...made, plan: withOverrideOffer(made.plan, actor), since }
+    const plan = wanted.override?.length ? made.plan : withOptionalConfirm(made.plan, made.children)
+    return { ...made, plan: withOverrideOffer(plan, actor), since }
   }
 }
 

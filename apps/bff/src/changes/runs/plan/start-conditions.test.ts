@@ -1,6 +1,6 @@
 import { say } from '@steward/runbooks'
 import { expect, test } from 'vitest'
-import { assertMayStart } from './start-conditions.ts'
+import { withOptionalConfirm, assertMayStart } from './start-conditions.ts'
 
 const start =
   (confirm: string | undefined, changes = {}) =>
@@ -27,4 +27,19 @@ test.each([
   [{ hash: 'other', confirm: null }, 'run-plan-changed'],
 ])('a plan with %j is refused as %s', (changes, code) => {
   expect(start('web', changes)).toThrow(expect.objectContaining({ code }))
+})
+
+test('an optional confirmation may be left out, but not be wrong', () => {
+  expect(start(undefined, { isConfirmOptional: true })).not.toThrow()
+  expect(start('mail', { isConfirmOptional: true })).toThrow('to confirm')
+})
+
+test.each([
+  ['guest-delete', [], undefined],
+  ['many', ['guest-pool', 'guest-pool'], true],
+  ['many', ['guest-pool', 'guest-delete'], undefined],
+  ['many', [], undefined],
+])('the confirmation of %s with %j is optional: %s', (runbook, children, expected) => {
+  const [plan, ...parts] = [runbook, ...children].map((id) => ({ plan: { runbook: id, confirm: 'name' } as never }))
+  expect(withOptionalConfirm(plan!.plan, parts).isConfirmOptional).toBe(expected)
 })

@@ -1,4 +1,5 @@
 import type { RunPlan } from '@steward/contracts'
+import { batchRunbookId } from '@steward/runbooks'
 import { AppError } from '../../../runtime/app-error.ts'
 import { inEnglish } from '../english-messages.ts'
 import { isIgnoredFieldBlock } from './ignored-fields/checks.ts'
@@ -12,11 +13,20 @@ export function refuseIgnoredLimit({ checks }: RunPlan): void {
   if (check) throw new AppError('run-blocked', inEnglish(check.says))
 }
 
+/** A move between pools asks for a name because a link can open its plan. Scripts from before that send none. */
+export function withOptionalConfirm(plan: RunPlan, children: readonly { plan: RunPlan }[] = []): RunPlan {
+  const parts = plan.runbook === batchRunbookId ? children.map((child) => child.plan) : [plan]
+  const asking = parts.filter(({ confirm }) => confirm !== null)
+  const isOptional = asking.length > 0 && asking.every(({ runbook }) => runbook === 'guest-pool')
+  return isOptional ? { ...plan, isConfirmOptional: true } : plan
+}
+
 /** Throws unless the plan that was made now is the one that the user has seen and confirmed. */
 export function assertMayStart(plan: RunPlan, { hash, confirm }: { hash: string; confirm: string | undefined }): void {
   refuseIgnoredLimit(plan)
   if (plan.blocked) throw new AppError('run-blocked', 'A check failed. Review the plan again.')
   if (plan.hash !== hash) throw changedSince()
+  if (confirm === undefined && plan.isConfirmOptional) return
   if (plan.confirm !== null && confirm?.trim() !== plan.confirm)
     throw new AppError('run-not-confirmed', `Type "${plan.confirm}" to confirm.`)
 }

@@ -103,3 +103,11 @@ test('taking access from Steward’s token needs its name, and the users that it
   expect((await world.run('permission-create', input, { confirm })).state).toBe('succeeded')
   expect((await versions()).map(({ id }) => id)).toEqual(before.map(({ id }) => id))
 })
+
+test('a script moves a guest into an administrator’s pool without `confirm`', async () => {
+  const grant = { holder: 'nobody@pve', path: '/pool/family', role: 'Administrator' }
+  await world.run('permission-create', grant, { confirm: grant.holder })
+  const { plan, id } = await world.start('guest-pool', { vmid: 110, pool: 'family' })
+  expect(plan.confirm).toBe(grant.holder)
+  expect((await world.settled(id)).state).toBe('succeeded')
+})
