@@ -262,3 +262,18 @@ test('a repaired finding ends at once, whether or not it was confirmed', () => {
   expect(only(repair(pending))).toBeUndefined()
   expect(only(repair(step(pending, 1100, found(judged()))))).toMatchObject({ state: 'resolved', unseenSince: null })
 })
+
+test('the guests of an ignored job failure from an earlier release stay ignored, but not those of another task', () => {
+  const failure = (subject: string, upid: string) =>
+    judged('', {
+      id: `backup-failed:${subject}`,
+      rule: 'backup-failed',
+      params: { node: 'birch' },
+      evidence: [{ what: upid, value: '', call: '', readAt: 1 }],
+    })
+  const before = step(nothing, 1000, found(failure('node/birch/job/vzdump', 'first')))
+  const onPurpose = { reason: 'meant' }
+  Object.assign(only(before) ?? {}, { onPurpose })
+  const after = step(before, 1100, found(failure('guest/110', 'first'), failure('guest/111', 'second')))
+  expect([...after.rows.values()]).toMatchObject([{ id: 'backup-failed:guest/110', onPurpose }, { onPurpose: null }])
+})

@@ -60,19 +60,22 @@ export function advanceFindings(before: FindingsState, step: FindingsUpdate): Fi
   const found = new Map(withoutProblemsCausedByRuns(all, before.rows).map((finding) => [finding.id, finding] as const))
   const rows = new Map<string, FindingRow>()
   const absences = new Map<string, number>()
+  const continued = new Set<string>()
   // A cause is shown and notified in place of its consequences, so it must rank as high.
   const outageCauses = new Set(
     [...found.values()].flatMap(({ id, impact }) => (impact === 'outage' ? (step.under.get(id) ?? []) : [])),
   )
   for (const finding of found.values()) {
     const ranked = outageCauses.has(finding.id) ? { ...finding, impact: 'outage' as const } : finding
-    rows.set(finding.id, seen(ranked, before.rows.get(finding.id), step))
+    const held = before.rows.get(finding.id) ?? ignoredJobFailure(finding, before.rows)
+    if (held) continued.add(held.id)
+    rows.set(finding.id, seen(ranked, held, step))
   }
   // An unconfirmed cause may be gone in a moment, and the findings that it explains would be back.
   const causes = [...found.values()].filter(({ id }) => rows.get(id)?.state === 'open')
   const explained = new Set(causes.flatMap(({ explains }) => explains.map(subjectKey)))
   for (const row of before.rows.values()) {
-    if (found.has(row.id)) continue
+    if (continued.has(row.id)) continue
     // A cause such as "node is off" ends the finding for certain: no high load returns in a moment.
     const isOver = explained.has(subjectKey(row.subject))
     const next = notSeen(row, { absentSince: before.absences.get(row.id), isOver }, step)
@@ -81,6 +84,16 @@ export function advanceFindings(before: FindingsState, step: FindingsUpdate): Fi
     if (next.absentSince !== null) absences.set(row.id, next.absentSince)
   }
   return { rows, absences }
+}
+
+/** Up to 0.7, a failed job was one problem of its node. Only its task's log says which guests it was about. */
+function ignoredJobFailure(
+  { rule, params, evidence }: DetectedProblem,
+  rows: FindingsState['rows'],
+): FindingRow | undefined {
+  const former = rule === 'backup-failed' ? rows.get(`${rule}:node/${params['node']}/job/vzdump`) : undefined
+  const isIgnored = former && (former.onPurpose ?? former.snooze) !== null
+  return isIgnored && former.evidence[0]?.what === evidence[0]?.what ? former : undefined
 }
 
 /** The next moment at which time alone confirms a finding or ends it (Unix seconds); Infinity when there is none. */

@@ -6,6 +6,7 @@ import { createPageChecks } from './create-page-checks.ts'
 import { createRestoreTests } from './create-restore-tests.ts'
 import { addRecurringSchedules, createSchedules } from './create-schedules.ts'
 import { separateReusedVmids } from './reused-vmids.ts'
+import { renameBackupProblems } from './rename-backup-problems.ts'
 
 /** Migrations as code, in order. A released one is never changed; add a new one instead. */
 export const migrations: Record<string, Migration> = {
@@ -257,4 +258,5 @@ export const migrations: Record<string, Migration> = {
       )
     },
   },
+  '0032-backup-problem-ids': { up: renameBackupProblems },
 }
