@@ -12,6 +12,7 @@ import {
   type PveAct,
 } from '@steward/runbooks'
 import type { Simulator } from '@steward/testing/start-simulator'
+import { withVnetZone } from '../../../../pve/permissions/vnet-permissions.ts'
 import { hasPrivilege } from '../../../../users/access/actor.ts'
 import { sendCall } from '../../execute/send.ts'
 import { createTaskWatch } from '../../execute/task-watch.ts'
@@ -116,7 +117,13 @@ async function tryRandomRequest(place: Trial, request: RandomRequest): Promise<O
     throw error
   }
   const viewer = { user: place.user, cluster: rig.own.cluster, clusterView: rig.own.clusterView() }
-  const missing = plan.needs.filter((need) => !hasPrivilege(viewer, need))
+  const missing = []
+  // As the server does: an entry that does not propagate hides, in the list of all paths, what is inherited past it.
+  for (const need of plan.needs.filter((candidate) => !hasPrivilege(viewer, candidate))) {
+    const { path } = withVnetZone(need, viewer.clusterView.poller.gathered().inputs) ?? need
+    const { data } = await rig.api.call('accessPermissions', { path })
+    if (!(need.privilege in (data[path] ?? {}))) missing.push(need)
+  }
   const against = plan.checks.filter(({ level }) => level === 'block').map(({ says }) => says)
   if (plan.needsRoot && place.user !== 'root@pam') return exempt(place, 'the plan needs root@pam')
   if (missing.length === 0 && against.length === 0) {
