@@ -55,8 +55,8 @@ testSkipping('firewall-switch', 'keep', enabling, [['it is still on trial', inTr
 test('the user has the minute of PVE’s trial to confirm', async () => {
   const { confirmation } = await plannedStep('firewall-switch', 'keep', enabling)
   expect(confirmation).toMatchObject({ withinSec: 60, since: 'trial' })
-  expect(await confirmation?.over?.(readerFor(combine(enabling, inTrial)))).toBeNull()
-  expect(await confirmation?.over?.(readerFor(enabling))).toMatchObject({ doubtful: false })
+  expect(await confirmation?.over(readerFor(combine(enabling, inTrial)), false)).toBeNull()
+  expect(await confirmation?.over(readerFor(enabling), false)).toMatchObject({ doubtful: false })
 })
 
 test('a failed trial is undone without asking, with the rules that were added for it', async () => {

@@ -301,5 +301,5 @@ test.each([
   ['api-token-remove', { id: `${lena}!full` }, []],
 ] as const)('%s with %j needs privileges on %j', async (id, input, paths) => {
   const { needs } = (await planIn(id, office(input))).plan
-  expect(needs.map(({ path, orOn = [] }) => [path, ...orOn].join(' '))).toEqual(paths)
+  expect(needs.map(({ path, orOn = [] }) => [path, orOn].flat().join(' '))).toEqual(paths)
 })
