@@ -14,7 +14,6 @@ export const savedSettingsReads = ({
   cluster,
   user,
   clusterState,
-  user,
 }: ReaderContext): Pick<NodeReader, 'savedSettings' | 'report'> => ({
   async savedSettings(node, installation) {
     const { installations } = cluster
