@@ -39,7 +39,7 @@ export const ownData = {
   downloadAction: 'Download backup',
   restore: 'Restore',
   restoreWhy:
-    'The restore asks for the password of the backup, and keeps the previous data beside the restored data. Devices of household boards have to be paired again, and nightly backups use the password of that time.',
+    'The restore asks for the password of the backup, and keeps the previous data beside the restored data. Everybody is signed out, and embeds are paused. Devices of household boards have to be paired again, and nightly backups use the password of that time.',
   source: 'File to restore',
   'source-nightly': 'Newest nightly copy',
   'source-download': 'Downloaded file',
