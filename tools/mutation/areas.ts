@@ -50,7 +50,8 @@ export const areas: Readonly<Record<string, Area>> = {
   access: withOwnTests(
     server(
       'pve/permissions/visibility',
-      'users/access/actor',
+      'users/access/{actor,account-monitor,revocation}',
+      'http/routes/{audit,wide-access}',
       'changes/runs/{decisions,schedule/obstacles}',
       'changes/runs/plan/{override,missing-permissions,start-conditions}',
       'changes/schedules/{access,permissions}',

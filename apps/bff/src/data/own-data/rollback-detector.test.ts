@@ -6,7 +6,7 @@ import { createLog } from '../../runtime/log.ts'
 import { createBoardDeviceService } from '../../users/boards/devices.ts'
 import { restoreBackup } from '../store/backup/restore.ts'
 import { writeBackup } from '../store/backup/write-backup.ts'
-import { openDatabase } from '../store/database.ts'
+import { sqliteConnectionOf, openDatabase } from '../store/database.ts'
 import { loadSecretCipher } from '../store/secret-cipher.ts'
 import { auditLog } from '../store/tables/audit.ts'
 import { householdBoardStore } from '../store/tables/boards.ts'
@@ -19,6 +19,7 @@ import {
   type RollbackDetector,
   withoutPairedDevices,
 } from './rollback-detector.ts'
+import { markRestored } from '../store/backup/rollback-record.ts'
 
 async function start(dataDir: string, at: number) {
   const database = await openDatabase(dataDir)
@@ -192,4 +193,11 @@ test('a rollback pauses the embeds that exist, and dismissing its notice confirm
   await store.saveEmbed({ ...embed, id: 'new', createdAt: 2 })
   await rollbacks.dismiss()
   expect((await store.embeds()).map(({ isPaused }) => isPaused)).toEqual([true, false])
+})
+
+test('restored data keeps no ticket, also from a release whose backups had them', async () => {
+  const sqlite = sqliteConnectionOf((await start(createTestDirectory(), 1000)).database)
+  sqlite.exec("insert into kept_sign_ins values (1, 'home', 'root@pam', 0, 0, 'ticket')")
+  markRestored(sqlite, 'downgrade', 1000)
+  expect(sqlite.prepare('select sealed from kept_sign_ins').pluck().all()).toEqual([null])
 })

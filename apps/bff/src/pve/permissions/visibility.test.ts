@@ -207,3 +207,33 @@ describe('features', () => {
     expect([agent(8), agent(9)]).toEqual(['VM.Monitor', 'VM.GuestAgent.Audit'])
   })
 })
+
+test.each([
+  ['VM.PowerMgmt', '…'],
+  ['VM.Console', 'openssl'],
+  ['VM.GuestAgent.Audit', 'openssl'],
+])('with %s, a problem names the packages %s', (privilege, packages) => {
+  const access = accessFilterOf('mia@pve', { '/vms/101': { 'VM.Audit': 1, [privilege]: 1 } }, new Set())
+  const row = {
+    subject: { kind: 'guest', id: '101' },
+    params: { packages: 'openssl', log: 'openssl' },
+    evidence: ['openssl'],
+  }
+  expect(access.row.findings(row as never)).toMatchObject({
+    params: { packages, log: packages },
+    evidence: packages === '…' ? [] : ['openssl'],
+  })
+})
+
+test.each(['node-offline', 'quorum-lost', 'quorum-split', 'ha-reset-node'])(
+  '%s names no guests to an auditor of nodes',
+  (rule) => {
+    const access = accessFilterOf('mia@pve', { '/nodes': { 'Sys.Audit': 1 } }, new Set())
+    const row = { rule, subject: { kind: 'node', id: 'a' }, params: { names: 'web', movable: 'web' } }
+    expect(access.row.findings(row as never)?.params).toEqual({ names: '…', movable: '…' })
+  },
+)
+
+test.each(['Sys.Syslog', 'VM.GuestAgent.Audit'])('an auditor with only %s more still has a filter', (privilege) => {
+  expect(accessFilterOf('mia@pve', { '/': { ...auditor['/'], [privilege]: 1 } }, new Set())).not.toBe(fullAccess)
+})

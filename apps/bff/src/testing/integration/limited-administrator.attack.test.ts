@@ -5,7 +5,9 @@ import { backupPath } from '@steward/contracts'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { cluster, openWorld, params, type RunWorld } from '../../changes/runs/testing/world.ts'
 import { kindsInBackup } from '../../data/store/testing/data.ts'
-import { callAsRoot, type TestBrowser } from '../steward.ts'
+import { eventually, guestsOf, passTime, callAsRoot, type TestBrowser } from '../steward.ts'
+import { saveHourly } from '../../changes/schedules/testing.ts'
+import { savedSettingsReads } from '../../changes/runs/reader/saved-settings.ts'
 
 const password = 'correct horse'
 let world: RunWorld
@@ -94,4 +96,35 @@ test('with an SSH key, only root@pam adds a cluster, whose own root could use th
   const { host, port, fingerprint: trust } = world.simulator.nodes[0]!
   const refusal = await administrator.refusal('createConnection', { body: { host, port, trust, name: 'mine' } })
   expect(refusal.reason?.key).toBe('root-adds-clusters')
+})
+
+test('schedules, problems and saved settings of hidden guests stay out of reach', async () => {
+  await saveHourly(world, { kind: 'shutdown', guests: { vmids: [101] } })
+  expect(await excluded.call('listSchedules', { params })).toEqual([])
+  expect(await administrator.call('listSchedules', { params })).toHaveLength(1)
+  const { checks } = await world.plan('user-edit', { userid: 'root@pam', enable: false }, excluded)
+  expect(checks.find(({ says }) => says.key === 'access.stops-schedule')?.says.params?.['name']).toMatch(/^#/)
+
+  const { id } = await eventually(
+    async () =>
+      (await world.root.call('listFindings', { params })).rows.find(({ subject }) => subject.kind === 'guest'),
+    'a problem of a guest',
+  )
+  expect((await operator.refusal('markFinding', { params, body: { id, reason: 'mine' } })).status).toBe(404)
+
+  const withCopy = { ...world.steward.registry.get(cluster), installations: { copies: { newest: () => 'saved' } } }
+  const read = (user: string) =>
+    savedSettingsReads({ cluster: withCopy, user } as never).savedSettings('alder', 'first')
+  expect([await read('excluded@pve'), await read('boss@pve')]).toEqual([null, 'saved'])
+})
+
+test('without a reading token, the stored history is filtered, and a lost permission still takes effect', async () => {
+  await world.root.call('readWithSignIn', { params })
+  const history = { params: { cluster, kind: 'guest' }, query: { id: '101', days: 7 } } as never
+  expect((await operator.refusal('readHistory', history)).status).toBe(404)
+  await eventually(async () => (await guestsOf(administrator, cluster)).length > 0, 'the own reading')
+  await administrator.call('readHistory', history)
+  await inPve('PUT', '/access/acl', { path: '/', users: 'boss@pve', roles: 'Administrator', delete: 1 })
+  await passTime(world, 60)
+  expect((await administrator.call('readSession')).session?.admin).toBe(false)
 })

@@ -5,7 +5,7 @@ import type { Upload } from '@steward/contracts'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { cluster, openWorld, params, type RunWorld } from '../../changes/runs/testing/world.ts'
 import { expectEventually } from '../expect-eventually.ts'
-import type { TestBrowser } from '../steward.ts'
+import { eventually, type TestBrowser } from '../steward.ts'
 
 let world: RunWorld
 let port: number
@@ -163,4 +163,15 @@ test('no upload begins while changes are paused', async () => {
   await world.root.call('changeFreeze', { params, body: { frozen: true } })
   expect((await world.root.refusal('announceUpload', uploadOf('paused.iso', 1))).code).toBe('frozen')
   await world.root.call('changeFreeze', { params, body: { frozen: false } })
+})
+
+test('an upload ends with its user’s access', async () => {
+  const { id } = await world.root.call('announceUpload', uploadOf('late.iso', 20))
+  async function signOut(at: number) {
+    if (at !== 2) return
+    await eventually(async () => (await state(id)).state === 'sending', 'the upload to begin')
+    await world.root.call('signOutEverywhere')
+  }
+  await expect(send(id, 20 * piece.length, bytes(20, signOut)).answer).rejects.toThrow(/ECONNRESET|EPIPE|hang up/)
+  expect((await world.root.call('readSession')).session).toBeNull()
 })

@@ -2,6 +2,7 @@ import type { RunActor } from '@steward/runbooks'
 import { expect, test } from 'vitest'
 import type { PermissionMap } from '../../pve/permissions/visibility.ts'
 import {
+  ownerAccessOf,
   canSeeChecks,
   canSeeRun,
   hasPrivilege,
@@ -143,4 +144,15 @@ test.each<[PermissionMap, string[], boolean]>([
   const viewer = fakeActor({ user: 'mia@pve', permissions })
   Object.assign(viewer.cluster.userAccess.get('mia@pve') ?? {}, { denied })
   expect(canSeeChecks(viewer, { user: 'lena@pve', actor: { kind: 'user' } } as never)).toBe(isShown)
+})
+
+test.each([
+  [{ owner: 'root@pam' }, 'all'],
+  [{ owner: 'lena@pve' }, 'lena'],
+  [{ owner: 'unknown@pve' }, undefined],
+  [{ owner: 'root@pam', scope: 'power' }, undefined],
+  [{}, undefined],
+])('a token with %j has the view %s of its owner', (limits, key) => {
+  const cluster = { userAccess: new Map([['lena@pve', { access: { key: 'lena' } }]]) }
+  expect(ownerAccessOf({ ...token(limits), cluster } as never)?.key).toBe(key)
 })

@@ -54,3 +54,13 @@ test('a ticket that PVE refuses to renew is dropped before it expires', async ()
   await service.keepAlive()
   expect(holder.auth).toBeNull()
 })
+
+test('a challenge ends with its own account’s access', async () => {
+  const { service, enterPassword } = setUp()
+  const [first, second] = [await enterPassword(), await enterPassword()]
+  service.cancel('lab', 'bob@pve')
+  service.cancel('other', 'ann@pve')
+  expect(await first(true)).toMatchObject({ kind: 'ticket' })
+  service.cancel('lab', 'ann@pve')
+  await expect(second(true)).rejects.toMatchObject({ code: 'second-factor-expired' })
+})

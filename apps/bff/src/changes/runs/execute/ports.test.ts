@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { pveAct, type Act } from '@steward/runbooks'
+import { PveError } from '@steward/pve-client'
 import { createPorts } from './ports.ts'
 
 const stop = pveAct('POST /nodes/{node}/{kind}/{vmid}/status/stop', {
@@ -10,11 +11,19 @@ const inOffice = { ...stop, at: { cluster: 'office' } } as Act
 const shell: Act = { kind: 'shell', node: 'ash', command: { name: 'pvecm-status' } }
 const token = (scope: string, more = {}) => ({ actor: { kind: 'token', scope, ...more } })
 
-type Situation = { run?: object; frozen?: string; signedOut?: string; rootGivenBy?: string; isReplaced?: boolean }
-function setUp({ run, frozen, signedOut, rootGivenBy, isReplaced }: Situation) {
+type Situation = {
+  run?: object
+  frozen?: string
+  signedOut?: string
+  rootGivenBy?: string
+  isReplaced?: boolean
+  error?: PveError
+}
+function setUp({ run, frozen, signedOut, rootGivenBy, isReplaced, error }: Situation) {
   const sent: string[] = []
+  const applied: string[] = []
   const logged: string[] = []
-  const apiAs = (name: string) => ({ callRaw: async () => ({ data: sent.push(name) }) })
+  const apiAs = (name: string) => ({ callRaw: async () => (error ? Promise.reject(error) : { data: sent.push(name) }) })
   const owner = { cluster: 'lab', user: 'ann', actor: { kind: 'user' }, elsewhere: { office: 'bob' } }
   const record = { id: 1, parent: null, steps: [], viaSsh: ['ash'], ...owner, ...run } as never
   const deps = {
@@ -34,18 +43,20 @@ function setUp({ run, frozen, signedOut, rootGivenBy, isReplaced }: Situation) {
     wire: { call: (_: unknown, text: string) => logged.push(text), answer() {} },
     watch: { wait: async () => ({ words: 'bad hunter2' }) },
     guestUpdatesOf: () => ({}),
+    accessChanges: () => ({ afterWrite: (_: unknown, { by }: { by: string }) => applied.push(by) }),
     isBusy: () => false,
   }
   const secrets = { textOf: () => 'hunter2', hide: (text: string) => text.replace('hunter2', '***') }
   const overtaken = isReplaced ? AbortSignal.abort(new Error('replaced')) : new AbortController().signal
   const ports = createPorts(deps as never, { record, secrets, overtaken, follower: apiAs('the reader') } as never)
-  return { ports, record, sent, logged }
+  return { ports, record, sent, logged, applied }
 }
 
 test.each<[string, Act, Situation, string[]]>([
   ['an ordinary call', stop, { rootGivenBy: 'ann' }, ['ann in lab']],
   ['a call that needs root', asRoot, { rootGivenBy: 'ann' }, ['root']],
   ['a call to another cluster', inOffice, {}, ['bob in office']],
+  ['a call with a lost secret', { ...stop, parameters: { args: '********(lost)' } }, {}, []],
   ['a stop by a board', stop, { run: token('power') }, []],
   ['a stop of a real guest by a restore test', stop, { run: token('restore-test') }, []],
   ['a command of root', shell, { run: { user: 'root@pam' } }, ['SSH to ash in lab']],
@@ -85,4 +96,15 @@ test('a password is hidden in the log of calls and in the result of a task', asy
   await ports.send(record, pveAct('POST /storage', { parameters: { password: [{ secret: 'password', id: 'a' }] } }))
   expect(logged).toEqual(['POST /storage password=****'])
   expect(await ports.waitTask('task', () => false, null)).toEqual({ words: 'bad ***' })
+})
+
+test.each<[string, Act, Situation, string[]]>([
+  ['accepted', stop, {}, ['ann']],
+  ['refused', stop, { error: new PveError({ kind: 'forbidden', reason: '', call: 'raw', path: '' }) }, []],
+  ['unanswered', stop, { error: new PveError({ kind: 'timeout', reason: '', call: 'raw', path: '' }) }, ['ann']],
+  ['for another cluster', inOffice, {}, []],
+])('whether a write that was %s can end sessions', async (_, act, situation, expected) => {
+  const { ports, record, applied } = setUp(situation)
+  await ports.send(record, act)
+  expect(applied).toEqual(expected)
 })
