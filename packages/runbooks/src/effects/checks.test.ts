@@ -30,6 +30,18 @@ const nodeStopRows: Row[] = [
   ],
   ['quorum would be lost without HA', { ...votes(2), 'safety.ha': { resources: [], watched: [] } }, null],
   ['quorum is lost already', votes(1), null],
+  ['quorum needs its vote, and HA is unknown', { ...votes(2), 'safety.ha': null }, 'safety.ha-unknown'],
+  ['HA is unknown on the last node', { ...votes(2), 'safety.ha': null, beech: { online: false }, cedar: null }, null],
+  ['the votes are unknown', { 'safety.votes': null }, 'safety.votes-unknown'],
+  [
+    'votes and quorum are unknown',
+    { 'safety.votes': null, quorate: null, beech: { online: false } },
+    'safety.votes-unknown',
+  ],
+  ['votes and HA are unknown', { 'safety.votes': null, 'safety.ha': null }, 'safety.votes-unknown'],
+  ['both are unknown on a single node', { 'safety.votes': null, 'safety.ha': null, beech: null, cedar: null }, null],
+  ['the votes are unknown without HA', { 'safety.votes': null, 'safety.ha': { resources: [], watched: [] } }, null],
+  ['the votes are unknown without quorum', { 'safety.votes': null, quorate: false }, null],
   ['Ceph needs its OSDs', objects, 'safety.ceph-unsafe'],
   ['Ceph needs its monitor', { ...objects, ...ceph({ osds: [], monitors: ['alder'] }) }, 'safety.ceph-unsafe'],
   [

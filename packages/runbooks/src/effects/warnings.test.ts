@@ -74,7 +74,7 @@ testFindings(nodeStop, [
     'node-power.quorum-goes',
   ],
   ['the votes are unknown', { 'safety.votes': null }, 'check.quorum-unknown'],
-  ['HA is unknown', { ...lastVote, 'safety.ha': null }, 'node-power.quorum-goes', 'safety.ha-unknown'],
+  ['HA is unknown', { ...lastVote, 'safety.ha': null }, 'node-power.quorum-goes', '!safety.ha-unknown'],
   [
     'Ceph is unknown and has a problem',
     { 'safety.ceph': null, ...open('ceph-unhealthy') },

@@ -51,6 +51,9 @@ export const safety = {
   'safety.others-stopping':
     'A shutdown has begun on {{nodes}}. Without the vote of {{node}} as well, the cluster loses quorum.',
   'safety.vote-at-risk': 'This change can disconnect {{node}}, and without its vote the cluster loses quorum',
+  'safety.votes-unknown':
+    'No node has reported the votes. If quorum depends on {{node}}, HA may reset {{nodes}}. Wait until the cluster answers, or disarm HA first.',
+  'safety.batch-loses-quorum': '{{nodes}} can be down at the same time, and the cluster then loses quorum',
   'safety.ha-unknown':
     'HA could not be checked. Nodes with HA guests reset themselves about 60 s after quorum is lost.',
   'safety.ha-resets_one':

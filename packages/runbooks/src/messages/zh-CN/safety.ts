@@ -46,6 +46,9 @@ export const safety = translationOf<typeof english>()({
   'safety.boot-unknown': '无法检查 {{node}} 待应用的网络更改或 /etc/hosts',
   'safety.others-stopping': '{{nodes}} 已开始关机。如果再缺少 {{node}} 的一票，集群将失去仲裁。',
   'safety.vote-at-risk': '此操作可能使 {{node}} 断开连接，缺少它的一票，集群将失去仲裁',
+  'safety.votes-unknown':
+    '没有节点报告票数。如果仲裁依赖 {{node}}，HA 可能会重置 {{nodes}}。请等待集群响应，或先解除 HA。',
+  'safety.batch-loses-quorum': '{{nodes}} 可能同时离线，届时集群将失去仲裁',
   'safety.ha-unknown': '无法检查 HA。失去仲裁约 60 秒后，有 HA 客户机的节点会自行重置。',
   'safety.ha-resets_other':
     '失去仲裁约 60 秒后，HA 会重置 {{nodes}} 及其上所有客户机：{{names}}。请先恢复缺少的投票、添加 QDevice 或解除 HA。',

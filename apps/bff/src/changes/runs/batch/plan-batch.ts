@@ -43,15 +43,16 @@ export function planBatch(
         : say('many.can-wizard', { ...counts, ...(atOnce === 1 && { context: 'singly' }) })
   const isHeld = children.length > 0 && children.every(({ plan }) => !plan.blocked && plan.busyWith !== null)
   const noneCan = say(isHeld ? 'many.busy' : 'many.none-can')
+  const summary: RunCheck = blocked
+    ? { id: 'many', level: 'block', says: first && confirmations.length < 2 ? canBeChanged : noneCan }
+    : {
+        id: 'many',
+        level: 'ok',
+        says: isLoose && isSingleAndClean(children) && same === 0 ? say('many.can-only') : canBeChanged,
+      }
   const checks: RunCheck[] = [
     ...own.checks,
-    blocked
-      ? { id: 'many', level: 'block', says: first && confirmations.length < 2 ? canBeChanged : noneCan }
-      : {
-          id: 'many',
-          level: 'ok',
-          says: isLoose && isSingleAndClean(children) && same === 0 ? say('many.can-only') : canBeChanged,
-        },
+    ...(own.blocked ? [] : [summary]),
     ...uncheckedStarts(children),
     ...children.flatMap(({ plan }) => troubles(plan)),
   ]
@@ -94,7 +95,7 @@ export function planBatch(
     declares: own.declares ?? declared[0]?.plan.declares ?? null,
     needsRoot: able.some((child) => child.plan.needsRoot),
     missing: distinct([...own.missing, ...children.flatMap((child) => child.plan.missing)]),
-    blocked,
+    blocked: own.blocked || blocked,
     busyWith: isLoose
       ? null
       : ([own, ...(keepsBusy ? [] : children).map((child) => child.plan)].find(isBusy)?.busyWith ?? null),

@@ -3,7 +3,9 @@ import type { RunCheck, RunLock, RunPlan } from '@steward/contracts'
 import {
   alwaysManual,
   batchRunbookId,
+  checkOutages,
   findRunbook,
+  outagesOf,
   makePlan,
   planFromReadings,
   say,
@@ -22,7 +24,7 @@ import { hasPrivilegeAt } from '../../../pve/permissions/visibility.ts'
 import { planRestoreTest } from '../../restore-tests/plan.ts'
 import type { RestoreTestToken } from '../../restore-tests/token.ts'
 import { isGuestHidden, mayUseSsh, mayUseSshOn, ownerOf, toRunActor, type Actor } from '../../../users/access/actor.ts'
-import { smallBatchSize, planBatch } from '../batch/plan-batch.ts'
+import { canStart, smallBatchSize, planBatch } from '../batch/plan-batch.ts'
 import { createSharedGuests, type SharedGuests } from '../reader/guest/shared-guests.ts'
 import { findMissingPermissions } from './missing-permissions.ts'
 import { withOverrideOffer, assertMayOverride, withOverrideKeys } from './override.ts'
@@ -188,15 +190,21 @@ export function createPlanner(deps: Deps): Planner {
         child,
         ...(await planChild(actor, child, { siblings: names, shared: together, override: wanted.override })),
       })
+    // A wizard orders its child runs itself.
+    const outages = book.id === batchRunbookId ? outagesOf(children.filter(canStart)) : []
+    const reader = outages.length > 1 ? await createPlanReader(deps, actor, input, together) : null
+    const joint = reader ? await checkOutages(outages, reader.pve, { atOnce, overrides: wanted.override }) : []
+    const whole = {
+      ...own.plan,
+      checks: [...own.plan.checks, ...joint],
+      blocked: joint.some(({ level }) => level === 'block'),
+    }
     const { plan, kept } = planBatch(
-      { book, own: own.plan, input, readings, atOnce, keepsBusy: wanted.keepsBusy ?? false },
+      { book, own: whole, input, readings, atOnce, keepsBusy: wanted.keepsBusy ?? false },
       children,
     )
     return {
-      plan: withOverrideKeys(
-        plan,
-        children.map((child) => child.plan),
-      ),
+      plan: withOverrideKeys(plan, whole.blocked ? [whole] : children.map((child) => child.plan)),
       readings,
       children,
       elsewhere,

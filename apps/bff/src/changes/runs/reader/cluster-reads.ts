@@ -37,18 +37,21 @@ type Status = CallReply<'clusterStatus'>
 /** The timeout for querying a node, longer than a running node needs. */
 const aliveMs = 5000
 
+/** The options that send a call to this node and no other. */
+export const viaNode = (node: string): There => ({ via: node, timeoutMs: aliveMs, evenIfPaused: true })
+
 /**
  * A node that has lost the others reports a cluster in which only it is online, with old files. So the side with quorum
  * is used, whichever node is asked first.
  */
-async function askQuorum(api: PveApi): Promise<{ status: Status; there: There }> {
+export async function askQuorum(api: PveApi): Promise<{ status: Status; there: There }> {
   const status = (await api.call('clusterStatus', {})).data
   const cluster = status.find((row) => row.type === 'cluster')
   if (!cluster || cluster.quorate === 1) return { status, there: {} }
   const others = status.filter(({ type }) => type === 'node')
   const sides = await Promise.all(
     others.map(async ({ name }) => {
-      const there = { via: name, timeoutMs: aliveMs, evenIfPaused: true }
+      const there = viaNode(name)
       const other = await api.call('clusterStatus', {}, there).catch(whenSilent)
       const isQuorate = other?.data.some((row) => row.type === 'cluster' && row.quorate === 1) ?? false
       return other && isQuorate ? [{ status: other.data, there }] : []
@@ -173,8 +176,8 @@ export async function canNodeConnect(
   }
 }
 
-export async function readQdevice(api: PveApi): Promise<QdeviceNow | null> {
-  const { data } = await api.call('clusterConfigQdevice', {})
+export async function readQdevice(api: PveApi, there: There = {}): Promise<QdeviceNow | null> {
+  const { data } = await api.call('clusterConfigQdevice', {}, there)
   const state = data['State']
   return state === undefined ? null : { host: data['QNetd host'] ?? '', state }
 }

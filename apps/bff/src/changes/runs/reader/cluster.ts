@@ -87,7 +87,7 @@ function quorateOf({ state, views }: Quorum, node?: string): boolean | null {
   return state === 'quorate' || state === 'single-node' ? true : state === 'lost' ? false : null
 }
 
-function votesOf({ state, present, needed, votes }: Quorum): VotesNow | null {
+export function votesOf({ state, present, needed, votes }: Quorum): VotesNow | null {
   if (state === 'unknown') return null
   if (state === 'single-node') return { present: 1, needed: null, ofNode: {} }
   return present === null || needed === null

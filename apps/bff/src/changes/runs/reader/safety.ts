@@ -1,16 +1,13 @@
-import { findStoppingNodes } from '@steward/cluster-state'
-import { hasArmedWatchdog } from '@steward/verdicts'
 import type { PveApi } from '@steward/pve-client'
-import type { ClusterReader, HaNow, SafetyReader, SnapshotProperties, VotesNow } from '@steward/runbooks'
+import type { ClusterReader, SafetyReader, SnapshotProperties } from '@steward/runbooks'
 import { clusterWideKey } from '../../../pve/readers/reading-store.ts'
 import { probeStorage } from '../../../pve/readers/storages/probe.ts'
-import { unixSeconds } from '../../../runtime/clock.ts'
 import { cephReads } from './ceph.ts'
-import { readQdevice } from './cluster-reads.ts'
 import { readConfig } from './guest/guest-config.ts'
 import { forecastOf, problemsOf, readProblems } from './problems.ts'
-import { auditorApi, nullIfForbidden, nullIfUnreadable, type ReaderContext, type ReaderView } from './reader-context.ts'
+import { nullIfUnreadable, type ReaderContext, type ReaderView } from './reader-context.ts'
 import { readUsage } from './storages-now.ts'
+import { readHa, readVotes } from './votes.ts'
 import { polledFailoverFacts } from './failover.ts'
 
 export function safetyReader(
@@ -51,13 +48,7 @@ export function safetyReader(
     },
     usage: async (node) => (isInLargeBatch ? null : readUsage(api(), node)),
     thinMetadata: async (node) => (isInLargeBatch ? null : readThinMetadata(api(), node).catch(nullIfUnreadable)),
-    async votes(options) {
-      const last = await cluster.votes()
-      if (last === null || last.needed === null) return last
-      const counting = countVotes(context).catch(nullIfForbidden)
-      const counted = await (options?.fresh ? counting : counting.catch(nullIfUnreadable))
-      return { ...last, ...counted }
-    },
+    votes: async (options) => readVotes(context, await cluster.votes(), options),
     async entryNodes() {
       const named =
         context.cluster.record?.endpoints.flatMap(({ node, removedAt }) =>
@@ -66,7 +57,7 @@ export function safetyReader(
       return named.length > 0 ? named : [(await cluster.ownName()) ?? '']
     },
     failover: async () => polledFailoverFacts(clusterView()),
-    ha: async () => readHa(api()).catch(nullIfUnreadable),
+    ha: async () => readHa(context),
   }
 }
 
@@ -95,39 +86,4 @@ async function readThinMetadata(api: PveApi, node: string): Promise<Map<string, 
       return size && used !== undefined ? [[storage, used / size] as const] : []
     }),
   )
-}
-
-/** Counts the cluster's votes; null if those of the members are not known. */
-async function countVotes(context: ReaderContext): Promise<Pick<VotesNow, 'present' | 'stopping'> | null> {
-  const { nodes, quorum } = context.clusterState()
-  const { votes, qdevice } = quorum
-  if (votes.length === 0) return null
-  const api = auditorApi(context)
-  const [{ data }, tasks] = await Promise.all([api.call('clusterStatus', {}), api.call('clusterTasks', {})])
-  const online = new Set(data.flatMap((row) => (row.type === 'node' && row.online ? [row.name] : [])))
-  const device = qdevice && (await readQdevice(api))?.state === 'Connected' ? qdevice.votes : 0
-  const { poller, diagnosis } = context.clusterView()
-  const { bulkStops } = poller.gathered()
-  const stopping = new Set([
-    ...findStoppingNodes(nodes, tasks.data, { now: unixSeconds(context.clock), bulkStops }),
-    ...(diagnosis.stoppingNodes?.() ?? []),
-  ])
-  return {
-    present: votes.reduce((sum, vote) => sum + (online.has(vote.node) ? vote.votes : 0), device),
-    stopping: [...stopping].filter((node) => online.has(node)),
-  }
-}
-
-async function readHa(api: PveApi): Promise<HaNow> {
-  const { data } = await api.call('clusterHaStatus', {})
-  if (data.some((row) => row['armed-state'] === 'disarmed')) return { resources: [], watched: [] }
-  return {
-    // HA leaves a frozen resource alone. If its node's watchdog still runs, `watched` has it.
-    resources: data.flatMap(({ type, sid, node, state }) =>
-      type === 'service' && sid !== undefined && node !== undefined && state !== 'ignored' && state !== 'freeze'
-        ? [{ sid, node }]
-        : [],
-    ),
-    watched: data.flatMap((row) => (hasArmedWatchdog(row) ? (row.node ?? []) : [])),
-  }
 }

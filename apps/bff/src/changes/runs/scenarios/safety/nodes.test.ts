@@ -46,6 +46,16 @@ describe('stopping a node', () => {
     expect(failedChecksOf(await world.plan('node-power', reboot))).toEqual([])
   })
 
+  test('is blocked in a batch that loses quorum as a whole, unless that is overridden', async () => {
+    await twoNodes(true)
+    await eventually(async () => (await world.root.call('readCluster', { params })).quorum.qdevice, 'the QDevice')
+    const input = { runs: ['pve1', 'pve2'].map((node) => ({ runbook: 'node-power', input: { ...reboot, node } })) }
+    const override = ['ha-reset:pve1', 'ha-reset:pve2']
+    expect(await world.plan('many', input)).toMatchObject({ blocked: true, mayOverride: override })
+    const body = { runbook: 'many' as const, input, override }
+    expect(await world.root.call('planRun', { params, body })).toMatchObject({ blocked: false })
+  })
+
   test('only warns about quorum without HA', async () => {
     await twoNodes(false, false)
     await waitForProblem(world, 'qdevice-disconnected')
