@@ -112,5 +112,5 @@ test('the guests of every joining node are recognized by name if their identity 
 
 test('retiring a node upgrades the forecast of its shutdown', () => {
   const { readings } = load('node-retire', { node: 'pve1' }, { moves: [], shutdown: { guests: [] } })
-  expect(readings).toEqual({ moves: [], shutdown: { guests: [], ceph: null } })
+  expect(readings).toEqual({ moves: [], losses: [], shutdown: { guests: [], ceph: null } })
 })

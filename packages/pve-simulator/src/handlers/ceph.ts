@@ -113,6 +113,19 @@ function metadataServers(call: ApiCall): Row[] {
   return ceph.metadataServers.map((name) => ({ name, host: name, state: stateOf(name) }))
 }
 
+/** Each monitor's node also has a manager. */
+function managers(call: ApiCall): Row[] {
+  const [ceph, { quorum }] = connect(call)
+  const stateOf = (name: string) => (name === quorum[0] ? 'active' : quorum.includes(name) ? 'standby' : 'stopped')
+  return ceph.monitors.map((name) => ({ name, host: name, state: stateOf(name) }))
+}
+
+/** `pveceph init` keeps the host bits of a network. */
+function configFile(call: ApiCall): string {
+  connect(call)
+  return `[global]\n\tcluster_network = ${call.node.ip}/24\n\tpublic_network = ${call.node.ip}/24\n`
+}
+
 /** Ceph's `ok-to-stop`, for one daemon at a time (pve-manager: PVE/API2/Ceph.pm, cmd_safety). */
 function safety(call: ApiCall): Row {
   const [ceph, { quorum, degradedHosts }] = connect(call)
@@ -153,6 +166,8 @@ export const cephHandlers: Handlers = {
   'GET /nodes/{node}/ceph/status': status,
   'GET /nodes/{node}/ceph/osd': osdTree,
   'GET /nodes/{node}/ceph/mon': monitors,
+  'GET /nodes/{node}/ceph/mgr': managers,
+  'GET /nodes/{node}/ceph/cfg/raw': configFile,
   'GET /nodes/{node}/ceph/mds': metadataServers,
   'GET /nodes/{node}/ceph/cmd-safety': safety,
 }

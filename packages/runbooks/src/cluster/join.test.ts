@@ -223,3 +223,10 @@ test('a join is not done until the node answers within the cluster', async () =>
   expect(await step?.verify(early, null)).toMatchObject({ key: 'join.no-certificate' })
   expect(await step?.verify(readerFor({}), null)).toBeNull()
 })
+
+test('each joining node is locked, so that no other run shuts it down', () => {
+  expect(clusterJoin.locks?.(input, readings({ others: [{ joining: joining({ name: 'pve3' }) }] }))).toEqual([
+    { kind: 'node', id: 'pve2' },
+    { kind: 'node', id: 'pve3' },
+  ])
+})

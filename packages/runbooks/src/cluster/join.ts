@@ -66,11 +66,12 @@ export const clusterJoin = defineRunbook<JoinInput, JoinReadings>({
     ],
   },
   subject: () => membershipLock,
-  // Locks the VMIDs that the node's guests will have in the cluster.
+  // Locks the VMIDs that a node's guests will have in the cluster, and the node, whose disk may hold their only copies.
   locks: (_, readings) =>
-    [readings, ...readings.others].flatMap(({ joining }) =>
-      (joining?.luggage?.passengers ?? []).map(({ vmid }) => ({ kind: 'guest' as const, id: String(vmid) })),
-    ),
+    [readings, ...readings.others].flatMap(({ joining }) => [
+      ...(joining ? [{ kind: 'node' as const, id: joining.name }] : []),
+      ...(joining?.luggage?.passengers ?? []).map(({ vmid }) => ({ kind: 'guest' as const, id: String(vmid) })),
+    ]),
   read: readJoin,
   stored: { version: 3, upgrade: upgradeJoin },
   title: ({ address }, readings) =>

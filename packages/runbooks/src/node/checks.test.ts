@@ -26,6 +26,8 @@ testChecks('node-retire', { ...request(), guest: null }, [
   nodeOffline,
   noQuorum,
   ['a guest cannot move', { guest: { lock: 'backup' } }, 'retire.stay'],
+  ['it is joining', { tasks: [task('clusterjoin')] }, 'retire.joining'],
+  ['another task runs', { tasks: [task('vncshell')] }, null],
 ])
 
 testChecks('node-end-task', { input: { upid: task('vzdump').upid }, tasks: [task('vzdump')] }, [

@@ -1,7 +1,12 @@
+import type { RunCheck } from '@steward/contracts'
 import type * as z from 'zod'
 import { block, defineRunbook, listChecks, ok } from '../define-runbook.ts'
+import { withOverrides } from '../effects/check.ts'
+import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
-import { upgradeReadings } from '../stored-readings.ts'
+import { cephRetirementChecks } from '../shared/node/ceph-removal.ts'
+import { checkLeavingBackups } from '../shared/node/local-backups.ts'
+import { upgradeReadings, type WithOptional } from '../stored-readings.ts'
 import { drainChecks, drainRuns, DrainInput, readDrain, type DrainReadings } from './drain.ts'
 import { migrationTargetsOf } from './moves.ts'
 import { nodePower } from './power.ts'
@@ -9,6 +14,8 @@ import { nodePower } from './power.ts'
 type Readings = DrainReadings & {
   /** The expected readings of the shutdown after the guests have been moved. */
   shutdown: ReturnType<typeof JSON.parse>
+  /** About what else leaves with the node. */
+  losses: readonly Pick<RunCheck, 'id' | 'level' | 'says'>[]
 }
 
 /**
@@ -18,17 +25,19 @@ type Readings = DrainReadings & {
 export const nodeRetire = defineRunbook<z.infer<typeof DrainInput>, Readings>({
   id: 'node-retire',
   input: DrainInput,
-  async read(input, pve) {
+  async read(input, pve, overrides = []) {
     const [emptying, shutdown] = await Promise.all([
       readDrain(input, pve),
       nodePower.read({ node: input.node, command: 'shutdown' }, pve),
     ])
-    return { ...emptying, shutdown: { ...Object(shutdown), guests: [], tasks: [] } }
+    const losses = emptying.online ? withOverrides(await checkLosses(input.node, pve), overrides) : []
+    return { ...emptying, losses, shutdown: { ...Object(shutdown), guests: [], tasks: [] } }
   },
   resolveInput: (input, { moves }) => ({ ...input, targets: migrationTargetsOf(moves) }),
   stored: {
-    version: 2,
-    upgrade: (old: Readings, { version, input }) => ({
+    version: 3,
+    upgrade: (old: WithOptional<Readings, 'losses'>, { version, input }) => ({
+      losses: [],
       ...old,
       shutdown: upgradeReadings(nodePower, old.shutdown, { version, input: { node: input.node, command: 'shutdown' } }),
     }),
@@ -39,6 +48,7 @@ export const nodeRetire = defineRunbook<z.infer<typeof DrainInput>, Readings>({
     return listChecks(
       drainChecks(node, readings).filter(({ id }) => id !== 'guests'),
       stay.length > 0 && block('first', say('retire.stay', { names: stay.join(', ') })),
+      readings.losses,
       ok('next', say('retire.next', { node })),
     )
   },
@@ -65,3 +75,13 @@ export const nodeRetire = defineRunbook<z.infer<typeof DrainInput>, Readings>({
   permissions: [{ privilege: 'Sys.Modify' }],
   next: ({ node }) => [{ runbook: 'node-remove', input: { node }, title: say('remove.title', { node }) }],
 })
+
+async function checkLosses(node: string, pve: PveReader): Promise<RunCheck[]> {
+  // A join through Steward locks the node; this finds one that was started in PVE.
+  const isJoining = (await pve.node.activeTasks(node)).some(({ type }) => type === 'clusterjoin')
+  return listChecks(
+    isJoining && block('join', say('retire.joining', { node })),
+    cephRetirementChecks(node, await pve.safety.cephDaemons()),
+    await checkLeavingBackups(node, pve),
+  ).map((check): RunCheck => (check.level === 'warning' ? { ...check, advisory: true } : check))
+}

@@ -62,6 +62,9 @@ export type CephNow = {
   errors?: string | null
 }
 
+/** `node` is null for an OSD whose CRUSH bucket names no member. */
+export type CephDaemon = { kind: 'osd' | 'mds' | 'mgr' | 'mon'; id: string; node: string | null }
+
 /** Readings for the safety checks of effects. Each returns null if it cannot be read. */
 export type SafetyReader = {
   /** Open problems that concern an effect, also snoozed and ignored ones. `checked`: rules whose input was just read. */
@@ -91,6 +94,8 @@ export type SafetyReader = {
   entryNodes(): Promise<readonly string[]>
   /** Ceph as seen from a node; `none` if the node has no Ceph. */
   ceph(node: string): Promise<CephNow | 'none' | null>
+  /** All daemons of the cluster's own Ceph, also those that are down. */
+  cephDaemons(): Promise<readonly CephDaemon[] | null>
   /** Asks Ceph whether these daemons may stop. `reason` is Ceph's own text. */
   cephMayStop(
     node: string,

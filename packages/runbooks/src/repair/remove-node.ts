@@ -5,6 +5,8 @@ import { membershipLock } from '../cluster/create.ts'
 import { block, defineRunbook, listChecks, ok, warn, type NextRun } from '../define-runbook.ts'
 import type { ConfiguredGuest, MembershipNow, NodeLiveness, NodeReferences, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
+import { cephCleanUpChecks } from '../shared/node/ceph-removal.ts'
+import { checkLostBackups } from '../shared/node/local-backups.ts'
 import { quorateCheck } from '../shared/quorum.ts'
 import type { Step } from '../step.ts'
 import type { WithOptional } from '../stored-readings.ts'
@@ -31,6 +33,8 @@ type Readings = {
   /** The cluster has HA resources. */
   hasHa: boolean | null
   minority: Minority | null
+  /** About what else leaves with the node. */
+  losses: readonly Pick<RunCheck, 'id' | 'level' | 'says'>[]
 }
 
 /**
@@ -58,7 +62,9 @@ export const nodeRemove = defineRunbook<Input, Readings>({
     const withoutBackup: number[] = []
     for (const vmid of withoutDisks)
       if (!(await pve.guest.lastBackup(vmid, other?.name).catch(() => true))) withoutBackup.push(vmid)
+    const losses = [...cephCleanUpChecks(node, await pve.safety.cephDaemons()), ...(await checkLostBackups(node, pve))]
     return {
+      losses: losses.map((check): RunCheck => ({ ...check, advisory: true })),
       hasHa: (side?.ha.length ?? 0) > 0,
       minority: await readMinority(node, side, pve),
       members: membership && membership.members.map((member) => ({ ...member })),
@@ -72,14 +78,18 @@ export const nodeRemove = defineRunbook<Input, Readings>({
     }
   },
   stored: {
-    version: 4,
+    version: 5,
     upgrade: (
-      old: Omit<WithOptional<Readings, 'hasHa' | 'withoutDisks' | 'withoutBackup' | 'minority'>, 'mentions'> & {
+      old: Omit<
+        WithOptional<Readings, 'hasHa' | 'withoutDisks' | 'withoutBackup' | 'minority' | 'losses'>,
+        'mentions'
+      > & {
         mentions: WithOptional<Readings['mentions'], 'orphans'>
       },
     ) => ({
       hasHa: null,
       minority: null,
+      losses: [],
       withoutDisks: [],
       withoutBackup: [],
       ...old,
@@ -90,7 +100,7 @@ export const nodeRemove = defineRunbook<Input, Readings>({
   title: ({ node }) => say('remove.title', { node }),
   checks: (input, readings) =>
     readings.members?.some(({ name }) => name === input.node)
-      ? listChecks(checksFor(input, readings), readings.minority && minorityChecks(readings.minority))
+      ? listChecks(checksFor(input, readings), readings.losses, readings.minority && minorityChecks(readings.minority))
       : [block('member', say('remove.no-member', input))],
   steps: ({ node }, { mentions, minority }) => [
     ...removeNodeReferenceSteps(node, { ...mentions, storages: [], backups: [] }).map((step) => ({

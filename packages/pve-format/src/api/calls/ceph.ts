@@ -11,6 +11,7 @@ export const cephCalls = {
   cephStatus: get('/nodes/{node}/ceph/status', ceph.CephStatus),
   cephOsds: get('/nodes/{node}/ceph/osd', ceph.CephOsds),
   cephMonitors: read('/nodes/{node}/ceph/mon'),
+  cephManagers: read('/nodes/{node}/ceph/mgr'),
   cephMetadataServers: get('/nodes/{node}/ceph/mds', tolerantList(ceph.CephMetadataServer)),
   /** Asks whether an action on one daemon is safe. `id` is the number of an OSD, or the name of any other daemon. */
   cephSafety: read('/nodes/{node}/ceph/cmd-safety', {

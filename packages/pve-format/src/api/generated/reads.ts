@@ -137,8 +137,10 @@ export interface PveReads {
   '/nodes/{node}/lxc/{vmid}/feature': { args: { 'feature': string; 'node': string; 'snapname'?: string | undefined; 'vmid': number }; reply: { 'hasFeature': 0 | 1 } }
   '/nodes/{node}/lxc/{vmid}/pending': { args: { 'node': string; 'vmid': number }; reply: Array<{ 'delete'?: number | undefined; 'key': string; 'pending'?: string | undefined; 'value'?: string | undefined }> }
   '/nodes/{node}/lxc/{vmid}/interfaces': { args: { 'node': string; 'vmid': number }; reply: Array<{ 'hardware-address': string; 'hwaddr': string; 'inet'?: string | undefined; 'inet6'?: string | undefined; 'ip-addresses': Array<{ 'ip-address'?: string | undefined; 'ip-address-type'?: string | undefined; 'prefix'?: number | undefined }>; 'name': string }> }
+  '/nodes/{node}/ceph/cfg/raw': { args: { 'node': string }; reply: string }
   '/nodes/{node}/ceph/osd': { args: { 'node': string }; reply: { 'flags'?: string | undefined; 'root': unknown } }
   '/nodes/{node}/ceph/mds': { args: { 'node': string }; reply: Array<{ 'addr'?: string | undefined; 'ceph_version'?: string | undefined; 'ceph_version_short'?: string | undefined; 'direxists'?: 0 | 1 | undefined; 'fs_name'?: string | undefined; 'host'?: string | undefined; 'name': string; 'rank'?: number | undefined; 'service'?: 0 | 1 | undefined; 'standby_replay'?: 0 | 1 | undefined; 'state': string }> }
+  '/nodes/{node}/ceph/mgr': { args: { 'node': string }; reply: Array<{ 'addr'?: string | undefined; 'ceph_version'?: string | undefined; 'ceph_version_short'?: string | undefined; 'direxists'?: 0 | 1 | undefined; 'host'?: string | undefined; 'name': string; 'service'?: 0 | 1 | undefined; 'state': string }> }
   '/nodes/{node}/ceph/mon': { args: { 'node': string }; reply: Array<{ 'addr'?: string | undefined; 'ceph_version'?: string | undefined; 'ceph_version_short'?: string | undefined; 'direxists'?: 0 | 1 | undefined; 'host'?: string | undefined; 'name': string; 'quorum'?: 0 | 1 | undefined; 'rank'?: number | undefined; 'service'?: 0 | 1 | undefined; 'state'?: string | undefined }> }
   '/nodes/{node}/ceph/status': { args: { 'node': string }; reply: unknown }
   '/nodes/{node}/ceph/cmd-safety': { args: { 'action': string; 'id': string; 'node': string; 'service': string }; reply: { 'safe': 0 | 1; 'status'?: string | undefined } }
@@ -383,8 +385,10 @@ export const replyShapes: Record<keyof PveReads, string> = {
   '/nodes/{node}/lxc/{vmid}/feature': '{"hasFeature":"flag"}',
   '/nodes/{node}/lxc/{vmid}/pending': '[{"delete?":"number","key":"string","pending?":"string","value?":"string"}]',
   '/nodes/{node}/lxc/{vmid}/interfaces': '[{"hardware-address":"string","hwaddr":"string","inet?":"string","inet6?":"string","ip-addresses":[{"ip-address?":"string","ip-address-type?":"string","prefix?":"number"}],"name":"string"}]',
+  '/nodes/{node}/ceph/cfg/raw': '"string"',
   '/nodes/{node}/ceph/osd': '{"flags?":"string","root":"unknown"}',
   '/nodes/{node}/ceph/mds': '[{"addr?":"string","ceph_version?":"string","ceph_version_short?":"string","direxists?":"flag","fs_name?":"string","host?":"string","name":"string","rank?":"number","service?":"flag","standby_replay?":"flag","state":"string"}]',
+  '/nodes/{node}/ceph/mgr': '[{"addr?":"string","ceph_version?":"string","ceph_version_short?":"string","direxists?":"flag","host?":"string","name":"string","service?":"flag","state":"string"}]',
   '/nodes/{node}/ceph/mon': '[{"addr?":"string","ceph_version?":"string","ceph_version_short?":"string","direxists?":"flag","host?":"string","name":"string","quorum?":"flag","rank?":"number","service?":"flag","state?":"string"}]',
   '/nodes/{node}/ceph/status': '"unknown"',
   '/nodes/{node}/ceph/cmd-safety': '{"safe":"flag","status?":"string"}',

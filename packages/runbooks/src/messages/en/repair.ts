@@ -227,6 +227,22 @@ export const repair = {
   'refill.none': 'No guest can be migrated back to {{node}}',
   'retire.title': 'Shut down {{node}} for good',
   'retire.stay': 'Move, back up or remove these guests first: {{names}}',
+  'retire.joining': '{{node}} is still joining the cluster. Wait until that has ended.',
+  'retire.ceph': '{{node}} is still part of Ceph: {{names}}. Replace these on other nodes, and remove them here first.',
+  'retire.ceph-unknown': 'Could not check whether {{node}} is part of Ceph',
+  'retire.ceph-out':
+    'Each Ceph pool needs as many remaining hosts as it has replicas, with enough space. Then move the data off these OSDs, and wait until all placement groups are clean.',
+  'retire.ceph-destroy': 'Remove the Ceph services in a shell on {{node}}',
+  'retire.ceph-forget':
+    'Remove the services in a shell on another Ceph node. Then delete the sections and the monitor address of {{node}} from /etc/pve/ceph.conf.',
+  'remove.ceph':
+    'Ceph still lists {{names}} after {{node}} is removed. Replace these on other nodes, and clean up as follows.',
+  'retire.only-backups':
+    'Only {{node}} has good backups of these guests: {{names}}. Back them up to another storage, copy the files, or delete the backups that you no longer need.',
+  'retire.newest-backups':
+    'The newest good backups of these guests leave with {{node}}: {{names}}. Back them up again to another storage.',
+  'retire.unread-backups':
+    'Any backups on {{names}} leave with {{node}}, and cannot be listed now. Keep its disks until you know that you need none of them.',
   'retire.next': 'Once {{node}} is off it can be removed from the cluster',
   'corosync.title': 'Change corosync links and votes',
   'corosync.single': 'This node is not a member of a cluster',

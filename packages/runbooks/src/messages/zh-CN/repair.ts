@@ -188,6 +188,20 @@ export const repair = translationOf<typeof english>()({
   'refill.none': '没有可迁回 {{node}} 的客户机',
   'retire.title': '永久关闭 {{node}}',
   'retire.stay': '请先移走、备份或删除这些客户机：{{names}}',
+  'retire.joining': '{{node}} 仍在加入集群。请等待加入结束。',
+  'retire.ceph': '{{node}} 仍是 Ceph 的一部分：{{names}}。请先在其他节点上创建替代服务，再将其从此节点删除。',
+  'retire.ceph-unknown': '无法检查 {{node}} 是否属于 Ceph',
+  'retire.ceph-out':
+    '每个 Ceph 池剩余的主机数不得少于其副本数，且空间必须充足。确认后将数据移出这些 OSD，并等待所有归置组恢复正常。',
+  'retire.ceph-destroy': '在 {{node}} 的 Shell 中删除 Ceph 服务',
+  'retire.ceph-forget':
+    '在另一个 Ceph 节点的 Shell 中删除这些服务，然后从 /etc/pve/ceph.conf 中删除 {{node}} 的配置段和监视器地址。',
+  'remove.ceph': '删除 {{node}} 后，Ceph 中仍保留 {{names}}。请在其他节点上创建替代服务，并按以下步骤清理。',
+  'retire.only-backups':
+    '只有 {{node}} 上有这些客户机的可用备份：{{names}}。请将其备份到其他存储、复制备份文件，或删除不再需要的备份。',
+  'retire.newest-backups': '这些客户机最新的可用备份将随 {{node}} 一起离开集群：{{names}}。请将其重新备份到其他存储。',
+  'retire.unread-backups':
+    '{{names}} 上的备份（如有）将随 {{node}} 一起离开集群，且目前无法列出。在确认不再需要之前，请保留该节点的磁盘。',
   'retire.next': '{{node}} 关机后即可从集群中删除',
   'corosync.title': '更改 corosync 链路和票数',
   'corosync.single': '此节点不是集群成员',

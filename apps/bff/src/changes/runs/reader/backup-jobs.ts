@@ -36,6 +36,21 @@ export const backupReader = ({ api, clusterView, fetchData }: ReaderContext): Ba
         return [{ volid, vmid, takenAt, bytes, protected: file.protected === 1, ...file.flags }]
       })
       .toSorted((a, b) => b.takenAt - a.takenAt || (a.volid < b.volid ? -1 : 1)),
+  async newestOn(node, storages) {
+    const { poller, view } = clusterView()
+    const { backups } = poller.gathered()
+    const there = [...backups.listings().values()]
+      .flat()
+      .filter((file) => file.node === node && storages.includes(file.storage))
+    return [...Map.groupBy(there, ({ vmid }) => vmid)].flatMap(([vmid, files]) => {
+      const guest = poller.clusterState().guests.get(String(vmid))
+      const newest = backups
+        .decidingArchives(vmid)
+        .toSorted((a, b) => b.takenAt - a.takenAt)
+        .find(({ isGood }) => isGood)
+      return guest && view.access.row.guests(guest) && files.some(({ volid }) => volid === newest?.volid) ? [vmid] : []
+    })
+  },
   notes: async ({ volid: volume, ...place }) => (await fetchData('storageVolume', { ...place, volume })).notes ?? '',
   toPrune: async (place, rules) =>
     (await fetchData('prunePreview', { ...place, 'prune-backups': rules })).flatMap(({ volid, mark }) =>

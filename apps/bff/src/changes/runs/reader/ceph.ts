@@ -1,5 +1,5 @@
 import { PveError, type CallReply, type PveApi } from '@steward/pve-client'
-import type { CephNow, SafetyReader } from '@steward/runbooks'
+import type { CephDaemon, CephNow, SafetyReader } from '@steward/runbooks'
 import { clusterWideKey } from '../../../pve/readers/reading-store.ts'
 import { nullIfUnreadable, type ReaderContext } from './reader-context.ts'
 
@@ -11,13 +11,27 @@ export function cephReads({
   api,
   clusterView,
   clusterState,
-}: ReaderContext): Pick<SafetyReader, 'ceph' | 'cephMayStop'> {
+}: ReaderContext): Pick<SafetyReader, 'ceph' | 'cephDaemons' | 'cephMayStop'> {
+  // The user may lack the permission to ask.
+  const wasAbsentAtLastPoll = () => clusterView().poller.gathered().inputs.ceph.read.get(clusterWideKey)?.value === null
   return {
     async ceph(node) {
       const now = await readCeph(api(), node, [...clusterState().nodes.keys()]).catch(nullIfUnreadable)
-      // The user may lack the permission to ask.
-      const polled = clusterView().poller.gathered().inputs.ceph.read.get(clusterWideKey)
-      return now ?? (polled?.value === null ? 'none' : null)
+      return now ?? (wasAbsentAtLastPoll() ? 'none' : null)
+    },
+    async cephDaemons() {
+      const { nodes } = clusterState()
+      const online = [...nodes.values()].filter(({ state }) => state === 'online')
+      let absent = 0
+      // Only a node that has Ceph installed can answer.
+      for (const { name } of online) {
+        const daemons = await readDaemons(api(), name, [...nodes.keys()]).catch((error: unknown) =>
+          isAbsent(error) ? ('none' as const) : nullIfUnreadable(error),
+        )
+        if (daemons === 'none') absent += 1
+        else if (daemons) return daemons
+      }
+      return (absent > 0 && absent === online.length) || wasAbsentAtLastPoll() ? [] : null
     },
     async cephMayStop(node, { osds, monitors, metadataServers = [] }) {
       const daemons = [
@@ -36,6 +50,24 @@ export function cephReads({
       return { reason: null }
     },
   }
+}
+
+async function readDaemons(api: PveApi, node: string, nodes: readonly string[]): Promise<CephDaemon[]> {
+  const named = (
+    kind: CephDaemon['kind'],
+    rows: readonly { name: string; host?: string | undefined }[],
+  ): CephDaemon[] => rows.map(({ name, host = name }) => ({ kind, id: name, node: host }))
+  const { osds } = (await api.call('cephOsds', { node })).data
+  return [
+    ...osds.map(({ id, host }): CephDaemon => ({
+      kind: 'osd',
+      id: String(id),
+      node: nodeOfBucket(host ?? '', nodes) ?? null,
+    })),
+    ...named('mds', (await api.call('cephMetadataServers', { node })).data),
+    ...named('mgr', (await api.call('cephManagers', { node })).data),
+    ...named('mon', (await api.call('cephMonitors', { node })).data),
+  ]
 }
 
 async function readCeph(api: PveApi, node: string, nodes: readonly string[]): Promise<CephNow | 'none' | null> {

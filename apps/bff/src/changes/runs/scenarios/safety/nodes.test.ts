@@ -85,6 +85,16 @@ describe('Ceph', () => {
       },
     })
   const reboot = (node: string) => ({ node, command: 'reboot' })
+
+  test('keeps a node from being retired while it has daemons, also stopped ones', async () => {
+    await withCeph({ osdsDown: 1, servers: ['pve3'] })
+    expect(checkOf(await world.plan('node-retire', { node: 'pve3' }), 'retire.ceph')).toMatchObject({
+      level: 'block',
+      says: { params: { names: 'osd.2, mds.pve3, mgr.pve3, mon.pve3' } },
+    })
+    expect(await world.plan('node-retire', { node: 'pve4' })).toMatchObject({ blocked: false })
+  })
+
   async function hasNoout() {
     const transport = createTransport({ endpoints: world.simulator.nodes.filter(({ name }) => name === 'pve1') })
     const api = createApi(transport, { kind: 'token', token: world.simulator.readingToken.trim() })
