@@ -41,6 +41,7 @@ function versions(call: ApiCall): Row[] {
         call.node.installed.get('pve-manager') ?? call.node.description.manager ?? (nine ? '9.2.11' : '8.4.21'),
       Arch: 'all',
     }),
+    row('proxmox-firewall', nine ? '1.2.3' : '0.7.1', 'Firewall based on nftables'),
     ...[...new Set([...kernels, ...(call.node.installed.size > 0 ? [newer] : [])])]
       .filter((version) => !call.node.space.removedPackages.has(`proxmox-kernel-${version}-pve`))
       .map((version) => row(`proxmox-kernel-${version}-pve`, version, 'Proxmox Kernel Image')),

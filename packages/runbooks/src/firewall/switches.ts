@@ -14,6 +14,7 @@ import { defineConfigRunbook } from '../guest/config/config-runbook.ts'
 import { withProperties } from '../guest/config/lines.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
+import { networkAround } from '../shared/firewall/offer-rule.ts'
 import { readScopes, type ClusterFirewall } from '../shared/firewall/read-model.ts'
 import { readRequiredConnections } from '../shared/firewall/required-connections.ts'
 import { defineFirewallChange, scopeField, type Proposal } from './define-change.ts'
@@ -42,7 +43,13 @@ async function withManagementAccess(config: FirewallConfig, known: ClusterFirewa
       : []
   })
   if (missing.length === 0) return { config }
-  const set = entriesOf(config, 'ipset').find(({ name }) => name === 'management') ?? { name: 'management' }
+  const existing = entriesOf(config, 'ipset').find(({ name }) => name === 'management')
+  const set = existing ?? { name: 'management' }
+  // With an old proxmox-firewall, the new set replaces the local network.
+  const local = model.nodes.flatMap(({ address, hasOldNftables = false }) =>
+    existing || hasOldNftables === false || address === null ? [] : [networkAround(model, address)],
+  )
+  missing.push(...local.map((cidr) => ({ cidr, comment: 'Local network' })))
   const writes = [
     { section: 'ipset', from: null, to: set },
     ...missing.toReversed().map((to) => ({ section: 'ipset/management', from: null, to })),

@@ -20,6 +20,8 @@ export type ClientAccess = {
 export type FirewallReader = {
   /** The nodes and guests that the user may see, from the last poll. */
   hosts(): Promise<FirewallHosts>
+  /** The nodes on which a running guest has, or may have, a disk on this storage. Hidden guests count too. */
+  nodesUsing(storage: string): Promise<readonly string[]>
   access(): Promise<ClientAccess>
   /** The address of a host name; null if it has none. */
   resolve(host: string): Promise<string | null>

@@ -76,19 +76,28 @@ function ruleItems(
 
 function contextOn(model: FirewallModel, node: string, connection: Connection): MatchContext {
   const datacenter = model.configs['datacenter'] ?? null
-  const { address = null, nameAddresses = [], interfaces = [] } = findNode(model, `node/${node}`) ?? {}
+  const {
+    address = null,
+    nameAddresses = [],
+    interfaces = [],
+    hasOldNftables = false,
+  } = findNode(model, `node/${node}`) ?? {}
   const alias = entriesOf(datacenter, 'aliases').find(({ name }) => name?.toLowerCase() === 'local_network')
   const detected = interfaces.find(({ cidr }) => rangeContains(cidr, address ?? ''))
   const isNftables = usesNftables(model.configs[`node/${node}`] ?? null)
   const otherLocalNetworks = interfaces
     .map(({ cidr }) => cidr)
-    .filter((cidr) => isNftables && !alias && nameAddresses.some((own) => rangeContains(cidr, own)))
+    .filter((cidr) => isNftables && nameAddresses.some((own) => rangeContains(cidr, own)))
+  const networks = [detected?.cidr ?? '', ...otherLocalNetworks]
+  const current = alias ? [alias.cidr ?? ''] : networks
+  const old = entriesOf(datacenter, 'ipset').some(({ name }) => name === 'management') ? [] : networks
+  const isOld = isNftables && hasOldNftables
   return {
     datacenter,
     connection,
     isNftables,
     localNetwork: (alias ?? detected)?.cidr ?? null,
-    otherLocalNetworks,
+    addedToManagement: isOld === null ? [old, current] : [isOld ? old : current],
     iface: null,
   }
 }
@@ -168,7 +177,7 @@ function withLeftoverMark(
   )
 }
 
-const adminPorts = '22,3128,5900:5999,8006'
+export const adminPorts = '22,3128,5900:5999,8006'
 
 export function nodeChain(
   model: FirewallModel,

@@ -1,4 +1,4 @@
-export type { Decider } from './chains.ts'
+export { adminPorts, type Decider } from './chains.ts'
 export * from './config.ts'
 export { evaluateConnection, type Verdict } from './evaluate.ts'
 export { expandMacro, findMacro } from './macros.ts'

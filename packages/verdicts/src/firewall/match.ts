@@ -13,9 +13,10 @@ export const allOf = (matches: readonly Match[]): Match => !matches.includes(fal
 export type MatchContext = Namespaces & {
   connection: Connection
   isNftables: boolean
-  /** What PVE adds to the IP set `management`; null if that is not known. */
+  /** null if it is not known. */
   localNetwork: string | null
-  otherLocalNetworks?: readonly string[]
+  /** What PVE adds to the IP set `management`: one list for each version that the node may have. */
+  addedToManagement: readonly (readonly string[])[]
   /** The names of the interface that the packet passes. */
   iface: readonly string[] | null
 }
@@ -52,9 +53,12 @@ export function matchSet(entries: readonly FirewallEntry[], address: string | nu
 }
 
 export function matchDatacenterSet(name: string, address: string | null, context: MatchContext): Match {
-  const local = [context.localNetwork ?? '', ...(context.otherLocalNetworks ?? [])]
-  const added = name === 'management' ? local.map((cidr) => ({ cidr })) : []
-  return matchSet([...entriesOf(context.datacenter, `ipset/${name}`), ...added], address, { ...context, guest: null })
+  const entries = entriesOf(context.datacenter, `ipset/${name}`)
+  const variants: MatchContext['addedToManagement'] = name === 'management' ? context.addedToManagement : [[]]
+  const [first = null, ...others] = variants.map((added) =>
+    matchSet([...entries, ...added.map((cidr) => ({ cidr }))], address, { ...context, guest: null }),
+  )
+  return others.every((other) => other === first) ? first : null
 }
 
 function matchAddress(text: string | undefined, address: string | null, context: MatchContext): Match {

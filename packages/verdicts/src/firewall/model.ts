@@ -18,6 +18,11 @@ export type FirewallNode = {
   interfaces: readonly { names: readonly string[]; cidr: string; hasGateway: boolean }[]
   /** Its corosync addresses by link number; null for a name that could not be resolved. */
   links: Readonly<Record<string, string | null>>
+  /**
+   * Its proxmox-firewall is older than 1.2.0: the IP set `management` then replaces the local network, and the alias
+   * `local_network` is ignored. null: the version could not be read. Only read for nodes that use nftables.
+   */
+  hasOldNftables?: boolean | null
 }
 
 /** `addresses`: the static ones of a container, or those from a VM's cloud-init settings. */

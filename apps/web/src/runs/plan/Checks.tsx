@@ -74,6 +74,7 @@ const acts = new Map<
   | 'change-address'
   | 'discard-network'
   | 'eject'
+  | 'add-firewall-rule'
   | 'disable-user'
   | 'delete'
   | 'clear-ha-error'
@@ -82,6 +83,7 @@ const acts = new Map<
   ['user-edit', 'disable-user'],
   ['ha-clear-error', 'clear-ha-error'],
   ['guest-delete', 'delete'],
+  ['firewall-rule-create', 'add-firewall-rule'],
   ['guest-fix', 'eject'],
   ['guest-rescue', 'rescue'],
   ['guest-power', 'stop'],

@@ -66,6 +66,8 @@ export const protectedCluster: Situation = {
     ],
   },
   'firewall.resolve': (host) => host,
+  'firewall.nodesUsing': [],
+  'GET /nodes/{node}/apt/versions': [{ Package: 'proxmox-firewall', OldVersion: '1.2.0' }],
   'firewall.polled': null,
   'firewall.track': () => {},
   'firewall.connectableNodes': ['alder'],

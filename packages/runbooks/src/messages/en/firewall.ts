@@ -2,6 +2,10 @@ export const firewall = {
   'firewall.cuts': '{{what}} would be cut ({{port}} from {{sender}}): {{why}}',
   'firewall.may-cut': '{{what}} might be cut ({{port}} from {{sender}}): {{why}}. Allow it with an earlier rule first.',
   'firewall.unchecked': '{{what}} could not be checked ({{port}} from {{sender}}): {{why}}',
+  'firewall.cuts-disks':
+    '{{what}} would be cut ({{port}} from {{sender}}): {{why}}. Guests with disks there would hang. Allow it with a rule first.',
+  'firewall.old-nftables':
+    'proxmox-firewall on {{names}} is older than 1.2.0, or its version is not known. In older versions, the IP set “management” replaces the local network, and the alias “local_network” is ignored. Allow the network with a rule first.',
   'firewall.cuts-if': '{{what}} would be cut if {{address}} belongs to {{guest}}, whose address is not known',
   'firewall.cuts-later': '{{what}} would be cut once the firewall is on ({{port}} from {{sender}}): {{why}}',
   'firewall.needs-audit': 'This could cut corosync. Checking that needs Sys.Audit on / and on all nodes.',

@@ -5,6 +5,10 @@ export const firewall = translationOf<typeof english>()({
   'firewall.cuts': '{{what}}将被切断（来自 {{sender}} 的 {{port}}）：{{why}}',
   'firewall.may-cut': '{{what}}可能被切断（来自 {{sender}} 的 {{port}}）：{{why}}。请先在更靠前的位置添加允许规则。',
   'firewall.unchecked': '无法检查{{what}}（来自 {{sender}} 的 {{port}}）：{{why}}',
+  'firewall.cuts-disks':
+    '{{what}}将被切断（来自 {{sender}} 的 {{port}}）：{{why}}。磁盘位于其上的客户机将卡住。请先添加允许规则。',
+  'firewall.old-nftables':
+    '{{names}} 上的 proxmox-firewall 低于 1.2.0，或版本未知。在旧版本中，IP 集“management”会取代本地网络，且别名“local_network”会被忽略。请先添加规则允许该网络。',
   'firewall.cuts-if': '{{guest}} 的地址未知。如果 {{address}} 属于它，{{what}}将被切断。',
   'firewall.cuts-later': '启用防火墙后，{{what}}将被切断（来自 {{sender}} 的 {{port}}）：{{why}}',
   'firewall.needs-audit': '此操作可能中断 corosync。需要 / 和所有节点上的 Sys.Audit 才能检查。',

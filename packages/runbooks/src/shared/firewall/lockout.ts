@@ -2,6 +2,7 @@ import type { RunCheck } from '@steward/contracts'
 import {
   evaluateConnection,
   findGuest,
+  findNode,
   isSwitchOn,
   optionsOf,
   parseScope,
@@ -13,7 +14,8 @@ import { block, listChecks, ok, warn } from '../../define-runbook.ts'
 import type { PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import { listNames } from '../list-names.ts'
-import { readScopes, type ClusterFirewall } from './read-model.ts'
+import { offerRule } from './offer-rule.ts'
+import { readNftablesVersions, readScopes, type ClusterFirewall } from './read-model.ts'
 import { readRequiredConnections, type Purpose, type RequiredConnection } from './required-connections.ts'
 import { describeScopeIn, describeVerdict, phrase, sayWith } from './wording.ts'
 
@@ -71,6 +73,7 @@ function worstOf(connections: readonly RequiredConnection[], before: FirewallMod
   return {
     result,
     to,
+    outcomes: worst,
     values: { what, sender, port: `${protocol.toUpperCase()} ${port}`, why: describeVerdict(before, verdict) },
   }
 }
@@ -95,6 +98,13 @@ function lockoutChecks(
     const own = all.filter(({ isAssumed }) => !isAssumed)
     const id = `firewall-${purpose}`
     const isEssential = essential.has(purpose)
+    const disks = worstOf(
+      own.filter(({ carriesDisks }) => carriesDisks),
+      before,
+      states.slice(-1),
+    )
+    if (disks?.result === 'cut')
+      return { ...block(id, sayWith('firewall.cuts-disks', disks.values)), ...offerRule(before, disks.outcomes) }
     // Between two steps, only what would keep the next one from being sent matters.
     const worst = worstOf(own, before, isEssential ? states : states.slice(-1))
     if (worst?.result === 'cut')
@@ -122,6 +132,28 @@ function lockoutChecks(
   })
 }
 
+/** Explains a lockout that a current proxmox-firewall would not cause. */
+function oldNftablesCheck(
+  connections: readonly RequiredConnection[],
+  before: FirewallModel,
+  states: readonly FirewallModel[],
+): RunCheck | null {
+  const updated = states.map((state) => ({
+    ...state,
+    nodes: state.nodes.map((node) => ({ ...node, hasOldNftables: false })),
+  }))
+  const cuts = connections
+    .filter(({ purpose, to }) => essential.has(purpose) && findNode(before, to.scope)?.hasOldNftables !== undefined)
+    .map((connection) => outcomeOf(connection, before, states))
+    .filter(
+      ({ result, connection }) =>
+        (result === 'cut' || result === 'doubtful') && outcomeOf(connection, before, updated).result === 'fine',
+    )
+  if (cuts.length === 0) return null
+  const names = listNames([...new Set(cuts.map(({ connection }) => connection.name))].toSorted())
+  return { ...warn('old-nftables', say('firewall.old-nftables', { names })), ...offerRule(before, cuts) }
+}
+
 /** Checks that corosync, Steward, the user, SSH and storages get through in each state that a change passes. */
 export async function checkLockout(
   pve: PveReader,
@@ -134,15 +166,18 @@ export async function checkLockout(
     return [block('firewall-audit', say('firewall.needs-audit'))]
   const connections = await readRequiredConnections(pve, known, scope)
   const ends = [...new Set(connections.flatMap(({ from, to }) => [from.scope ?? scope, to.scope ?? scope]))]
-  let before: FirewallModel = await readScopes(pve, known, [scope, ...ends])
+  const read = await readScopes(pve, known, [scope, ...ends])
+  let before: FirewallModel = read
   // A node that is offline must be able to return, so the datacenter's rules are still checked for it.
   const unread = ends.filter((end) => !before.configs[end])
   for (const end of unread) before = withConfig(before, end, (await pve.firewall.polled(end)) ?? {})
+  before = { ...before, nodes: await readNftablesVersions(pve, read.nodes, [before, ...statesOf(before)]) }
   const names = unread.map((end) => findGuest(before, end)?.name ?? parseScope(end).id)
   const isStewardUnknown =
     pve.self.node === null && (await pve.firewall.access()).routes.every(({ source }) => source === null)
   return listChecks(
     lockoutChecks(scope, connections, before, statesOf(before)),
+    oldNftablesCheck(connections, before, statesOf(before)),
     // Its own guest may then be unknown too, and have no connections to check.
     isStewardUnknown && warn('source-address', say('firewall.source-unknown')),
     names.length > 0 && warn('firewall-unread', say('firewall.unread', { names: listNames(names) })),

@@ -1,4 +1,5 @@
-import { cardsOf, findGuest, type FirewallModel } from '@steward/verdicts/firewall'
+import { isVersionAtLeast } from '@steward/pve-format'
+import { cardsOf, findGuest, usesNftables, type FirewallModel } from '@steward/verdicts/firewall'
 import type { FirewallHosts, PveReader } from '../../pve-reader.ts'
 import { nullIfUnreadable } from '../../reader/errors.ts'
 import { findFirewallTarget, readFirewallConfig } from './read-config.ts'
@@ -26,5 +27,24 @@ export async function readScopes(
     const values = guest && !isOffline && (await pve.safety.config(guest).catch(nullIfUnreadable))
     if (values) guests = guests.map((other) => (other === guest ? { ...other, cards: cardsOf(values) } : other))
   }
-  return { nodes: known.nodes, guests, configs }
+  return { nodes: await readNftablesVersions(pve, known.nodes, [{ configs }]), guests, configs }
 }
+
+/** Sets `hasOldNftables` for the nodes that use nftables in one of these states. */
+export const readNftablesVersions = (
+  pve: PveReader,
+  nodes: FirewallHosts['nodes'],
+  states: readonly Pick<FirewallModel, 'configs'>[],
+): Promise<FirewallHosts['nodes']> =>
+  Promise.all(
+    nodes.map(async (node) => {
+      const isUsed = states.some(({ configs }) => usesNftables(configs[`node/${node.name}`] ?? null))
+      if (!isUsed || node.hasOldNftables !== undefined) return node
+      const rows = node.isOnline
+        ? await pve.get('/nodes/{node}/apt/versions', { node: node.name }).catch(nullIfUnreadable)
+        : null
+      // `Version` is the newest one that is available.
+      const installed = rows?.find(({ Package }) => Package === 'proxmox-firewall')?.OldVersion
+      return { ...node, hasOldNftables: typeof installed === 'string' ? !isVersionAtLeast(installed, '1.2') : null }
+    }),
+  )

@@ -9,6 +9,7 @@ import {
 } from '@steward/verdicts/firewall'
 import type { ClientAccess, FirewallHosts, PveReader } from '../../pve-reader.ts'
 import { nullIfUnreadable } from '../../reader/errors.ts'
+import { readCephLinks } from './ceph-links.ts'
 import { findUnlocatedGuests, mayBeGuest } from './unlocated-guests.ts'
 
 export type Purpose =
@@ -29,6 +30,9 @@ export type RequiredConnection = Connection & {
   name: string
   /** Its destination may be this guest, or another host. */
   isAssumed?: true
+  /** Running guests, or the cluster's own Ceph, hang without it. */
+  carriesDisks?: boolean
+  isCeph?: boolean
 }
 
 const tcp = (purpose: Purpose, name: string, from: Endpoint, to: Endpoint, port: number): RequiredConnection => ({
@@ -147,9 +151,12 @@ type Server = {
   host: string
   ports: readonly number[]
   nodes?: readonly string[] | undefined
+  ceph?: 'own' | 'external'
 }
 
 const cephPorts = [3300, 6789, 6800]
+/** The ends of the range from which Ceph's other daemons pick their ports. */
+const cephDaemonPorts = [6800, 7300]
 const storagePorts: Readonly<Record<string, readonly number[]>> = {
   nfs: [2049],
   cifs: [445],
@@ -172,20 +179,25 @@ function splitHost(text: string, usual: readonly number[]): Pick<Server, 'host' 
   }
 }
 
+/** Only a node that has Ceph installed can list its monitors. */
+async function readMonitors(pve: PveReader, nodes: FirewallHosts['nodes']) {
+  for (const { name } of nodes.filter(({ isOnline }) => isOnline)) {
+    const monitors = await pve.get('/nodes/{node}/ceph/mon', { node: name }).catch(nullIfUnreadable)
+    if (monitors) return monitors
+  }
+  return null
+}
+
 async function readServers(pve: PveReader, { nodes }: FirewallHosts): Promise<Server[]> {
   const qdevice = nodes.length > 1 ? await pve.cluster.qdevice().catch(nullIfUnreadable) : null
   const servers: Server[] = qdevice
     ? [{ purpose: 'corosync', name: 'QDevice', ...splitHost(qdevice.host, [5403]) }]
     : []
-  const online = nodes.find(({ isOnline }) => isOnline)
   for (const row of await pve.get('/storage')) {
     const [server, port, only] = [row['server'] ?? row['portal'] ?? row['monhost'], Number(row['port']), row['nodes']]
     const ports = storagePorts[row.type]
     if (!ports || Number(row['disable']) === 1) continue
-    const monitors =
-      typeof server === 'string' || !online
-        ? null
-        : await pve.get('/nodes/{node}/ceph/mon', { node: online.name }).catch(nullIfUnreadable)
+    const monitors = typeof server === 'string' ? null : await readMonitors(pve, nodes)
     const hosts =
       typeof server === 'string'
         ? server.split(/[\s,;]+/)
@@ -196,10 +208,40 @@ async function readServers(pve: PveReader, { nodes }: FirewallHosts): Promise<Se
         purpose: 'storage',
         name: row.storage,
         ...splitHost(host, port ? [port] : ports),
+        ...(ports === cephPorts && { ceph: typeof server === 'string' ? ('external' as const) : ('own' as const) }),
         nodes: typeof only === 'string' ? only.split(',') : undefined,
       })
   }
   return servers
+}
+
+async function readServerConnections(
+  pve: PveReader,
+  hosts: FirewallHosts,
+  scope: string,
+): Promise<RequiredConnection[]> {
+  const servers = await readServers(pve, hosts)
+  const all: RequiredConnection[] = []
+  for (const { purpose, name, host, ports, nodes, ceph } of servers) {
+    const to = endpointAt(hosts, await pve.firewall.resolve(host))
+    const users = purpose === 'storage' ? await pve.firewall.nodesUsing(name) : []
+    for (const node of hosts.nodes.filter((candidate) => nodes?.includes(candidate.name) ?? true)) {
+      const from = endpointOf(hosts, `node/${node.name}`, to.address)
+      const traits = { carriesDisks: ceph === 'own' || users.includes(node.name), isCeph: ceph !== undefined }
+      all.push(...ports.map((port) => ({ ...tcp(purpose, name, from, to, port), ...traits })))
+    }
+  }
+  const own = servers.find(({ ceph }) => ceph === 'own')
+  if (own && !scope.startsWith('guest/'))
+    for (const { from, to } of await readCephLinks(pve, hosts))
+      all.push(
+        ...cephDaemonPorts.map((port) => ({
+          ...tcp('storage', own.name, from, to, port),
+          carriesDisks: true,
+          isCeph: true,
+        })),
+      )
+  return all
 }
 
 /** Each page makes the plan read its guest's firewall. */
@@ -213,11 +255,7 @@ export async function readRequiredConnections(
 ): Promise<RequiredConnection[]> {
   const access = await pve.firewall.access()
   const all = [...clusterConnections(hosts), ...clientConnections(hosts, access, pve.self)]
-  for (const { purpose, name, host, ports, nodes } of await readServers(pve, hosts)) {
-    const to = endpointAt(hosts, await pve.firewall.resolve(host))
-    for (const node of hosts.nodes.filter((candidate) => nodes?.includes(candidate.name) ?? true))
-      all.push(...ports.map((port) => tcp(purpose, name, endpointOf(hosts, `node/${node.name}`, to.address), to, port)))
-  }
+  all.push(...(await readServerConnections(pve, hosts, scope)))
   const { browser } = clientEndpoints(hosts, access, pve.self)
   const changed = hosts.guests.find(({ vmid }) => scope === `guest/${vmid}`)
   all.push(...hosts.nodes.flatMap((node) => outboundConnections(node.name, mainOf(node))))

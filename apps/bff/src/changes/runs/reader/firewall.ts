@@ -1,6 +1,6 @@
 import { isIP } from 'node:net'
 import type { GuestRow, NodeRow } from '@steward/contracts'
-import { addressesInHostsFile } from '@steward/pve-format'
+import { addressesInHostsFile, parseDisks } from '@steward/pve-format'
 import type { ExternalClient, FirewallHosts, FirewallReader } from '@steward/runbooks'
 import { cardsOf, parseScope } from '@steward/verdicts/firewall'
 import { firewallReadingOf } from '../../../pve/readers/sources/firewall.ts'
@@ -99,6 +99,20 @@ export function firewallReader(
         // A stopped copy often has the address of a running guest.
         guests: visible.toSorted((a, b) => Number(b.state === 'running') - Number(a.state === 'running')).map(toGuest),
       }
+    },
+    async nodesUsing(storage) {
+      const { guests, storages } = (await context.unread()) ?? context.clusterState()
+      const users = [...guests.values()].filter(({ id, node, state, template }) => {
+        if (template || state === 'stopped') return false
+        const config = inputs().guestConfigs.read.get(id)?.value.values
+        return config
+          ? parseDisks(config).some(
+              ({ key, volume, role }) =>
+                role !== 'cdrom' && !key.startsWith('unused') && volume.startsWith(`${storage}:`),
+            )
+          : storages.get(`${node}/${storage}`)?.content.some((type) => type === 'images' || type === 'rootdir')
+      })
+      return [...new Set(users.map(({ node }) => node))]
     },
     async access() {
       const { port, proxies, sourceAddress, isInContainer } = await outside.server()

@@ -43,6 +43,7 @@ export const actions = {
   'off-signed-out': 'sign in first',
   'remove-qdevice': 'Remove QDevice',
   'change-address': 'Change this node’s address',
+  'add-firewall-rule': 'Add the rule',
   'discard-network': 'Discard network changes',
   eject: 'Eject',
   'put-back': 'Put back',

@@ -44,6 +44,7 @@ export const actions = translationOf<typeof english>()({
   'off-signed-out': '请先登录',
   'remove-qdevice': '移除 QDevice',
   'change-address': '更改节点地址',
+  'add-firewall-rule': '添加规则',
   'discard-network': '取消网络更改',
   eject: '弹出',
   'put-back': '还原',

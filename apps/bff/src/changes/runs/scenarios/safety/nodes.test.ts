@@ -95,6 +95,14 @@ describe('Ceph', () => {
     expect(await world.plan('node-retire', { node: 'pve4' })).toMatchObject({ blocked: false })
   })
 
+  test('keeps the firewall off until it has a rule', async () => {
+    await withCeph()
+    expect(checkOf(await world.plan('firewall-switch', { enable: true }), 'firewall.cuts-disks')).toMatchObject({
+      level: 'block',
+      instead: { runbook: 'firewall-rule-create', input: { macro: 'Ceph' } },
+    })
+  })
+
   async function hasNoout() {
     const transport = createTransport({ endpoints: world.simulator.nodes.filter(({ name }) => name === 'pve1') })
     const api = createApi(transport, { kind: 'token', token: world.simulator.readingToken.trim() })
