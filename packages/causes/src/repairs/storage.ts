@@ -4,6 +4,11 @@ import { form, page, plan, valueOf } from './builders.ts'
 export const freeStorageSpace = page(['Free up space', '释放空间'], 'storage/{{node}}/{{storage}}')
 export const freeRootSpace = page(['Free up space', '释放空间'], 'nodes/{{node}}?show=space')
 export const editStorage = form(['Edit storage', '编辑存储'], 'storage-edit', { storage: 'storage' })
+export const replaceBackupKey = page(
+  ['Replace key', '更换密钥'],
+  'storage/{{node}}/{{storage}}/options',
+  'storage-edit',
+)
 export const enableStorage = plan(['Enable storage', '启用存储'], 'storage-edit', (context) => ({
   storage: valueOf(context, 'storage'),
   enabled: true,

@@ -17,5 +17,10 @@ test('accepts a storage that can open all its backups', () => {
 })
 test('reports each missing key once, with the number of its backups', () => {
   expect(subjectsOf(backupKeyMissing, lacking('aa', 'bb', 'aa'))).toEqual(['storage/pbs/aa', 'storage/pbs/bb'])
-  expect(paramsOf(backupKeyMissing, lacking('aa', 'aa'))).toEqual({ storage: 'pbs', fingerprint: 'aa', count: 4 })
+  expect(paramsOf(backupKeyMissing, lacking('aa', 'aa'))).toEqual({
+    node: 'alder',
+    storage: 'pbs',
+    fingerprint: 'aa',
+    count: 4,
+  })
 })

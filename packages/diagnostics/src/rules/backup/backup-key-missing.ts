@@ -1,4 +1,4 @@
-import { editStorage } from '@steward/causes/repairs'
+import { replaceBackupKey } from '@steward/causes/repairs'
 import { unknownFingerprint } from '@steward/pve-format'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
@@ -16,16 +16,17 @@ export const backupKeyMissing = defineRule({
   lasting: true,
   onlyInTests: 'backups are hidden from the token that reads the simulated worlds',
   fix: 'find-backup-key',
-  repairs: [editStorage],
+  repairs: [replaceBackupKey],
   check: ({ storages, newestBackups }) =>
     uniqueStorages(storages.value).flatMap((row) => {
-      const { storage } = row
+      const { node, storage } = row
       const reading = newestBackups.read.get(storageId(row))
       if (!reading) return []
       const missing = reading.value.flatMap(({ missingKey }) => missingKey ?? [])
       return [...Map.groupBy(missing, ({ fingerprint }) => fingerprint)].map(([key, entries]) => ({
         subject: { kind: 'storage' as const, id: `${storage}/${key}` },
         params: {
+          node,
           storage,
           fingerprint: key === unknownFingerprint ? '?' : key,
           count: entries.reduce((sum, { count }) => sum + count, 0),
