@@ -4,9 +4,10 @@ import { guestDelete } from '../guest/delete.ts'
 import { guest } from '../guest/testing/guest.ts'
 import type { GuestNow } from '../pve-reader.ts'
 import { readerWith, type ReaderOverrides } from '../reader/testing.ts'
-import { outputLookupFor } from './record.ts'
+import { newStepRecord, outputLookupFor } from './record.ts'
 import { openToy, taskFailed, type Toy } from './testing/toy.ts'
 import { transition } from './transition.ts'
+import { leftoverStateOf } from './target-state.ts'
 
 /** One guest, the digest of its configuration, and the last task that changed it. */
 type World = { guest: GuestNow | null; digest: string; by: string }
@@ -140,4 +141,15 @@ test('a run that removed a guest, or left it off, reports that first', async () 
   world.guest = on.guest
   transition(refused.run, { kind: 'undo' })
   expect((await refused.go()).left ?? null).toBeNull()
+})
+
+test.each([
+  ['has failed', {}, 'left'],
+  ['was refused', { accepted: false }, null],
+  ['was verified', { proven: true }, null],
+  ['is still running', { state: 'doing' }, null],
+] as const)('the leftover of a write that %s', (_, change, expected) => {
+  expect(
+    leftoverStateOf({ ...newStepRecord('restore'), state: 'failed', accepted: true, stake: 'left', ...change }),
+  ).toBe(expected)
 })

@@ -3,6 +3,7 @@ import { archive, backup, snapshot, stopped, vmConfig } from '../../testing/samp
 import { readerFor, type Situation } from '../../testing/situation.ts'
 import { testCalls, testFailureHandling, testLocks, testSteps, testWarnings } from '../../testing/step-tables.ts'
 import { plannedStep } from '../../testing/tables.ts'
+import { newBackupVerification, newestBackup } from './backup.ts'
 
 const over: Situation = { input: { vmid: 101, archive, from: 'alder', over: true } }
 const beside: Situation = { input: { over: false } }
@@ -63,3 +64,10 @@ testWarnings('guest-backup', { ...backUp, guest: { kind: 'lxc' } }, [
   ['a volume is left out', { config: { mp0: 'fast:vm-101-disk-1,mp=/data' } }, 'backup.left-out'],
   ['a bind mount is left out', { config: { mp0: '/srv,mp=/data' } }, 'backup.left-out-bind'],
 ])
+
+test('an unfinished backup is neither the proof of a new one nor the newest', async () => {
+  const place = { vmid: 101, node: 'alder', storage: 'nas' }
+  const pve = readerFor({ files: [backup(20, { fault: 'unfinished' }), backup(19)] })
+  expect(await newBackupVerification(place).verify(pve, [archive])).toMatchObject({ key: 'backup.not-there' })
+  expect(await newestBackup(pve, place)).toBe(archive)
+})

@@ -88,6 +88,7 @@ export const hardware = {
   'device.not-here': 'Mapping {{device}} has no device on {{node}}',
   'device.no-iommu':
     'IOMMU is off on {{node}}. Enable VT-d or AMD-Vi in its firmware; older Intel systems also need intel_iommu=on.',
+  // Only the stored plans of earlier releases have these two.
   'device.storage': '{{node}} loses all disks of this controller',
   'device.network': '{{node}} loses this network card and every bridge that uses it',
   'device.group': 'The node also loses these devices, which are on the same card or in the same IOMMU group: {{names}}',
