@@ -155,7 +155,7 @@ export const access = {
   'access.stops-schedule': 'The schedule “{{action}}: {{name}}” stops working',
   'access.stops-change': 'The scheduled change {{name}} may not start',
   'access.stops-run': 'The running change {{name}} stops before its next step',
-  'access.stops-share-end': '{{holder}} keeps access to {{path}} unless somebody takes over {{name}}',
+  'access.stops-share-end': '{{holder}} keeps access to {{path}} unless another user takes over {{name}}',
   'access.stops-board': 'The buttons of the board {{name}} stop working',
   'access.stops-restore-tests': 'Restore tests use {{name}}, and stop working',
   'access.still-ends':

@@ -154,7 +154,7 @@ export const access = translationOf<typeof english>()({
   'access.stops-schedule': '计划任务“{{action}}：{{name}}”将无法运行',
   'access.stops-change': '计划的操作 {{name}} 可能无法开始',
   'access.stops-run': '正在执行的操作 {{name}} 将在下一步之前停止',
-  'access.stops-share-end': '除非有人接手 {{name}}，否则 {{holder}} 将保留对 {{path}} 的访问权限',
+  'access.stops-share-end': '除非其他用户接手 {{name}}，否则 {{holder}} 将保留对 {{path}} 的访问权限',
   'access.stops-board': '看板 {{name}} 的按钮将失效',
   'access.stops-restore-tests': '还原测试使用 {{name}}，将无法运行',
   'access.still-ends': '计划的操作 {{name}} 仍会移除此权限。如需保留更久，请取消该操作。',

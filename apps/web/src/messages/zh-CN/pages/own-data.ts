@@ -32,7 +32,7 @@ export const ownData = {
   changeNote: '现有备份仍需使用旧密码',
   download: '下载',
   downloadWhy: '备份当前状态。此处输入的密码不会保存。',
-  onlyRoot: '只有由 root@pam 设置密码的备份才包含 SSH 密钥和已输入的密码。备份从不包含 PVE 票据。',
+  onlyRoot: '只有由 root@pam 设置密码的备份才包含 SSH 密钥和已输入的密码。备份从不包含 PVE 登录票据。',
   incomplete: '新的副本不包含 SSH 密钥和已输入的密码。如需包含，请以 root@pam 身份重新设置密码。',
   downloadPassword: '备份密码',
   downloadAction: '下载备份',
