@@ -57,6 +57,8 @@ export type PveReader = {
   guestUpdate: GuestUpdateReader
   /** Reads another PVE, with the permissions that the user has there. */
   at(target: CallTarget): Promise<PveReader>
+  /** For a user without `Sys.Audit`: reads with Steward's own token. Show the user nothing of what it returns. */
+  asAuditor?(): PveReader | null
   may(path: string, privilege: string): boolean
   /** `user@realm` of the user whose run it is. */
   user: string

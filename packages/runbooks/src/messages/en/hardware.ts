@@ -99,6 +99,7 @@ export const hardware = {
   'device.guest-network': '{{iface}} loses {{cards}}, which these guests use: {{names}}',
   'device.network-untraced':
     'The network of {{node}} may depend on {{devices}}. If it does, starting the VM cuts the node off.',
+  'device.node-needs': 'The VM would take a PCI device that {{node}} itself needs. Ask an administrator.',
   'device.node-disks': 'Starting the VM would take disks from {{node}} that the node uses: {{disks}}',
   'device.other-disks': '{{node}} and its other guests lose access to {{disks}}',
   'device.disks-untraced': '{{node}} may use disks on {{devices}}. If it does, it loses them when the VM starts.',

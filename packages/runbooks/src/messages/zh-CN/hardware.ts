@@ -95,6 +95,7 @@ export const hardware = translationOf<typeof english>()({
   'device.one-port': '{{iface}} 将失去 {{cards}}。如果其他端口均未连接，{{node}} 在该接口上的网络将中断。',
   'device.guest-network': '{{iface}} 将失去 {{cards}}，这些客户机正在使用它：{{names}}',
   'device.network-untraced': '尚不清楚 {{node}} 的网络是否依赖 {{devices}}。如果依赖，启动虚拟机会使节点断网。',
+  'device.node-needs': '该虚拟机会占用 {{node}} 自身需要的 PCI 设备。请联系管理员。',
   'device.node-disks': '启动虚拟机会使 {{node}} 失去正在使用的磁盘：{{disks}}',
   'device.other-disks': '{{node}} 及其他客户机将无法访问 {{disks}}',
   'device.disks-untraced':

@@ -18,7 +18,7 @@ export async function readPassthroughProblems(
   const found = await Promise.all([
     readUnmapped(guest, lines, pve),
     readTaken(guest, lines, pve),
-    present ? readNeededByNode(guest, lines, present, pve) : [],
+    present ? readNeededByNode(guest, lines, present, pve) : readNeededForRestrictedUser(guest, lines, pve),
   ])
   return [...findMissing(guest, lines, present), ...found.flat()]
 }
@@ -43,6 +43,20 @@ async function readNeededByNode(
     if (isNeeded === 'yes') return { part, says, isSure: true, overrideKey: `${part}:${vmid}` }
     return isNeeded === 'maybe' ? { part, says, isSure: false, unchecked: true } : []
   })
+}
+
+/** A board or a guest's user can start the VM too, but may not learn anything about the node. */
+async function readNeededForRestrictedUser(
+  guest: Place,
+  lines: ConfigValues,
+  pve: PveReader,
+): Promise<DeviceProblem[]> {
+  const auditor = detachingLines(lines).length > 0 ? pve.asAuditor?.() : null
+  const present = await auditor?.node.pciDevices(guest.node)
+  const problems = auditor && present ? await readNeededByNode(guest, lines, present, auditor) : []
+  return problems.some(({ isSure }) => isSure)
+    ? [{ part: 'pci-needed', isSure: true, says: say('device.node-needs', { node: guest.node }) }]
+    : []
 }
 
 /** PCI devices of the node. An address without a function means all functions. */

@@ -101,6 +101,10 @@ export function createPveReader({
     ...groups,
     get: async (path, ...[args]) => readPath(api(), path, args).catch(rethrow),
     at: async (target) => createPveReader({ ownerAccess, ...(await reach(target)), clock, hide, reach, outside }),
+    asAuditor() {
+      const token = context.may('/', 'Sys.Audit') ? null : cluster.reader?.()
+      return token ? createPveReader({ cluster, user, clock, clusterView, outside, api: () => token }) : null
+    },
     may: context.may,
     user,
     entry,
