@@ -1,5 +1,18 @@
 /** The changes that users notice, newest version first. Each version of `package.json` has an entry. */
 export const releaseNotes = [
+  {
+    version: '0.14.0',
+    keys: [
+      'newEndedAccess',
+      'newBackupAccess',
+      'newHiddenGuests',
+      'newRestorableBackups',
+      'newSaferDevices',
+      'newForeignSnapshots',
+      'newClusterBlocks',
+      'newKeptCompatibility',
+    ],
+  },
   { version: '0.13.0', keys: ['newDisks', 'newRecoveryPlan', 'newRebuild'] },
   {
     version: '0.12.1',

@@ -192,6 +192,22 @@ export const about = {
     'The Disks tab says what each disk’s failure would lose. Use a new disk, wipe one, scrub a pool, or replace one of its disks there.',
   newRecoveryPlan:
     'Steward saves each node’s settings daily, and prints a recovery plan. With SSH access, install its script again to save the node’s own files too.',
+  newEndedAccess:
+    'Disabling, expiry, removal, a new password and the new Sign out end a user’s sessions and consoles. A console also ends with its permission. A restore of Steward ends all sessions, and pauses embeds until you confirm them.',
+  newBackupAccess:
+    'After this update, set the nightly backup’s password again as root@pam: until then, new copies lack the SSH key and entered passwords. Steward’s backup needs all privileges on /, and holds no tickets. Once there is an SSH key, only root@pam can add a cluster.',
+  newHiddenGuests:
+    'Sys.Modify no longer shows hidden guests in changes, schedules, history and the audit log. Saved settings, rebuilds, boards and notifications need VM.Audit on all guests, and journal lines need Sys.Syslog. Cloud-Init text, env and args are stored encrypted, and masked for other users.',
+  newRestorableBackups:
+    'An unfinished backup, or one with another key, no longer counts as good: restoring it over a guest, or pruning down to it, is blocked. A restore to a full storage is blocked, and one that fills it fails and can be repeated. Replacing a storage’s key needs its typed name.',
+  newSaferDevices:
+    'Passthrough passes only the chosen PCI function. A device that carries the node’s network or disks is blocked, also at a start or a backup, and one that cannot be traced needs the typed name. An ID map on a share is blocked.',
+  newForeignSnapshots:
+    'Destroying other tools’ ZFS snapshots needs the typed name. A return past later save points first rules them out, by SSH access or in the terminal, and is blocked on ZFS over iSCSI. Such a change that was scheduled earlier waits for your decision, as does the passthrough of a whole slot.',
+  newClusterBlocks:
+    'Also blocked: stopping nodes while a reset by HA cannot be ruled out, with a batch judged as a whole; retiring a node that is joining, runs Ceph or has a guest’s only backups; firewall changes that cut Ceph or guests’ disks, or lock users out with an older nftables. Manual steps get the same checks as others.',
+  newKeptCompatibility:
+    'Guest updates scheduled with 0.6 start again, and ignored backup failures stay ignored. Scripts need no confirm for a move to a pool, get params.words of a failed change again, and template as a number in world files. A guest’s recent backups cover all storages.',
   newRebuild:
     'A reinstalled node gets its network, storages, guests, users, jobs and firewall back in one change. A new Steward can begin from a backup file.',
 } as const
