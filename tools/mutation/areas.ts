@@ -81,6 +81,10 @@ export const areas: Readonly<Record<string, Area>> = {
       ...verdicts('*.test'),
     ],
   },
+  passthrough: {
+    sources: runbooks('hardware/pci-passthrough', 'shared/node/{passthrough-losses,pci-devices}'),
+    tests: runbooks('hardware/*.test'),
+  },
   rebuild: {
     sources: runbooks('rebuild/*', 'rebuild/{guests,network,settings,storages}/*'),
     tests: runbooks('rebuild/**/*.test'),

@@ -49,9 +49,9 @@ function withNetwork(ports: string, guestPorts = '', settings: object = { cidr: 
 }
 
 /** The other disks are on the SATA controller. */
-function withOnHba(letter: string, mounts = rootMounts): Situation {
+function withOnHba(letters: string, mounts = rootMounts): Situation {
   const links = ['a', 'b', 'c', 'd'].map((disk) => [
-    `by-path/pci-0000:${disk === letter ? '03:00.0' : '02:00.1'}-ata-${disk}`,
+    `by-path/pci-0000:${letters.includes(disk) ? '03:00.0' : '02:00.1'}-ata-${disk}`,
     `sd${disk}`,
   ])
   const report = reportOf([...usualNode.disks, ...diskRows('d')], { mounts, links: Object.fromEntries(links) })
@@ -96,6 +96,7 @@ testChecks('guest-device-add', adding, [
     'device.node-network',
   ],
   ['the boot disk is on the controller', withOnHba('a'), 'device.node-disks'],
+  ['it is there beside a spare disk', withOnHba('ad'), 'device.node-disks'],
   ['half of a storage’s mirror is', withOnHba('b'), 'device.node-disks'],
   ['a mounted disk is', withDisks(diskRows('d', ['ext4*'])), 'device.node-disks'],
   ['an OSD is', withDisks(diskRows('d', [], { osdid: 0 })), 'device.node-disks'],
