@@ -26,6 +26,7 @@ test.each<object | string>([
   { args: '-cpu host', yaml: '' },
   { commands: ['qm start 101'], keys: ['env', 'memory'] },
   { key: 'env', name: 'web' },
+  { key: 'disk.run-inside', params: { commands: 'resize2fs /dev/sda1' } },
   { name: 'steward-guest-agent.yaml', content: '#cloud-config\npackages: [qemu-guest-agent]\n' },
   String.raw`test ! -e steward-guest-agent.yaml && printf %b '#cloud-config\npackages: []'`,
   'pct set 101 --delete env',

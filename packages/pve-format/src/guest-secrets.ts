@@ -64,10 +64,16 @@ function settingOf(parent: object, field: string): string {
 }
 
 type Visitor = (text: string, parent: object, field: string) => unknown
-const stringify = (value: unknown, visit: Visitor): string =>
-  JSON.stringify(value, function (this: object, field, part: unknown) {
-    return typeof part === 'string' ? visit(part, this, field) : part
+function stringify(value: unknown, visit: Visitor): string {
+  const parameters = new Set<unknown>()
+  return JSON.stringify(value, function (this: object, field, part: unknown) {
+    if (field === 'params') parameters.add(part)
+    // The commands in a message are Steward's advice.
+    return typeof part === 'string'
+      ? visit(part, this, field === 'commands' && parameters.has(this) ? '' : field)
+      : part
   })
+}
 
 /** Messages and errors quote these values without their key. A single word could also be an ID. */
 function quotableSecretsIn(value: unknown): string[] {
