@@ -1,5 +1,6 @@
 import type { JsonSchema, OpenApiDocument } from '@steward/contracts/openapi'
 import fc from 'fast-check'
+import { z } from 'zod'
 import { checkResponse } from './check-response.ts'
 import type { TestSteward } from './steward.ts'
 
@@ -58,11 +59,11 @@ export async function requestEveryOperation(
         .map(({ name, value }) => [name, value] as [string, string])
       const body = sampleOf(document, operation.requestBody?.content['application/json']?.schema)
       const response = await app.inject({
-        method: method as 'get',
+        method: z.enum(['get', 'post', 'put', 'delete']).parse(method),
         url: `${path}?${new URLSearchParams(query).toString()}`,
         remoteAddress: `127.2.0.${clients}`,
         headers: { 'x-steward': 'used', ...headers },
-        ...(body !== null && { payload: body as object }),
+        ...(typeof body === 'object' && body !== null && { payload: body }),
       })
       checkResponse(method, path, response)
       ;(found[response.statusCode] ??= []).push(operation.operationId)

@@ -212,14 +212,16 @@ export async function createSessions(deps: {
     return [...sessions.values()].filter((session) => session.holders.get(cluster)?.user === user)
   }
   const keptFor = (run: number) => [...sessions.values()].find((session) => session.run === run)
-  function newestOf(cluster: string, user: string, run?: number): ClusterSignIn | undefined {
-    return ofUser(cluster, user)
-      .filter((session) => run === undefined || session.run === null || session.run === run)
-      .flatMap((session) => session.holders.get(cluster) ?? [])
-      .filter((holder) => holder.auth !== null)
-      .toSorted((a, b) => b.ticketAtMs - a.ticketAtMs)[0]
-  }
+  const newestOf = (cluster: string, user: string, run?: number) => newestSignIn(ofUser(cluster, user), cluster, run)
   return api
+}
+
+function newestSignIn(sessions: readonly LiveSession[], cluster: string, run?: number): ClusterSignIn | undefined {
+  return sessions
+    .filter((session) => run === undefined || session.run === null || session.run === run)
+    .flatMap((session) => session.holders.get(cluster) ?? [])
+    .filter((holder) => holder.auth !== null)
+    .toSorted((a, b) => b.ticketAtMs - a.ticketAtMs)[0]
 }
 
 const withSignInTime = (holder: ClusterSignIn): ClusterSignIn => ({ ...holder, signedInAt: ticketTime(holder.auth) })

@@ -70,20 +70,13 @@ type Deps = PlanReaderDeps & {
 }
 
 export function createPlanner(deps: Deps): Planner {
-  const { clock, store, secrets, channel, outside, keyOf, testActorFor } = deps
+  const { clock, store, secrets, channel, outside, testActorFor } = deps
 
   async function waysFor(actor: Actor): Promise<ShellModeOf> {
     const run = { user: actor.user, actor }
     if (!mayUseSsh(ownerOf(run))) return alwaysManual
     const proven = await channel.provenNodes(actor.cluster.record.id)
     return (node) => (proven.has(node) && mayUseSshOn(run, node) ? 'ssh' : 'hand')
-  }
-
-  /** Users who may not change the cluster do not get the key, not even encrypted. */
-  async function withNotificationKey({ cluster, user }: Actor, book: Runbook, input: unknown): Promise<unknown> {
-    const permissions = cluster.userAccess.get(user)?.permissions ?? {}
-    if (book.id !== 'pve-notifications' || !hasPrivilegeAt(permissions, '/', 'Sys.Modify')) return input
-    return { key: await keyOf(cluster.record.id), ...Object(input) }
   }
 
   type Making = { made: BuiltPlan; input: Json; shared?: SharedGuests | undefined }
@@ -114,7 +107,7 @@ export function createPlanner(deps: Deps): Planner {
     const { cluster, user } = actor
     const book = bookOf(runbook)
     const owner = { cluster: cluster.record.id, user }
-    const parsed = await secrets.seal(owner, parseInput(book, await withNotificationKey(actor, book, input)))
+    const parsed = await secrets.seal(owner, parseInput(book, await withNotificationKey(deps, actor, book, input)))
     await secrets.check(owner, parsed)
     if (book.id === 'restore-test') {
       const { made, runner } = await planRestoreTest(
@@ -220,6 +213,18 @@ export function createPlanner(deps: Deps): Planner {
     const plan = wanted.override?.length ? made.plan : withOptionalConfirm(made.plan, made.children)
     return { ...made, plan: withOverrideOffer(plan, actor), since }
   }
+}
+
+/** Users who may not change the cluster do not get the key, not even encrypted. */
+async function withNotificationKey(
+  { keyOf }: Deps,
+  { cluster, user }: Actor,
+  book: Runbook,
+  input: unknown,
+): Promise<unknown> {
+  const permissions = cluster.userAccess.get(user)?.permissions ?? {}
+  if (book.id !== 'pve-notifications' || !hasPrivilegeAt(permissions, '/', 'Sys.Modify')) return input
+  return { key: await keyOf(cluster.record.id), ...Object(input) }
 }
 
 function bookOf(id: string): Runbook {
