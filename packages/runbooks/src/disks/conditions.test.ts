@@ -133,6 +133,27 @@ const ofGuests: Row[] = [
     'disks.guests-unread',
   ],
   ['a VM has one of its partitions', withGuest({ scsi1: linkOf('D', 1) }), 'disks.of-guest'],
+  [
+    'a VM has a RAID that it may be in',
+    { ...withGuest({ scsi1: '/dev/md0' }), ...diskD(['linux_raid_member']) },
+    'disks.maybe-of-guest',
+  ],
+  [
+    'a VM has an encrypted volume',
+    { ...withGuest({ scsi1: '/dev/mapper/vault' }), ...diskD(['crypto_LUKS']) },
+    'disks.maybe-of-guest',
+  ],
+  [
+    'a VM has a RAID by its ID',
+    { ...withGuest({ scsi1: '/dev/disk/by-id/md-name-a' }), ...diskD(['linux_raid_member']) },
+    'disks.maybe-of-guest',
+  ],
+  ['a VM has a RAID that it cannot be in', withGuest({ scsi1: '/dev/md0' }), null],
+  [
+    'it is encrypted, and a guest has another device',
+    { ...withGuest({ dev0: '/dev/net/tun' }), ...diskD(['crypto_LUKS']) },
+    null,
+  ],
   ['a running VM has it', withGuest({ scsi1: '/dev/sdd' }, { isRunning: true }), 'disks.of-guest'],
   [
     'a VM has it by its WWN',

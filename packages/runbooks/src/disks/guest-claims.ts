@@ -1,5 +1,6 @@
 import {
   carrierOfPath,
+  contentsOf,
   disksOf,
   findDevice,
   isOnController,
@@ -16,11 +17,17 @@ export type GuestClaim = { disk: string; name: string | null; through: string; i
 
 type Match = (disk: PhysicalDisk) => 'yes' | 'maybe' | 'no'
 
+/** PVE does not show the disks below a software RAID or an encrypted volume. */
+const stackedDevice = /^\/dev\/(?:disk\/by-id\/)?(?:md|dm-|mapper\/)/
+export const mayCarryStackedDevice = (disk: PhysicalDisk): boolean =>
+  contentsOf(disk).some(({ used }) => used === 'linux_raid_member' || used === 'crypto_LUKS')
+
 const matchPath =
   (layout: DiskLayout, path: string): Match =>
   (disk) => {
     const carrier = carrierOfPath(layout, path)
     if (!carrier.isUnknown) return disksOf(carrier).includes(disk.id) ? 'yes' : 'no'
+    if (stackedDevice.test(path) && mayCarryStackedDevice(disk)) return 'maybe'
     const kind = /^\/dev\/disk\/([^/]+)\//.exec(path)?.[1]
     if (kind === undefined) return 'no'
     // UUIDs and labels belong to content.

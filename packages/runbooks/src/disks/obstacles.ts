@@ -10,7 +10,7 @@ import {
 import type { DiskGuest, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { shortName } from './describe.ts'
-import { readGuestClaims, type GuestClaim } from './guest-claims.ts'
+import { mayCarryStackedDevice, readGuestClaims, type GuestClaim } from './guest-claims.ts'
 import { readLayout } from '../shared/node/disk-layout.ts'
 
 export type DiskUses = { layout: DiskLayout; guests: readonly DiskGuest[]; claims: readonly GuestClaim[] }
@@ -94,7 +94,7 @@ function possibleUseOf(layout: DiskLayout, found: PhysicalDisk): TranslatableMes
       /^\/dev\/(?:md|mapper\/)/.test(source) &&
       layout.mounts.findLast((mount) => mount.path === path)?.carrier.isUnknown,
   )
-  const user = owner?.id ?? (hasContent(found, /^(?:linux_raid_member|crypto_LUKS)$/) ? stacked?.path : undefined)
+  const user = owner?.id ?? (mayCarryStackedDevice(found) ? stacked?.path : undefined)
   return user === undefined ? null : say('disks.maybe-of-storage', { disk: shortName(found), storage: user })
 }
 

@@ -201,7 +201,7 @@ export const about = {
   newRestorableBackups:
     'An unfinished backup, or one with another key, no longer counts as good: restoring it over a guest, or pruning down to it, is blocked. A restore to a full storage is blocked, and one that fills it fails and can be repeated. Replacing a storage’s key needs its typed name.',
   newSaferDevices:
-    'Passthrough passes only the chosen PCI function. A device that carries the node’s network or disks is blocked, also at a start or a backup, and one that cannot be traced needs the typed name. An ID map on a share is blocked.',
+    'Passthrough passes only the chosen PCI function. A device that carries the node’s network or disks is blocked, also at a start or a backup, and one that cannot be traced needs the typed name. Also blocked: an ID map on a share, and wiping a disk that a guest may use through RAID or LUKS.',
   newForeignSnapshots:
     'Destroying other tools’ ZFS snapshots needs the typed name. A return past later save points first rules them out, by SSH access or in the terminal, and is blocked on ZFS over iSCSI. Such a change that was scheduled earlier waits for your decision, as does the passthrough of a whole slot.',
   newClusterBlocks:
