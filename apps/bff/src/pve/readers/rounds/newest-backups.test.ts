@@ -9,7 +9,7 @@ const backup = (vmid: number, days: number, state: 'ok' | 'failed') => ({
   name: `backup/vm/${vmid}/2026-01-${10 + (days % 10)}T00:00:00Z`,
   content: 'backup',
   format: 'pbs-vm',
-  size: 1,
+  size: 1e9,
   vmid,
   age: days * 86_400 + 3600,
   verification: { state, upid: 'UPID:pbs:00000001:00000001:00000001:00000001:verificationjob::root@pam:' },
