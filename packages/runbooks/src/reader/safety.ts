@@ -78,7 +78,7 @@ export type SafetyReader = {
   /** The guests that the user may see, with their configurations as they were last read. */
   knownConfigs(): readonly (Pick<GuestNow, 'vmid' | 'kind'> & { values: ConfigValues })[]
   /** The properties of each storage, including those that the user may not see. */
-  storageTraits(): Promise<ReadonlyMap<string, SnapshotProperties>>
+  storageTraits(options?: { isFresh: true }): Promise<ReadonlyMap<string, SnapshotProperties>>
   /** The current usage of a node's storages, for which PVE opens them one by one; null in a batch. */
   usage(node: string): Promise<ReadonlyMap<string, { free: number; filled: number | null }> | null>
   /** The used share of the metadata of a node's thin pools, 0 to 1, by the storages in them. */

@@ -79,3 +79,13 @@ test.each([
   ] as const
   expect(describeFailedReturn({ runbook: 'save-point-return' }, children)?.params).toEqual(params)
 })
+
+testChecks(
+  'guest-snapshot-delete',
+  {
+    input: { vmid: 101, name: second.name, forRollbackTo: first.name },
+    fast: { kind: 'zfspool' },
+    'guest.snapshots': [first, second],
+  },
+  [['the datasets to check are unknown', { 'safety.storageTraits': new Map() }, 'snapshot.no-datasets']],
+)

@@ -1,7 +1,7 @@
 import { onNodes } from '../../channel/manual-step.ts'
 import { provenByReceipt } from '../../channel/receipt.ts'
 import { createSafetyContext } from '../../effects/result.ts'
-import { isInSnapshot, isZfs, storedDisks } from '../../effects/stored-disks.ts'
+import { isInSnapshot, storedDisks } from '../../effects/stored-disks.ts'
 import { datasetOf, listSnapshotsCommand } from '../../effects/zfs-snapshots.ts'
 import type { GuestNow, PveReader, SnapshotNow } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
@@ -12,7 +12,9 @@ import { touched } from '../../touched.ts'
 /** The datasets that a rollback to this snapshot affects. */
 export async function readRollbackDatasets(guest: GuestNow, name: string, pve: PveReader): Promise<string[]> {
   const disks = await storedDisks(await pve.guest.snapshotConfig(guest, name), createSafetyContext(pve), isInSnapshot)
-  return disks.filter(isZfs).flatMap((disk) => datasetOf(disk) ?? [])
+  // A child run gets the storages of the last poll, which may lack a new one.
+  const traits = await pve.safety.storageTraits({ isFresh: true })
+  return disks.flatMap((disk) => datasetOf({ ...disk, traits: traits.get(disk.storage) }) ?? [])
 }
 
 type Rollback = { name: string; datasets: readonly string[]; snapshots: readonly SnapshotNow[] }

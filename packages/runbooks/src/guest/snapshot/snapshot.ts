@@ -262,7 +262,11 @@ export const guestSnapshotDelete = defineRunbook<z.infer<typeof Delete>, Reading
   stored: upgradeWithDefaults(2, snapshotReadingDefaults),
   title: ({ vmid, name }, { guest }) =>
     say('snapshot.title-delete', { ...guestTitleParams(vmid, guest), snapshot: name }),
-  checks: deleteSnapshotChecks,
+  checks: (input, readings) =>
+    listChecks(
+      deleteSnapshotChecks(input, readings),
+      readings.datasets?.length === 0 && block('datasets', say('snapshot.no-datasets')),
+    ),
   steps(input, readings) {
     const guest = requireGuest(readings)
     const { forRollbackTo: name } = input

@@ -16,6 +16,7 @@ export const snapshot = {
   'snapshot.step-expire': 'Delete the expired snapshot {{snapshot}}',
   'snapshot.step-take': 'Take snapshot',
   'snapshot.step-delete': 'Remove snapshot',
+  'snapshot.no-datasets': 'The guest’s ZFS datasets are unknown, so other tools’ snapshots cannot be ruled out',
   'snapshot.step-check-zfs': 'Rule out newer ZFS snapshots of other tools',
   'snapshot.check-zfs':
     'This command changes nothing. If it prints a snapshot other than {{snapshot}}, that one prevents the rollback: remove it and send the command again, or cancel.',

@@ -18,6 +18,7 @@ export const snapshot = translationOf<typeof english>()({
   'snapshot.step-expire': '删除过期快照 {{snapshot}}',
   'snapshot.step-take': '创建快照',
   'snapshot.step-delete': '删除快照',
+  'snapshot.no-datasets': '客户机的 ZFS 数据集未知，无法排除其他工具的快照',
   'snapshot.step-check-zfs': '排除其他工具较新的 ZFS 快照',
   'snapshot.check-zfs':
     '此命令不会更改任何内容。如果它输出的快照不是 {{snapshot}}，则该快照会阻止回滚：请删除它后再次发送命令，或取消操作。',

@@ -41,9 +41,12 @@ export function safetyReader(
           ? [{ vmid: row.vmid, kind: row.kind, values }]
           : []
       }),
-    async storageTraits() {
+    async storageTraits(options) {
       const known = polled().storageConfig.read.get(clusterWideKey)?.value
-      const fresh = isInLargeBatch && known ? [] : await context.fetchData('storageConfig').catch(nullIfUnreadable)
+      const fresh =
+        isInLargeBatch && known && !options?.isFresh
+          ? []
+          : await context.fetchData('storageConfig').catch(nullIfUnreadable)
       return new Map([...(known ?? []), ...(fresh ?? [])].map((row) => [row.storage, traitsOf(row)]))
     },
     usage: async (node) => (isInLargeBatch ? null : readUsage(api(), node)),

@@ -112,7 +112,9 @@ test('if the snapshot of one guest fails in the middle, the change names it, and
 test('ZFS only rolls back to the newest snapshot: later save points go first, those of users stay', async () => {
   const disk = (vmid: number) => ({ scsi0: `tank:vm-${vmid}-disk-0,size=8G` })
   await world.simulator.ask('/world', {
-    storages: [{ id: 'tank', type: 'zfspool', content: 'images,rootdir', total: 1e12, used: 1e11 }],
+    storages: [
+      { id: 'tank', type: 'zfspool', content: 'images,rootdir', total: 1e12, used: 1e11, config: { pool: 'tank' } },
+    ],
     guests: [201, 202].map((vmid) => ({
       vmid,
       type: 'qemu',
@@ -141,7 +143,10 @@ test('ZFS only rolls back to the newest snapshot: later save points go first, th
     says: { key: 'savepoint.newer-removed', params: { snapshots: later } },
   })
   expect(checks).toContainEqual(expect.objectContaining({ id: '202/newest', level: 'warning' }))
-  const run = await world.run('save-point-return', input, { confirm: label })
+  const { id } = await world.start('save-point-return', input, { confirm: label })
+  const { commands } = await eventually(async () => (await world.read(id)).manual, 'the check for other snapshots')
+  for (const command of commands) await world.simulator.ask('/terminal', command)
+  const run = await world.settled(id)
   expect(run, JSON.stringify(run)).toMatchObject({ state: 'succeeded' })
   expect(await namesOn(201)).toEqual([name])
   expect(await namesOn(202)).toEqual([name, later, 'of-a-person'])
