@@ -30,6 +30,7 @@ function setUp(changes: object = {}) {
   const all = [null, 7].map((run) => ({ run, holders: new Map([['lab', { ...signIn }]]) }))
   const api = {
     async call(name: string, { max }: { max: number }) {
+      if (!given.hasReader && given.accessPermissions === refused) throw refused
       const data = name === 'clusterLog' ? given.log.slice(0, max) : Reflect.get(given, name)
       if (data instanceof PveError) throw data
       return { data }

@@ -31,7 +31,8 @@ type Deps = {
   revocation: Pick<Revocation, 'endAccess'>
 }
 type State = { dueMs: number; checking: Promise<void>; readPasswordChanges: PasswordChangeReader }
-type Context = Deps & { cluster: Cluster; state: State }
+/** `accepted`: the users whose ticket PVE has accepted in this check. */
+type Context = Deps & { cluster: Cluster; state: State; accepted: Set<string> }
 
 export function createAccountMonitor(deps: Deps): AccountMonitor {
   const { clock, log } = deps
@@ -49,7 +50,7 @@ export function createAccountMonitor(deps: Deps): AccountMonitor {
 
   async function check(context: Context) {
     if (signInsOf(context).length === 0) return
-    for (const part of [checkAccounts, checkPasswords, checkConsoles])
+    for (const part of [checkPasswords, checkAccounts, checkConsoles])
       await part(context).catch((error: unknown) => {
         const kind = error instanceof PveError ? error.kind : String(error)
         log.info({ cluster: context.cluster.record.id, kind }, 'the signed-in accounts could not be checked')
@@ -59,7 +60,7 @@ export function createAccountMonitor(deps: Deps): AccountMonitor {
   function checkNow(cluster: Cluster) {
     const state = stateOf(cluster)
     state.dueMs = clock.monotonic() + intervalMs
-    return (state.checking = state.checking.then(() => check({ ...deps, cluster, state })))
+    return (state.checking = state.checking.then(() => check({ ...deps, cluster, state, accepted: new Set() })))
   }
 
   return {
@@ -99,6 +100,7 @@ async function checkAccounts(context: Context) {
   const rows = await readUsers(cluster)
   const checks = [...Map.groupBy(signIns, ({ user }) => user)].map(async ([user, own]) => {
     const row = rows?.find(({ userid }) => userid === user)
+    if (!row && context.accepted.has(user)) return
     const reason = row ? checkListed(context, row) : await checkUnlisted(context, own, rows)
     if (reason === null) return
     const ended = sessions
@@ -144,10 +146,9 @@ async function checkUnlisted(
 }
 
 async function checkPasswords(context: Context) {
-  const { cluster, sessions, revocation, state } = context
+  const { cluster, sessions, revocation } = context
   const { id } = cluster.record
-  const api = readerOf(cluster) ?? logReaderAmongUsers(context)
-  for (const { user, at } of api ? await state.readPasswordChanges(api) : []) {
+  for (const { user, at } of await readPasswordChanges(context)) {
     const older = sessions
       .ofUser(id, user)
       .filter(({ holders, createdAtMs }) => (holders.get(id)?.signedInAt ?? createdAtMs / 1000) < at)
@@ -155,12 +156,17 @@ async function checkPasswords(context: Context) {
   }
 }
 
-function logReaderAmongUsers(context: Context): PveApi | null {
-  const { cluster } = context
+async function readPasswordChanges(context: Context): ReturnType<PasswordChangeReader> {
+  const { cluster, state, accepted } = context
+  const token = readerOf(cluster)
+  if (token) return state.readPasswordChanges(token)
   const reader = signInsOf(context).find(
     ({ user, auth }) => auth && hasPrivilegeAt(cluster.userAccess.get(user)?.permissions ?? {}, '/', 'Sys.Syslog'),
   )
-  return reader?.auth ? cluster.api(reader.auth) : null
+  if (!reader?.auth) return []
+  const changes = await state.readPasswordChanges(cluster.api(reader.auth))
+  accepted.add(reader.user)
+  return changes
 }
 
 /** PVE checks a console's permission only when it is opened. */
