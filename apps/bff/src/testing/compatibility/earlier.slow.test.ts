@@ -83,6 +83,9 @@ describe.each(releases)('since release %s', (name) => {
     const lost: string[] = []
     const recorded = new Map(answers.map((answer) => [answer.step, answer]))
     const steps = answers.flatMap((answer) => {
+      // A guest's history begins a few seconds after the first reading, and is null until then.
+      if (answer.step.call.includes('/past/') && answer.shape.fields)
+        return [{ ...answer.step, until: 'since' }, answer.step]
       if (answer.step.call !== 'GET /api/clusters/{cluster}') return [answer.step]
       // The recording began some seconds after the connection, when the version was known.
       const step = { ...answer.step, until: answer.shape.fields?.['firstLook'] ? 'firstLook' : 'version' }
