@@ -40,6 +40,11 @@ const chunkGroups = [
     name: 'utilities',
     test: /(?:bff|cli|runbooks)\/src\/(?:.*\/)?(?:say|usage|clock|printable-text|ssh-failure|allowed-addresses|file-errors|change\/decisions|change\/exit-status)\.ts$/,
   },
+  {
+    name: 'stored-secrets',
+    test: /data\/store\/(?:encrypted-values|lost-secrets|secret-cipher)\.ts$/,
+    includeDependenciesRecursively: false,
+  },
 ]
 const unused = ['@fastify/ajv-compiler', '@fastify/fast-json-stringify-compiler']
 
