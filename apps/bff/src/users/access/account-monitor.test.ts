@@ -1,5 +1,5 @@
 import { PveError } from '@steward/pve-client'
-import { expect, test } from 'vitest'
+import { expect, test, vi } from 'vitest'
 import { createAccountMonitor } from './account-monitor.ts'
 
 const now = 1_000_000
@@ -47,9 +47,11 @@ function setUp(changes: object = {}) {
     sharedPoller: () => (given.hasReader ? poller : null),
   }
   const subject = { kind: 'qemu', vmid: 101 }
+  const cancel = vi.fn()
   const monitor = createAccountMonitor({
     clock: { now: () => now * 1000 + given.ms, monotonic: () => given.ms },
     log: { info() {} },
+    signIn: { cancel },
     sessions: {
       all: () => all,
       ofUser: (_: string, user: string) => (user === 'ann@pve' ? all : []),
@@ -64,7 +66,7 @@ function setUp(changes: object = {}) {
     await monitor.checkIfDue(cluster as never)
     return ended.splice(0)
   }
-  return { given, checkAt }
+  return { given, checkAt, cancel }
 }
 
 test.each([
@@ -107,4 +109,10 @@ test('accounts are checked again in less than a minute, and when one expires', a
 test('an entry from a node whose clock is ahead signs a user out only once', async () => {
   const { checkAt } = setUp({ log: [newPassword('ann@pve', now + 3600)] })
   expect([await checkAt(0), await checkAt(60)]).toEqual([['new-password 2'], []])
+})
+
+test('a new password also cancels the pending sign-ins of a user without a session', async () => {
+  const { checkAt, cancel } = setUp({ log: [newPassword('bob@pve', now)] })
+  await checkAt(0)
+  expect(cancel).toHaveBeenCalledWith('lab', 'bob@pve', now)
 })

@@ -9,6 +9,7 @@ import { ticketLifetimeMs } from '../sessions/live-session.ts'
 import type { Sessions } from '../sessions/sessions.ts'
 import { createPasswordChangeReader, type PasswordChangeReader } from './password-changes.ts'
 import type { Revocation, RevocationReason } from './revocation.ts'
+import type { SignInService } from '../sessions/sign-in.ts'
 
 /** With the job's interval and PVE's delay of a refusal, a change takes effect within a minute. */
 const intervalMs = 47_000
@@ -27,6 +28,7 @@ type Deps = {
   clock: Clock
   log: Log
   sessions: Pick<Sessions, 'all' | 'ofUser' | 'ticketOf' | 'dropTicket'>
+  signIn: Pick<SignInService, 'cancel'>
   consoles: Pick<ConsoleProxy, 'all'>
   revocation: Pick<Revocation, 'endAccess'>
 }
@@ -149,6 +151,7 @@ async function checkPasswords(context: Context) {
   const { cluster, sessions, revocation } = context
   const { id } = cluster.record
   for (const { user, at } of await readPasswordChanges(context)) {
+    context.signIn.cancel(id, user, at)
     const older = sessions
       .ofUser(id, user)
       .filter(({ holders, createdAtMs }) => (holders.get(id)?.signedInAt ?? createdAtMs / 1000) < at)

@@ -34,7 +34,7 @@ export type SignInOrigin = { address: string | null; device: string | null }
 export const ticketLifetimeMs = 2 * 60 * minute
 
 /** When PVE issued a ticket, by its own clock (pve-common: src/PVE/Ticket.pm, assemble_rsa_ticket). */
-export function ticketTime(auth: ClusterSignIn['auth']): number | undefined {
+export function ticketTime(auth: { ticket: string } | null): number | undefined {
   const hex = /:([\dA-F]{8})::/.exec(auth?.ticket ?? '')?.[1]
   return hex === undefined ? undefined : Number.parseInt(hex, 16)
 }

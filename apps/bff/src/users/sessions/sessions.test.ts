@@ -90,3 +90,10 @@ test('after everybody was signed out, a scheduled change waits for its user', as
   await open('ann')
   expect(sessions.kept(1)).toBe('signed-in')
 })
+
+test('a session keeps the time of its password, not that of its later ticket', async () => {
+  const { sessions } = await setUp()
+  const auth = { ticket: 'PVE:ann:00000020::x' } as never
+  const { session } = await sessions.open({ ...ann, auth, ticketAtMs: 0, signedInAt: 16 }, null, place)
+  expect(session.holders.get('lab')?.signedInAt).toBe(16)
+})

@@ -224,7 +224,10 @@ function newestSignIn(sessions: readonly LiveSession[], cluster: string, run?: n
     .toSorted((a, b) => b.ticketAtMs - a.ticketAtMs)[0]
 }
 
-const withSignInTime = (holder: ClusterSignIn): ClusterSignIn => ({ ...holder, signedInAt: ticketTime(holder.auth) })
+const withSignInTime = (holder: ClusterSignIn): ClusterSignIn => ({
+  ...holder,
+  signedInAt: holder.signedInAt ?? ticketTime(holder.auth),
+})
 
 function oldestBeyondLimit(sessions: readonly LiveSession[]): LiveSession[] {
   const own = sessions.filter(({ run }) => run === null).toSorted((a, b) => a.lastSeenAtMs - b.lastSeenAtMs)

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { PveError } from '@steward/pve-client'
 import { createSignInService } from './sign-in.ts'
 
-const challenge = `PVE:!tfa!${encodeURIComponent('{"totp":true}')}:1::x`
+const challenge = `PVE:!tfa!${encodeURIComponent('{"totp":true}')}:00000010::x`
 
 function setUp() {
   const state = { ms: 0, ticket: null as string | null }
@@ -62,5 +62,14 @@ test('a challenge ends with its own account’s access', async () => {
   service.cancel('other', 'ann@pve')
   expect(await first(true)).toMatchObject({ kind: 'ticket' })
   service.cancel('lab', 'ann@pve')
+  await expect(second(true)).rejects.toMatchObject({ code: 'second-factor-expired' })
+})
+
+test('a sign-in with a second factor dates from its password', async () => {
+  const { service, enterPassword } = setUp()
+  const [first, second] = [await enterPassword(), await enterPassword()]
+  service.cancel('lab', 'ann@pve', 16)
+  expect(await first(true)).toMatchObject({ holder: { signedInAt: 16 } })
+  service.cancel('lab', 'ann@pve', 17)
   await expect(second(true)).rejects.toMatchObject({ code: 'second-factor-expired' })
 })

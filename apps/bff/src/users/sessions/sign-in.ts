@@ -8,7 +8,7 @@ import type { ClusterRegistry } from '../../pve/clusters/registry.ts'
 import type { Clock } from '../../runtime/clock.ts'
 import type { Log } from '../../runtime/log.ts'
 import { createAccountLockout } from './account-lockout.ts'
-import { ticketLifetimeMs } from './live-session.ts'
+import { ticketTime, ticketLifetimeMs } from './live-session.ts'
 import type { Sessions } from './sessions.ts'
 
 const challengeLifeMs = 5 * 60_000
@@ -35,7 +35,7 @@ export type SignInService = {
   ): Promise<SignInOutcome>
   answer(challenge: string, method: SecondFactorMethod, response: string, address: string): Promise<SignInOutcome>
   /** Cancels a user's sign-ins that wait for the second factor: PVE would finish them despite a new password. */
-  cancel(cluster: string, user: string): void
+  cancel(cluster: string, user: string, begunBefore?: number): void
   /** Renews old tickets; called once a minute. */
   keepAlive(): Promise<void>
 }
@@ -64,11 +64,17 @@ export function createSignInService(deps: {
     }
   }
 
-  function outcome(cluster: Cluster, result: TicketResult | TfaRequired): SignInOutcome {
+  function outcome(cluster: Cluster, result: TicketResult | TfaRequired, signedInAt?: number): SignInOutcome {
     if (result.kind === 'ticket')
       return {
         kind: 'ticket',
-        holder: { cluster: cluster.record.id, user: result.username, auth: result.auth, ticketAtMs: clock.now() },
+        holder: {
+          cluster: cluster.record.id,
+          user: result.username,
+          auth: result.auth,
+          ticketAtMs: clock.now(),
+          signedInAt,
+        },
       }
     const methods = result.methods.filter(isUsable)
     const unsupported = result.methods.filter((method) => !isUsable(method))
@@ -119,7 +125,11 @@ export function createSignInService(deps: {
       try {
         const { user: username, challenge } = held
         return await attempt(`${held.cluster}/${username}`, address, async () =>
-          outcome(cluster, await answerTfa(cluster.transport, { username, challenge, method, response })),
+          outcome(
+            cluster,
+            await answerTfa(cluster.transport, { username, challenge, method, response }),
+            ticketTime({ ticket: challenge }),
+          ),
         )
       } catch (error) {
         const failure = refused(error, 'second-factor-refused')
@@ -128,8 +138,14 @@ export function createSignInService(deps: {
         throw failure
       }
     },
-    cancel(cluster, user) {
-      for (const [id, held] of challenges) if (held.cluster === cluster && held.user === user) challenges.delete(id)
+    cancel(cluster, user, begunBefore = Infinity) {
+      for (const [id, held] of challenges)
+        if (
+          held.cluster === cluster &&
+          held.user === user &&
+          (ticketTime({ ticket: held.challenge }) ?? 0) < begunBefore
+        )
+          challenges.delete(id)
     },
     async keepAlive() {
       await sessions.expire()
