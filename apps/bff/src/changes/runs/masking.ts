@@ -1,6 +1,6 @@
 import type { RunReply, RunRow } from '@steward/contracts'
 import { maskGuestSecrets } from '@steward/pve-format'
-import type { RunRecord } from '@steward/runbooks'
+import { say, type RunRecord } from '@steward/runbooks'
 import { hasLostSecret } from '../../data/store/sealed-json.ts'
 import { ownerOf, type Viewer } from '../../users/access/actor.ts'
 
@@ -11,6 +11,8 @@ export const maskRunRow = <Row extends RunRow>(row: Row, record: RunRecord, { us
 /** Leaves out a manual step whose command is incomplete: run in a terminal, it would write the mask. */
 export function maskRunReply(reply: RunReply, record: RunRecord, viewer: Viewer): RunReply {
   const { manual, ...rest } = maskRunRow(reply, record, viewer)
-  const isComplete = JSON.stringify(manual) === JSON.stringify(reply.manual) && !hasLostSecret(manual)
+  if (manual && hasLostSecret(reply.manual))
+    return { ...rest, manual: { ...manual, says: say('snippet.lost'), commands: [] } }
+  const isComplete = JSON.stringify(manual) === JSON.stringify(reply.manual)
   return { ...rest, ...(manual && isComplete && { manual }) }
 }

@@ -100,7 +100,7 @@ test('cloud-init text is stored encrypted, and only shown to its author', async 
   await world.restart()
   await world.root.signIn(cluster)
   const lost = await world.read(id)
-  expect(lost.manual).toBeUndefined()
+  expect(lost.manual).toMatchObject({ commands: [], says: { key: 'snippet.lost' } })
   const again = await world.root.refusal('planRun', { params, body: { runbook: lost.runbook, input: lost.input } })
   expect(again.reason?.key).toBe('secret-masked')
 })

@@ -43,6 +43,7 @@ export const snippet = {
   'snippet.overridden':
     'PVE’s settings win over these keys of the YAML: {{keys}}. To use them, let the YAML replace PVE’s settings.',
   'snippet.no-login': 'The YAML has no user, key or password to sign in with',
+  'snippet.lost': 'The text for this step is no longer stored. Cancel this change, and plan it again.',
   'snippet.secret':
     'The text seems to contain a secret. Steward masks it for other users, but anyone with access to the storage or the guest can read the file.',
   'snippet.no-storage':

@@ -42,6 +42,7 @@ export const snippet = translationOf<typeof english>()({
   'snippet.unknown-keys': 'cloud-config 中没有这些键，请检查拼写：{{keys}}',
   'snippet.overridden': 'PVE 的设置优先于 YAML 中的这些键：{{keys}}。如需使用，请让 YAML 取代 PVE 的设置。',
   'snippet.no-login': 'YAML 中没有可用于登录的用户、密钥或密码',
+  'snippet.lost': '此步骤所需的文本已不再保存。请取消此操作并重新计划。',
   'snippet.secret': '文本中似乎含有机密内容。Steward 会对其他用户隐藏它，但能访问该存储或客户机的人都可以读取此文件。',
   'snippet.no-storage': '存储 {{storage}} 不可用或不能存放文件。请为 Cloud-Init 文件选择其他存储。',
   'snippet.adds': '自定义 Cloud-Init 设置已检查。主机名、用户、密钥和网络仍由 PVE 提供。',
