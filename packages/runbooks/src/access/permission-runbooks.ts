@@ -5,7 +5,7 @@ import { missingEntryCheck } from '../resource/operations.ts'
 import { defineAccessRunbook } from './define-access-runbook.ts'
 import { holderField, roleField } from './fields.ts'
 import { changeTo, parsePermissionId, permissionId, type AccessConfig } from './model/config.ts'
-import { permissionResource } from './permission.ts'
+import { grantPermission, permissionResource } from './permission.ts'
 
 const permissions = [permissionResource.privilege]
 const subjectOn = ({ path }: { path: string }) => ({ kind: 'cluster', id: `acl ${path}` }) as const
@@ -65,13 +65,20 @@ export const permissionEdit = defineAccessRunbook<z.infer<typeof Edit>>({
   permissions,
 })
 
-export const permissionRemove = defineAccessRunbook<z.infer<typeof Named>>({
+const permissionToRemove = (id: string) => grantPermission(parsePermissionId(id).path)
+
+export const permissionRemove = defineAccessRunbook<z.infer<typeof Named>, { mayBeHidden?: boolean }>({
   id: 'permission-remove',
   input: Named.describe('Remove one permission'),
   subject: ({ id }) => subjectOn(parsePermissionId(id)),
   title: ({ id }) => say('access.withdraw', parsePermissionId(id)),
-  propose: async ({ id }, config) =>
-    config.permission.has(id) ? { changes: [changeTo(config, 'permission', id, null)], checks: [] } : missing(id),
-  isNeedless: (_, { changes }) => changes.length === 0,
-  permissions,
+  async propose({ id }, config, pve) {
+    if (config.permission.has(id)) return { changes: [changeTo(config, 'permission', id, null)], checks: [] }
+    // PVE silently omits the permissions that a user may neither audit nor change.
+    const { path, privilege, or = privilege } = permissionToRemove(id)
+    const wouldBeListed = pve.may('/access', 'Sys.Audit') || pve.may(path, privilege) || pve.may(path, or)
+    return { ...missing(id), mayBeHidden: !wouldBeListed }
+  },
+  isNeedless: (_, { changes, mayBeHidden }) => changes.length === 0 && !mayBeHidden,
+  permissions: [...permissions, ({ id }, { mayBeHidden }) => (mayBeHidden ? [permissionToRemove(id)] : [])],
 })
