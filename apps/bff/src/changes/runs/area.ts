@@ -46,6 +46,7 @@ import { createRunSecrets } from './secrets.ts'
 import { createRunService } from './service.ts'
 import type { AccessChanges } from '../../users/access/access-changes.ts'
 import type { Account, RevocationReason } from '../../users/access/revocation.ts'
+import { createShareEndCheck } from './schedule/share-ends.ts'
 
 type Deps = {
   clock: Clock
@@ -180,7 +181,12 @@ export async function createRuns(deps: Deps) {
   const scheduled = createScheduledChanges({ clock, scheduler, sessions, tokens, roots })
   const service = createRunService({ clock, executor, roots, sessions, tokens, scheduler, scheduled, makePlan, store })
   const cleanUps = createCleanUps({ clock, log, store, service, scheduler, makePlan, credentials })
-  const scheduleProblems = createScheduleProblems(clock, store, scheduler)
+  const scheduleProblems = createScheduleProblems(
+    clock,
+    store,
+    scheduler,
+    createShareEndCheck({ clock, credentials, findCluster }),
+  )
   const monitor = createScheduleMonitor({ clock, scheduler, checkAccess, findCluster, runs: store })
   const note = createSettingsAuditor({ clock, audit })
   const schedules = createScheduleService({

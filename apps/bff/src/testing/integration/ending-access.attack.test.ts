@@ -163,6 +163,26 @@ test('a share whose end can no longer run is named in the plan, and becomes a pr
   expect(problem.params).toMatchObject({ context: 'share', holder: 'mia@pve', path: '/vms/101' })
 })
 
+test('so does a share whose owner has lost the permission, until that very permission is removed', async () => {
+  const isReported = async () => {
+    await passTime(world, 300)
+    await passTime(world, 60)
+    const { rows } = await world.root.call('listFindings', { params })
+    return rows.some(
+      (row) => row.state === 'open' && row.params['context'] === 'share' && row.params['path'] === '/vms/110',
+    )
+  }
+  const { userid, browser } = await newAdministrator()
+  await change('guest-share', { vmid: 110, user: 'mia@pve', expire: now() + 86_400 }, browser)
+  await inPve('PUT', '/access/acl', { path: '/vms/110', users: 'tom@pve', roles: 'PVEAuditor' })
+  expect(await isReported()).toBe(false)
+  await inPve('PUT', '/access/acl', { path: '/', users: userid, roles: 'Administrator', delete: 1 })
+  await change('permission-remove', { id: 'tom@pve /vms/110 PVEAuditor' })
+  expect(await isReported()).toBe(true)
+  await inPve('PUT', '/access/acl', { path: '/vms/110', users: 'mia@pve', roles: 'StewardGuestUser', delete: 1 })
+  expect(await isReported()).toBe(false)
+})
+
 test('a session from before a restart ends if its account has changed meanwhile', async () => {
   const [disabled, reset, unchanged] = [await newAdministrator(), await newAdministrator(), await newAdministrator()]
   await passTime(world, 1)

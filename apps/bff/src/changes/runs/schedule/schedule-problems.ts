@@ -4,8 +4,9 @@ import { createStableInputs } from '../../stable-inputs.ts'
 import { previewRunOf } from './next-run.ts'
 import type { Scheduler } from './scheduler.ts'
 import type { InternalRuleInput } from '@steward/diagnostics'
-import { z } from 'zod'
 import type { RunStore } from '../../../data/store/tables/runs.ts'
+import type { StoredRun } from '../../../data/store/tables/stored-run.ts'
+import type { ShareEndCheck } from './share-ends.ts'
 
 /** Rule input: the one-time scheduled changes of each cluster that wait for a user or have failed. */
 export type ScheduleProblems = {
@@ -14,23 +15,17 @@ export type ScheduleProblems = {
   of(cluster: string): InternalRuleInput['plannedChanges']
 }
 
-/** A failure is reported for a day. */
+/** A failure is reported for a day, but that of a share's end for as long as the permission exists. */
 const reportedSec = 86_400
 
 const waitsForUser = new Set<RunRecord['pausedFor']>(['person', 'confirmation', 'sign-in', 'root-sign-in'])
 const failures = new Set<RunRecord['state']>(['failed', 'partly'])
 
-const PermissionRemoval = z.object({ runbook: z.literal('permission-remove'), input: z.object({ id: z.string() }) })
-
-function shareEndedBy(record: RunRecord) {
-  const [holder, path] = PermissionRemoval.safeParse(record).data?.input.id.split(' ') ?? []
-  return holder && path ? { share: { holder, path } } : {}
-}
-
 export function createScheduleProblems(
   clock: Clock,
   store: Pick<RunStore, 'fromSchedules' | 'childrenOf' | 'hasSucceededAfter'>,
   scheduler: Pick<Scheduler, 'all'>,
+  checkShareEnd: ShareEndCheck,
 ): ScheduleProblems {
   const found = createStableInputs<InternalRuleInput['plannedChanges']['value']>(clock, [])
 
@@ -43,6 +38,18 @@ export function createScheduleProblems(
     return children.find((child) => isStuck(child.record))?.record.state ?? null
   }
 
+  async function problemOf(run: StoredRun): Promise<InternalRuleInput['plannedChanges']['value'][number] | null> {
+    const { record } = run
+    const state = await troubleOf(record)
+    if (record.runbook !== 'permission-remove')
+      return state === null || (await store.hasSucceededAfter(run)) ? null : { id: record.id, state }
+    // All permissions on a path have the same subject.
+    if ((state === null && hasRunEnded(record)) || (await store.hasSucceededAfter(run, { sameInput: true })))
+      return null
+    const share = await checkShareEnd(record, state !== null)
+    return share && { id: record.id, state: state ?? record.state, share }
+  }
+
   return {
     of: found.of,
     async check() {
@@ -52,13 +59,9 @@ export function createScheduleProblems(
       // A schedule may have fired between the two reads.
       const runs = new Map([...previews, ...started].map((run) => [run.record.id, run]))
       for (const run of [...runs.values()].toSorted((a, b) => a.record.id - b.record.id)) {
-        const { record } = run
-        const state = await troubleOf(record)
-        if (state !== null && !(await store.hasSucceededAfter(run)))
-          now.set(record.cluster, [
-            ...(now.get(record.cluster) ?? []),
-            { id: record.id, state, ...shareEndedBy(record) },
-          ])
+        const { cluster } = run.record
+        const problem = await problemOf(run)
+        if (problem) now.set(cluster, [...(now.get(cluster) ?? []), problem])
       }
       for (const cluster of new Set([...now.keys(), ...found.clusters()])) found.set(cluster, now.get(cluster) ?? [])
     },

@@ -47,10 +47,10 @@ export type RunStore = {
   /** The id of a run that has changed one of these objects since the checkpoint, which makes earlier readings stale. */
   touchedBy(cluster: string, locks: readonly RunLock[], since: RunCheckpoint): Promise<number | null>
   save(record: RunRecord): Promise<void>
-  /** Runs from one-time schedules that are unfinished or began after this time. */
+  /** Runs from one-time schedules that are unfinished or began after this time, and failed removals of permissions. */
   fromSchedules(since: number): Promise<StoredRun[]>
   /** True if a later run of the same runbook has succeeded on the same subject. */
-  hasSucceededAfter(run: StoredRun): Promise<boolean>
+  hasSucceededAfter(run: StoredRun, options?: { sameInput: true }): Promise<boolean>
   /** All stored runs of these runbooks, in all clusters. */
   ofRunbooks(runbooks: readonly RunbookId[]): Promise<RunRecord[]>
   /** Appends a line to the run's log. */
@@ -211,11 +211,17 @@ export function runStore(database: Database): RunStore {
       const rows = await select()
         .where(sql<boolean>`json_extract(record, '$.planned.from') is not null`)
         .where(sql<boolean>`json_extract(record, '$.planned.schedule') is null`)
-        .where((where) => where.or([where('active', '!=', lockState.ended), where('started_at', '>', since)]))
+        .where((where) =>
+          where.or([
+            where('active', '!=', lockState.ended),
+            where('started_at', '>', since),
+            sql<boolean>`record ->> '$.runbook' = 'permission-remove' and record ->> '$.state' = 'failed'`,
+          ]),
+        )
         .execute()
       return rows.map(read)
     },
-    async hasSucceededAfter({ record, plan }) {
+    async hasSucceededAfter({ record, plan }, options) {
       const later = database
         .selectFrom('runs')
         .select('id')
@@ -223,6 +229,9 @@ export function runStore(database: Database): RunStore {
         .where('subject', '=', lockKey(plan.subject))
         .where('id', '>', record.id)
         .where(sql<boolean>`record ->> '$.runbook' = ${record.runbook} and record ->> '$.state' = 'succeeded'`)
+        .$if(options !== undefined, (query) =>
+          query.where(sql<boolean>`record -> '$.input' = json(${JSON.stringify(record.input)})`),
+        )
       return (await later.executeTakeFirst()) !== undefined
     },
     async ofRunbooks(runbooks) {
