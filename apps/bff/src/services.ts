@@ -1,10 +1,9 @@
 import type { FastifyBaseLogger } from 'fastify'
-import { changesMembership, nodesJoinedByRun, parseTemperatures, type RunRecord } from '@steward/runbooks'
-import { createSshAccessService, type SshAccessService } from './changes/channel/service.ts'
+import { parseTemperatures } from '@steward/runbooks'
+import { createSshAccessService } from './changes/channel/service.ts'
 import { createRuns, type Runs } from './changes/runs/area.ts'
-import { followNodeAddress } from './changes/runs/execute/follow-address.ts'
-import { refreshAfterRun } from './changes/runs/execute/refresh-after.ts'
 import { trustCommand } from './http/certificate/trust-command.ts'
+import { followRuns } from './follow-runs.ts'
 import { ownInput } from './own-input.ts'
 import { findOwnContainer, rollbackEvidence } from './pve/clusters/own-location.ts'
 import { readRenumberedGuests } from './pve/clusters/renumbered.ts'
@@ -44,21 +43,18 @@ import { createWebClient, type WebClient } from './runtime/web-client.ts'
 import { createNotificationServices } from './outbound/notifications/services.ts'
 import { createBackupRecorder } from './pve/backup-history/recorder.ts'
 import type { Cluster } from './pve/clusters/cluster.ts'
-import { createClusterRegistry, type ClusterRegistry } from './pve/clusters/registry.ts'
+import { createClusterRegistry } from './pve/clusters/registry.ts'
 import { createConnectionService } from './pve/connections/connections.ts'
 import { connectFromEnvironment } from './pve/connections/environment-connection.ts'
-import type { ConnectionService } from './pve/connections/service.ts'
 import { createHistoryRecorder } from './pve/history/recorder.ts'
 import { createEventStreamHub } from './pve/live/hub.ts'
 import { createConsoleProxy } from './pve/pass-through/consoles.ts'
 import { createUploadService } from './changes/uploads/uploads.ts'
 import { createSettingsSaver } from './pve/saved-settings/saver.ts'
 import { createVersionQueries } from './pve/versions/queries.ts'
-import { createSettingsVersionRecorder, type SettingsVersionRecorder } from './pve/versions/recorder.ts'
-import { settingsChangedByRun } from './pve/versions/related.ts'
+import { createSettingsVersionRecorder } from './pve/versions/recorder.ts'
 import { createPageMonitor } from './pve/web-pages/monitor.ts'
 import { type Clock } from './runtime/clock.ts'
-import type { Log } from './runtime/log.ts'
 import { createAccessServices } from './users/access/services.ts'
 import { createBoardDeviceService, type BoardDeviceService } from './users/boards/devices.ts'
 import { createBoardServices } from './changes/boards/services.ts'
@@ -362,50 +358,3 @@ export async function createServices(deps: AppDeps) {
 }
 
 export type Services = Awaited<ReturnType<typeof createServices>>
-
-type Followed = {
-  log: Log
-  runs: Runs
-  registry: ClusterRegistry
-  service: ConnectionService
-  channel: SshAccessService
-  versionKeeper: SettingsVersionRecorder
-}
-
-/** A change may have altered the cluster itself, or made a node with its own connection a member of it. */
-function followRuns({ log, runs, registry, service, channel, versionKeeper }: Followed) {
-  const takeIn = async (run: RunRecord) => {
-    for (const joined of nodesJoinedByRun(run)) await service.takeIn(run.cluster, joined, run)
-    await followNodeAddress(run, { registry, channel, service })
-  }
-  const progressOf = new WeakMap<RunRecord, string>()
-  function readSettings(run: RunRecord) {
-    const cluster = registry.find(run.cluster)
-    const read = async () => {
-      const objects = settingsChangedByRun(run)
-      if (cluster && objects.length > 0) await versionKeeper.refresh(cluster, objects, 0)
-      // What its plan has read must be stored before the next reading replaces it.
-      else if (run.runbook.startsWith('firewall-')) await versionKeeper.flush()
-    }
-    read().catch((error: unknown) =>
-      log.warn({ err: error, run: run.id }, 'the settings of a change could not be read'),
-    )
-  }
-  runs.executor.onBegin(readSettings)
-  runs.executor.onSettled((run) => {
-    // A run that waits is woken every few seconds, but has only written something new if a step has moved on.
-    const progress = run.steps.map(({ state }) => state).join()
-    if (progressOf.get(run) !== progress && run.steps.some(({ intent }) => intent)) readSettings(run)
-    progressOf.set(run, progress)
-    runs.removedGuests.note()
-    const cluster = registry.find(run.cluster)
-    if (changesMembership(run)) cluster?.wake()
-    if (cluster)
-      refreshAfterRun(run, cluster, { store: runs.store, channel, service }).catch((error: unknown) => {
-        log.warn({ err: error, run: run.id }, 'the state after a change could not be applied')
-      })
-    takeIn(run).catch((error: unknown) => {
-      log.warn({ err: error, run: run.id }, 'the connection to a node that has joined or moved could not be updated')
-    })
-  })
-}

@@ -1,0 +1,57 @@
+import { changesMembership, nodesJoinedByRun, type RunRecord } from '@steward/runbooks'
+import type { SshAccessService } from './changes/channel/service.ts'
+import type { Runs } from './changes/runs/area.ts'
+import { followNodeAddress } from './changes/runs/execute/follow-address.ts'
+import { refreshAfterRun } from './changes/runs/execute/refresh-after.ts'
+import type { ClusterRegistry } from './pve/clusters/registry.ts'
+import type { ConnectionService } from './pve/connections/service.ts'
+import type { SettingsVersionRecorder } from './pve/versions/recorder.ts'
+import { settingsChangedByRun } from './pve/versions/related.ts'
+import type { Log } from './runtime/log.ts'
+
+type Deps = {
+  log: Log
+  runs: Runs
+  registry: ClusterRegistry
+  service: ConnectionService
+  channel: SshAccessService
+  versionKeeper: SettingsVersionRecorder
+}
+
+/** A change may have altered the cluster itself, or made a node with its own connection a member of it. */
+export function followRuns({ log, runs, registry, service, channel, versionKeeper }: Deps): void {
+  const takeIn = async (run: RunRecord) => {
+    for (const joined of nodesJoinedByRun(run)) await service.takeIn(run.cluster, joined, run)
+    await followNodeAddress(run, { registry, channel, service })
+  }
+  const progressOf = new WeakMap<RunRecord, string>()
+  function readSettings(run: RunRecord) {
+    const cluster = registry.find(run.cluster)
+    const read = async () => {
+      const objects = settingsChangedByRun(run)
+      if (cluster && objects.length > 0) await versionKeeper.refresh(cluster, objects, 0)
+      // What its plan has read must be stored before the next reading replaces it.
+      else if (run.runbook.startsWith('firewall-')) await versionKeeper.flush()
+    }
+    read().catch((error: unknown) =>
+      log.warn({ err: error, run: run.id }, 'the settings of a change could not be read'),
+    )
+  }
+  runs.executor.onBegin(readSettings)
+  runs.executor.onSettled((run) => {
+    // A run that waits is woken every few seconds, but has only written something new if a step has moved on.
+    const progress = run.steps.map(({ state }) => state).join()
+    if (progressOf.get(run) !== progress && run.steps.some(({ intent }) => intent)) readSettings(run)
+    progressOf.set(run, progress)
+    runs.removedGuests.note()
+    const cluster = registry.find(run.cluster)
+    if (changesMembership(run)) cluster?.wake()
+    if (cluster)
+      refreshAfterRun(run, cluster, { store: runs.store, channel, service }).catch((error: unknown) => {
+        log.warn({ err: error, run: run.id }, 'the state after a change could not be applied')
+      })
+    takeIn(run).catch((error: unknown) => {
+      log.warn({ err: error, run: run.id }, 'the connection to a node that has joined or moved could not be updated')
+    })
+  })
+}
