@@ -74,7 +74,7 @@ export function zfsSnapshotListOutput(world: World, dataset: string): string {
       ...(world.seconds() > foreignAt ? [{ name: `autosnap_${foreignAt}`, at: foreignAt }] : []),
     ]
   })
-  // The other tool was at work before PVE's first snapshot.
+  // The other tool ran before PVE's first snapshot.
   return [...(every ? [{ name: 'autosnap_monthly', at: 0 }] : []), ...all]
     .toSorted((a, b) => a.at - b.at)
     .map(({ name }) => `${dataset}@${name}\n`)

@@ -105,7 +105,7 @@ async function setPassword(call: ApiCall): Promise<null> {
   }
   await requireWritableUserConfig(call, 'change password failed')
   user.password = call.needed('password')
-  // PVE names root@pam, whoever has made the call.
+  // PVE logs root@pam regardless of the caller.
   call.world.record(call.node.name, { user: 'root@pam', msg: `changed password for user '${user.id}'` })
   return null
 }

@@ -3,7 +3,7 @@ import { parseSealedJson, toSealedJson } from '../sealed-json.ts'
 
 const columns = { runs: ['record', 'plan'], schedules: ['input', 'confirmed'], drafts: ['typed'] }
 
-/** Encrypts the secrets that earlier releases stored in clear. Migration 0031 only asks for it, as it has no key. */
+/** Encrypts the secrets that earlier releases stored as plain text. Migration 0031 only asks for it, as it has no key. */
 export function sealStoredTexts(database: Database): void {
   const sqlite = sqliteConnectionOf(database)
   if (!sqlite.prepare("select 1 from settings where key = 'unsealed-texts'").get()) return
