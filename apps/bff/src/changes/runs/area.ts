@@ -76,7 +76,7 @@ export async function createRuns(deps: Deps) {
   const store = runStore(database)
   const roots = createRootTickets(clock)
   const tokens = await createActorTokens(clock, actorTokenStore(database, seal))
-  const credentials = createCredentials({ sessions, tokens, boardTokens, registry })
+  const credentials = createCredentials({ clock, sessions, tokens, boardTokens, registry })
   /** Schedules are read first: one that fires in between is then found as a run. */
   const unfinished = async () => [...scheduler.all(), ...(await store.unfinished()).map(({ record }) => record)]
   const keptSecrets = secretStore(database, seal)

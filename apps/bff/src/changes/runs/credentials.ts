@@ -1,6 +1,8 @@
 import type { PveAuth } from '@steward/pve-client'
 import { TicketExpired, type RunRecord } from '@steward/runbooks'
 import type { ClusterRegistry } from '../../pve/clusters/registry.ts'
+import type { Clock } from '../../runtime/clock.ts'
+import { refreshUserAccess } from '../../users/access/permission-refresher.ts'
 import type { BoardTokens } from '../../users/boards/tokens.ts'
 import type { Sessions } from '../../users/sessions/sessions.ts'
 import { tokenActor, type Actor } from '../../users/access/actor.ts'
@@ -8,6 +10,7 @@ import type { ActorTokens } from './actor-tokens.ts'
 
 /** The user or token in whose name a run writes to a cluster. */
 export type RunOwner = Pick<RunRecord, 'cluster' | 'user' | 'actor'>
+type OwnedRun = RunOwner & Pick<RunRecord, 'id' | 'address' | 'elsewhere'>
 
 /** Finds the credentials of a run's actor when there is no request, such as after a restart or at a scheduled time. */
 export type Credentials = {
@@ -17,17 +20,20 @@ export type Credentials = {
    */
   authOf: (owner: RunOwner, run: number) => PveAuth | null
   /** @throws TicketExpired where `authOf` returns null */
-  actorOf(run: RunOwner & Pick<RunRecord, 'id' | 'address' | 'elsewhere'>): Actor
+  actorOf(run: OwnedRun): Actor
+  /** Reads the actor's permissions again first. With outdated ones, what PVE now hides would look removed. */
+  currentActorOf(run: OwnedRun): Promise<Actor>
 }
 
 type Deps = {
+  clock: Clock
   sessions: Pick<Sessions, 'ticketOf'>
   tokens: Pick<ActorTokens, 'authOf'>
   boardTokens: () => Pick<BoardTokens, 'ticketOf'>
   registry: () => Pick<ClusterRegistry, 'get'>
 }
 
-export function createCredentials({ sessions, tokens, boardTokens, registry }: Deps): Credentials {
+export function createCredentials({ clock, sessions, tokens, boardTokens, registry }: Deps): Credentials {
   const credentials: Credentials = {
     authOf({ cluster, user, actor }, run) {
       if (actor.kind === 'user') return sessions.ticketOf(cluster, user, run)
@@ -44,6 +50,11 @@ export function createCredentials({ sessions, tokens, boardTokens, registry }: D
       const elsewhere = (other: string) =>
         credentials.actorOf({ ...run, cluster: other, user: run.elsewhere[other] ?? '' })
       return { ...common, kind: 'user', auth, elsewhere }
+    },
+    async currentActorOf(run) {
+      const { cluster, user, auth } = credentials.actorOf(run)
+      await refreshUserAccess(cluster, user, cluster.api(auth), clock)
+      return credentials.actorOf(run)
     },
   }
   return credentials

@@ -18,7 +18,7 @@ test.each<[{ state?: string; day?: number; scheduled?: object[]; started?: objec
       store: { ofRunbooks: async (ids: string[]) => (ids.includes(run.runbook) ? [run] : started) },
       service: { scheduleCleanUp },
       scheduler: { all: () => scheduled },
-      credentials: { actorOf: () => ({}) },
+      credentials: { currentActorOf: async () => ({}) },
     } as never)
     await cleanUps.check()
     cleanUps.note()

@@ -2,7 +2,6 @@ import { findRunbook, hasRunEnded, runbooks, say, TicketExpired, type RunRecord 
 import type { RunStore } from '../../../data/store/tables/runs.ts'
 import { unixSeconds, type Clock } from '../../../runtime/clock.ts'
 import type { Log } from '../../../runtime/log.ts'
-import { refreshUserAccess } from '../../../users/access/permission-refresher.ts'
 import type { Credentials } from '../credentials.ts'
 import { toEngineError } from '../execute/errors.ts'
 import type { Planner } from '../plan/plans.ts'
@@ -17,7 +16,7 @@ type Deps = {
   service: Pick<RunService, 'scheduleCleanUp'>
   scheduler: Pick<Scheduler, 'all' | 'skip'>
   makePlan: Planner
-  credentials: Pick<Credentials, 'actorOf'>
+  credentials: Pick<Credentials, 'currentActorOf'>
 }
 
 /** Schedules the runs that remove what other runs have created, such as the snapshots of an expired save point. */
@@ -62,17 +61,10 @@ export function createCleanUps({ clock, log, store, service, scheduler, makePlan
   const handled = new Set<number>()
   const doneByHand: RunRecord[] = []
 
-  /** With outdated permissions, what PVE now hides from the user would look removed. */
-  async function currentActorOf(record: RunRecord) {
-    const { cluster, user, auth } = credentials.actorOf(record)
-    await refreshUserAccess(cluster, user, cluster.api(auth), clock)
-    return credentials.actorOf(record)
-  }
-
   async function scheduleAfter(record: RunRecord) {
     const cleanUp = findRunbook(record.runbook)?.cleanUp?.(record.input, record.facts, record.state)
     if (cleanUp && cleanUp.at + lateSec > unixSeconds(clock))
-      await service.scheduleCleanUp(await currentActorOf(record), { ...cleanUp, follows: record.id })
+      await service.scheduleCleanUp(await credentials.currentActorOf(record), { ...cleanUp, follows: record.id })
     handled.add(record.id)
   }
 
@@ -82,7 +74,10 @@ export function createCleanUps({ clock, log, store, service, scheduler, makePlan
       if (schedule.follows === null || schedule.cluster !== done.cluster) continue
       const book = findRunbook(schedule.runbook)
       if (!concerns(done, schedule)) continue
-      const { input, readings } = await makePlan(await currentActorOf(previewRunOf(schedule).record), schedule)
+      const { input, readings } = await makePlan(
+        await credentials.currentActorOf(previewRunOf(schedule).record),
+        schedule,
+      )
       if (book?.isNeedless?.(input, readings))
         await scheduler.skip(schedule, { state: 'cancelled', problem: say('engine.overtaken', { id: done.id }) })
     }
