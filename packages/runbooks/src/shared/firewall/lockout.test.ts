@@ -112,6 +112,10 @@ const twoLinks: Situation = {
     nodes: hosts.nodes.slice(1).map((node, at) => ({ ...node, links: { ...node.links, 1: `10.0.0.${at + 2}` } })),
   },
 }
+const privateNodeFrom = (browser: string): Situation => ({
+  ...accessFrom('10.0.0.20', browser),
+  'firewall.hosts': { ...hosts, nodes: hosts.nodes.slice(2).map((node) => ({ ...node, address: '10.0.0.3' })) },
+})
 const routes = [
   { node: 'alder', source: '192.0.2.20', target: null },
   { node: 'cedar', source: '10.0.0.20', target: '10.0.0.3' },
@@ -119,6 +123,8 @@ const routes = [
 
 test.each<[Purpose, string, Situation, string, string?]>([
   ['corosync', 'two links', twoLinks, '.2>.3:5405 10.0.0.2>10.0.0.3:5406 .3>.2:5405 10.0.0.3>10.0.0.2:5406'],
+  ['browser', 'a VPN’s address', privateNodeFrom('100.64.0.7'), '100.64.0.7>10.0.0.3:8006'],
+  ['browser', 'a public address next to that range', privateNodeFrom('100.20.0.7'), 'null>10.0.0.3:8006'],
   ['nodes', 'one changed node', {}, '.1>.3:8006 .2>.3:8006 .3>.1:8006 .3>.2:8006', 'node/cedar'],
   [
     'steward',

@@ -1,4 +1,4 @@
-import { isPrivateAddress } from '@steward/pve-format'
+import { isPrivateAddress, rangeContains } from '@steward/pve-format'
 import {
   endpointAt,
   endpointOf,
@@ -106,7 +106,7 @@ function clientConnections(hosts: FirewallHosts, access: ClientAccess, self: Pve
 
 /** 100.64.0.0/10 is that of VPNs such as Tailscale. */
 const isPublicIpv4 = (address: string | null): boolean =>
-  address !== null && familyOf(address) === 4 && !isPrivateAddress(address) && !address.startsWith('100.')
+  address !== null && familyOf(address) === 4 && !isPrivateAddress(address) && !rangeContains('100.64.0.0/10', address)
 
 const clusterConnections = (hosts: FirewallHosts): RequiredConnection[] =>
   hosts.nodes.flatMap((sender) =>
