@@ -23,6 +23,17 @@ test.describe('a new owner', () => {
     expect(await page.evaluate('JSON.stringify(sessionStorage)')).not.toContain('horse')
   })
 
+  test('edits a storage in the form that a repair links to', async ({ page, openSignedIn }) => {
+    const given = encodeURIComponent('{"storage":"local"}')
+    await openSignedIn(page, `/c/single-node/runs/ask?runbook=storage-edit&given=${given}`)
+    await expect(page.getByLabel('Enabled')).toBeChecked()
+    await expect(page.getByLabel('New password')).toHaveCount(0)
+    await page.getByLabel('Keep yearly').fill('7')
+    await page.getByRole('button', { name: 'Show plan' }).click()
+    await page.getByRole('button', { name: /^Edit storage/ }).click()
+    await expect(page.getByRole('heading', { name: 'Storage local was changed' })).toBeVisible()
+  })
+
   test('adds an encrypted Backup Server, backs up a guest and downloads one of its files', async ({
     page,
     openSignedIn,

@@ -25,5 +25,10 @@ export function PveQueryBoundary<Data>({ query, right, children }: Props<Data>) 
 
 export const guestAuditPermission = (id: string) => ({ privilege: 'VM.Audit', path: `/vms/${id}` })
 
+export const storageAuditPermission = (storage: string) => ({
+  privilege: 'Datastore.Audit',
+  path: `/storage/${storage}`,
+})
+
 /** The permission that PVE requires for calls about the whole cluster. */
 export const clusterAuditPermission = { privilege: 'Sys.Audit', path: '/' } as const

@@ -54,7 +54,12 @@ export {
   worstCauseFirst,
 } from './problems.ts'
 export { NodeQueryBoundary, NodeQueryError } from './NodeQueryBoundary.tsx'
-export { guestAuditPermission, PveQueryBoundary, clusterAuditPermission } from './PveQueryBoundary.tsx'
+export {
+  guestAuditPermission,
+  PveQueryBoundary,
+  clusterAuditPermission,
+  storageAuditPermission,
+} from './PveQueryBoundary.tsx'
 export { prefetchClusterLists } from './prefetch.ts'
 export { SlowCallsPausedNotice } from './SlowCallsPausedNotice.tsx'
 export { isShutdownTaskOverdue, pendingShutdownTaskOf, useGuestState, useOverdueShutdown } from './shutdown.ts'

@@ -1,11 +1,18 @@
 import { findForm, needsConfig, type RunForm as Form } from '@steward/runbooks/forms'
 import type { GuestRow, RunbookId } from '@steward/contracts'
-import { parseNodeInterface } from '@steward/pve-format'
+import { parseNodeInterface, storableSettingsOf } from '@steward/pve-format'
 import { useQuery } from '@tanstack/react-query'
 import { Link, useNavigate, useSearch } from '@tanstack/react-router'
 import { type ComponentProps, useMemo, useState } from 'react'
 import { type ApiError, currentAppPath, pveQuery, apiQuery, toApiError, openSignInDialog } from '../api/index.ts'
-import { guestAuditPermission, ErrorNotice, PveQueryBoundary, useClusterId, useGuests } from '../cluster/index.ts'
+import {
+  guestAuditPermission,
+  storageAuditPermission,
+  ErrorNotice,
+  PveQueryBoundary,
+  useClusterId,
+  useGuests,
+} from '../cluster/index.ts'
 import { useT } from '../messages/index.ts'
 import { paths } from '../routes/index.ts'
 import { sanitizeInlineName, Loading, Notice, PageHead, Section, SelectField } from '../ui/index.ts'
@@ -55,7 +62,9 @@ export function RunForm({ runbook, vmid, Plan }: Props) {
   return (
     <>
       {gone && <Notice tone="warn">{t('run:draftGone')}</Notice>}
-      {needsConfig(form) && guestFieldName(form) === null ? (
+      {runbook === 'storage-edit' ? (
+        <WithStorage {...shared} />
+      ) : needsConfig(form) && guestFieldName(form) === null ? (
         <WithInterface {...shared} />
       ) : needsConfig(form) ? (
         guest ? (
@@ -115,6 +124,25 @@ function WithInterface(props: Shared) {
         return (
           <FormPage {...props} config={config} lead={`${sanitizeInlineName(name, 40)} · ${sanitizeInlineName(node)}`} />
         )
+      }}
+    </PveQueryBoundary>
+  )
+}
+
+/** A form about the storage in its link. Repairs lead here, because a storage that no node lists has no page. */
+function WithStorage(props: Shared) {
+  const t = useT()
+  const { storage = '' } = useUrlFieldValues()
+  const query = useQuery({ ...pveQuery(useClusterId(), 'storageConfig', {}), refetchOnMount: 'always' })
+  // The form takes its initial values once, so they must not come from the cache.
+  if (!query.isFetchedAfterMount) return <Loading rows={4} />
+  return (
+    <PveQueryBoundary query={query} right={storageAuditPermission(storage)}>
+      {(all) => {
+        const found = all.find((entry) => entry.storage === storage)
+        const name = sanitizeInlineName(storage)
+        if (!found) return <PageHead title={t('run:askStorageGone', { name })} lead={t('run:askStorageGoneWhy')} />
+        return <FormPage {...props} config={storableSettingsOf(found, /^(storage|digest)$/)} lead={name} />
       }}
     </PveQueryBoundary>
   )

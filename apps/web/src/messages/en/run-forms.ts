@@ -22,6 +22,8 @@ export const runForms = {
   draftSaved: 'Draft saved',
   draftNotSaved: 'Could not save the draft',
   draftNewer: 'Load the newer version',
+  askStorageGone: 'Storage {{name}} not found',
+  askStorageGoneWhy: 'It was removed, or you lack the permission to see it.',
   askGuestGone: '{{name}} was removed, or you may no longer see it. Choose another guest.',
   draftSignIn: 'Sign in to continue your draft',
   draftGone: 'Draft not found, the form is empty',

@@ -3,7 +3,7 @@ import type { StorageVolume } from '@steward/pve-format'
 import { useQuery } from '@tanstack/react-query'
 import { useMemo, useState } from 'react'
 import { pveQuery } from '../../api/index.ts'
-import { NodeQueryBoundary, useClusterId, useGuests } from '../../cluster/index.ts'
+import { NodeQueryBoundary, useClusterId, useGuests, storageAuditPermission } from '../../cluster/index.ts'
 import { formatClock } from '../../format/index.ts'
 import { useT } from '../../messages/index.ts'
 import { Button, sanitizeInlineName, Notice, Section } from '../../ui/index.ts'
@@ -11,7 +11,6 @@ import { volumeOwnerOf } from './content.ts'
 import { ContentTable } from './ContentTable.tsx'
 import { GuestTotals } from './GuestTotals.tsx'
 import { storageStateLabel } from './labels.ts'
-import { storageAuditPermission } from './StorageChart.tsx'
 
 /**
  * On a share that does not respond, the call hangs and holds a worker of the node. So such a storage is read on

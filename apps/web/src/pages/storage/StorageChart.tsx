@@ -4,17 +4,12 @@ import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { useMemo } from 'react'
 import { pveQuery } from '../../api/index.ts'
 import { Chart, parseChartSpan, toChartTable } from '../../charts/index.ts'
-import { NodeQueryBoundary, useClusterId } from '../../cluster/index.ts'
+import { NodeQueryBoundary, useClusterId, storageAuditPermission } from '../../cluster/index.ts'
 import { formatSize } from '../../format/index.ts'
 import { useT } from '../../messages/index.ts'
 import { useUrlSearch } from '../../routes/index.ts'
 import { sanitizeInlineName, Section } from '../../ui/index.ts'
 import { ChartSpanPicker, useChartTime } from '../nodes/index.ts'
-
-export const storageAuditPermission = (storage: string) => ({
-  privilege: 'Datastore.Audit',
-  path: `/storage/${storage}`,
-})
 
 const bytes = (value: number) => formatSize(value)
 const tenMinutes = 600_000

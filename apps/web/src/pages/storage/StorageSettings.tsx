@@ -2,13 +2,12 @@ import type { StorageRow } from '@steward/contracts'
 import { storableSettingsOf, type StorageConfig } from '@steward/pve-format'
 import { useQuery } from '@tanstack/react-query'
 import { pveQuery } from '../../api/index.ts'
-import { NodeQueryBoundary, useClusterId } from '../../cluster/index.ts'
+import { NodeQueryBoundary, useClusterId, storageAuditPermission } from '../../cluster/index.ts'
 import { SettingRows, useAfterChanges } from '../../inline-run/index.ts'
 import { useT } from '../../messages/index.ts'
 import { useOfferedRunbooks } from '../../runs/index.ts'
 import { sanitizeInlineName, Section, UntrustedText } from '../../ui/index.ts'
 import { storageSettingRows } from './setting-rows.ts'
-import { storageAuditPermission } from './StorageChart.tsx'
 
 /** The configuration of all storages, including disabled ones. */
 export function useStorageConfigs() {

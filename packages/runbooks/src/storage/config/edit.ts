@@ -2,6 +2,7 @@ import type { RunCheck } from '@steward/contracts'
 import { isPveTrue, parseRetentionRules, shortFingerprint, type StoredSettings } from '@steward/pve-format'
 import * as z from 'zod'
 import { block, listChecks, ok, warn } from '../../define-runbook.ts'
+import type { FormContext } from '../../form/field-types.ts'
 import { number, secret, text, toggle } from '../../form/fields.ts'
 import { changedKeys, withEdits, type SettingEdits } from '../../resource/entries.ts'
 import { defineOperation, type EntryReadings } from '../../resource/operations.ts'
@@ -30,11 +31,30 @@ const periods = {
   keepYearly: 'yearly',
 } as const
 
+const fileTypes = ['dir', 'nfs', 'cifs', 'cephfs', 'btrfs', 'glusterfs']
+
+/** The types of storage that have a setting, for those that not all have. */
+const typesWith: Readonly<Record<string, readonly string[]>> = {
+  'prune-backups': [...fileTypes, 'pbs'],
+  username: ['cifs', 'pbs'],
+  password: ['cifs', 'pbs'],
+  fingerprint: ['pbs'],
+  'encryption-key': ['pbs'],
+  options: ['nfs', 'cifs'],
+  is_mountpoint: ['dir', 'btrfs'],
+}
+
+const ifSupported =
+  (setting: string) =>
+  ({ config }: FormContext): boolean =>
+    typesWith[setting]?.includes(String(config?.['type'])) ?? true
+
 const keepField = (period: (typeof periods)[keyof typeof periods]) =>
   number({
     label: `storage-edit.keep-${period}`,
     min: 0,
     max: 10_000,
+    shown: ifSupported('prune-backups'),
     current: (config) => String(parseRetentionRules(config['prune-backups'])[`keep-${period}`] ?? ''),
   }).nullish()
 
@@ -51,13 +71,22 @@ const Input = z.object({
   keepWeekly: keepField('weekly'),
   keepMonthly: keepField('monthly'),
   keepYearly: keepField('yearly'),
-  username: userField({ current: (config) => config['username'] ?? '' }).optional(),
-  password: secret({ label: 'storage-edit.password', max: 256 }).optional(),
-  key: secret({ label: 'storage-add.key', help: 'storage-edit.key-help', holds: 'backup-key' }).optional(),
-  fingerprint: fingerprintField({ current: (config) => config['fingerprint'] ?? '' }).nullish(),
+  username: userField({ shown: ifSupported('username'), current: (config) => config['username'] ?? '' }).optional(),
+  password: secret({ shown: ifSupported('password'), label: 'storage-edit.password', max: 256 }).optional(),
+  key: secret({
+    shown: ifSupported('encryption-key'),
+    label: 'storage-add.key',
+    help: 'storage-edit.key-help',
+    holds: 'backup-key',
+  }).optional(),
+  fingerprint: fingerprintField({
+    shown: ifSupported('fingerprint'),
+    current: (config) => config['fingerprint'] ?? '',
+  }).nullish(),
   options: text({
     label: 'storage-edit.options',
     help: 'storage-edit.options-help',
+    shown: ifSupported('options'),
     max: 255,
     // A password among the options would be stored in plans and logs.
     pattern: /^(?!.*pass)[\w.:=/-]+(,[\w.:=/-]+)*$/i,
@@ -67,6 +96,7 @@ const Input = z.object({
   mountPoint: text({
     label: 'storage-config.mount-point',
     help: 'storage-edit.mount-point-help',
+    shown: ifSupported('is_mountpoint'),
     max: 255,
     pattern: /^(yes|(\/[\w.@-]+)+)$/,
     rule: say('storage-edit.mount-point-help'),
@@ -82,19 +112,6 @@ type Readings = EntryReadings & {
   shorter: string | null
   /** The fingerprint of the encryption key that the edit overwrites. */
   replacedKey?: string
-}
-
-const fileTypes = ['dir', 'nfs', 'cifs', 'cephfs', 'btrfs', 'glusterfs']
-
-/** The types of storage that have a setting, for those that not all have. */
-const typesWith: Readonly<Record<string, readonly string[]>> = {
-  'prune-backups': [...fileTypes, 'pbs'],
-  username: ['cifs', 'pbs'],
-  password: ['cifs', 'pbs'],
-  fingerprint: ['pbs'],
-  'encryption-key': ['pbs'],
-  options: ['nfs', 'cifs'],
-  is_mountpoint: ['dir', 'btrfs'],
 }
 
 /** Edits the settings of a storage. Those that the input leaves out stay as they are. */
