@@ -5,7 +5,7 @@ import type { CatalogSources } from '../backup-catalog/catalog.ts'
 import { createClusterListReader, type ListDeps } from './cluster-lists.ts'
 import { createConfirmedGuestStates } from './confirmed-guests.ts'
 import { createConnectionTracker } from './connection.ts'
-import { createFreshConfigReader, type GuestConfigs } from './fresh-configs.ts'
+import { createFreshConfigReader, type FreshConfigReader } from './fresh-configs.ts'
 import { createFreshMembersReader } from './fresh-members.ts'
 import { noteError } from './list-failures.ts'
 import { createPollingLoops } from './polling-loops.ts'
@@ -72,7 +72,7 @@ export type ClusterPoller = {
   /** Records a guest state that a call has just confirmed, and that PVE's list shows only seconds later. */
   noteGuest(guest: { vmid: number; status: string }): void
   /** The guests' configurations at this moment. */
-  configsNow(): Promise<GuestConfigs>
+  configsNow: FreshConfigReader['read']
   /** For a scrape: resolves when the cluster state shows which nodes are online now, or after a few seconds. */
   membersNow(): Promise<void>
   /** Resolves when PVE's guests and tasks have been read again, or the attempt has failed. */
@@ -273,7 +273,7 @@ export function createClusterPoller(deps: PollerDeps): ClusterPoller {
       // The task shows who stopped the guest. A guest that is off without a task looks like a failure.
       sections.readBy('tasks', clock.monotonic())
     },
-    configsNow: () => configs.read(),
+    configsNow: (userApi) => configs.read(userApi),
     membersNow: () => members.read(),
     listsNow: () =>
       new Promise((resolve) => {

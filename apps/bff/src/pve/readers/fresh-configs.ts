@@ -1,5 +1,5 @@
 import type { GuestConfig, InputReading } from '@steward/diagnostics'
-import type { PveApi } from '@steward/pve-client'
+import { PveError, type PveApi } from '@steward/pve-client'
 import type { ClusterState } from '@steward/cluster-state'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import type { RoundResults } from './round-results.ts'
@@ -11,8 +11,11 @@ import { isNodeReadable } from './sources/node-views.ts'
 export type GuestConfigs = ReadonlyMap<string, InputReading<GuestConfig>>
 
 export type FreshConfigReader = {
-  /** The guests' configurations at this moment, for decisions that cannot be undone. */
-  read(): Promise<GuestConfigs>
+  /**
+   * The guests' configurations at this moment, for decisions that cannot be undone. `userApi` reads the containers that
+   * PVE refuses to a read-only token (docs/dev/pve-behaviour.md §3.10).
+   */
+  read(userApi: () => PveApi): Promise<GuestConfigs>
   /** Steward has just written to this guest. */
   noteWritten(vmid: string): void
 }
@@ -35,6 +38,21 @@ const atOnce = 6
 const skewSec = 10
 
 type RequestOptions = { id: string; node: string; kind: 'qemu' | 'lxc' }
+type Result = { configs: Map<string, InputReading<GuestConfig>>; refused: Set<RequestOptions> }
+
+/** What one user has read serves all, so it must not hold the setting for which PVE refuses the others. */
+const withoutEnv = ({ values: { env: _env, ...values }, pending }: GuestConfig): GuestConfig => ({
+  values,
+  pending: pending.filter(({ key }) => key !== 'env'),
+})
+
+async function readEach(guests: Iterable<RequestOptions>, read: (guest: RequestOptions) => Promise<void>) {
+  const left = [...guests]
+  const work = async () => {
+    for (let next = left.shift(); next; next = left.shift()) await read(next)
+  }
+  await Promise.all(Array.from({ length: atOnce }, work))
+}
 
 /**
  * PVE has no call that returns all configurations, and reading them in turn takes minutes. New guests and those that
@@ -56,14 +74,14 @@ export function createFreshConfigReader({
    */
   const answered = new Map<string, number>()
   let questions = 0
-  let held: { atMs: number; value: Promise<GuestConfigs> } | null = null
+  let held: { atMs: number; value: Promise<Result> } | null = null
 
   const lastOf = (id: string): InputReading<GuestConfig> | undefined => {
     const [swept, requestedAt] = [gathered.inputs.guestConfigs.read.get(id), own.get(id)]
     return swept && requestedAt ? (swept.readAt > requestedAt.readAt ? swept : requestedAt) : (swept ?? requestedAt)
   }
 
-  async function readAll(): Promise<GuestConfigs> {
+  async function readAll(): Promise<Result> {
     const guests = await listGuests()
     const changed = await changedAt()
     const isOld = ({ id }: RequestOptions) => {
@@ -75,19 +93,20 @@ export function createFreshConfigReader({
     const inTurn = [...byAge.filter(isOld), ...byAge.filter((guest) => !isOld(guest))]
     // Use half of the budget, leaving the rest for readings that become due meanwhile.
     const left = inTurn.slice(0, Math.max(alwaysRead, Math.floor(budget.room(clock.monotonic()) / 2)))
-    const ask = async () => {
-      for (let next = left.shift(); next; next = left.shift()) await readOne(next)
-    }
-    await Promise.all(Array.from({ length: atOnce }, ask))
+    const refused = new Set<RequestOptions>()
+    await readEach(left, async (guest) => {
+      if ((await readOne(guest, api)) === 'refused' && guest.kind === 'lxc') refused.add(guest)
+    })
     const there = new Set(guests.map(({ id }) => id))
     for (const id of own.keys()) if (!there.has(id)) own.delete(id)
     for (const id of answered.keys()) if (!there.has(id)) answered.delete(id)
-    return new Map(
+    const configs = new Map(
       guests.flatMap(({ id }) => {
         const last = lastOf(id)
         return last ? [[id, last] as const] : []
       }),
     )
+    return { configs, refused }
   }
 
   /** If the list cannot be read, the last known guests are used. */
@@ -111,25 +130,36 @@ export function createFreshConfigReader({
     )
   }
 
-  async function readOne({ id, node, kind }: RequestOptions) {
+  async function readOne({ id, node, kind }: RequestOptions, through: PveApi): Promise<'read' | 'refused' | 'failed'> {
     const readAt = unixSeconds(clock)
     const question = (questions += 1)
     written.delete(id)
     try {
-      const value = await fetchGuestConfig({ api, signal }, { kind, node, vmid: Number(id) }, lastOf(id)?.value)
-      if ((answered.get(id) ?? 0) > question) return
+      const place = { kind, node, vmid: Number(id) }
+      const found = await fetchGuestConfig({ api: through, signal }, place, lastOf(id)?.value)
+      const value = through === api ? found : withoutEnv(found)
+      if ((answered.get(id) ?? 0) > question) return 'read'
       answered.set(id, question)
       own.set(id, { value, readAt, call: `GET /nodes/${node}/${kind}/${id}/pending` })
       if (isIncompleteConfigLock(value.values['lock'])) written.add(id)
-    } catch {
+      return 'read'
+    } catch (error) {
       written.add(id)
+      return error instanceof PveError && error.kind === 'forbidden' ? 'refused' : 'failed'
     }
   }
 
   return {
-    read() {
+    async read(userApi) {
       if (!held || clock.monotonic() - held.atMs > lifeMs) held = { atMs: clock.monotonic(), value: readAll() }
-      return held.value
+      const { configs, refused } = await held.value
+      await readEach(refused, async (guest) => {
+        const reading = (await readOne(guest, userApi())) === 'read' && lastOf(guest.id)
+        if (!reading) return
+        configs.set(guest.id, reading)
+        refused.delete(guest)
+      })
+      return configs
     },
     noteWritten(vmid) {
       written.add(vmid)

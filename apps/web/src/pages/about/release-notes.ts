@@ -9,6 +9,7 @@ export const releaseNotes = [
       'newRestorableBackups',
       'newSaferDevices',
       'newForeignSnapshots',
+      'newContainerEnv',
       'newClusterBlocks',
       'newKeptCompatibility',
     ],

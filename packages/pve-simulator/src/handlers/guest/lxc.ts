@@ -109,15 +109,28 @@ function suspend(call: ApiCall): string {
   })
 }
 
+/** PVE refuses the whole call instead of omitting `env` (docs/dev/pve-behaviour.md §3.10). */
+function requireEnvPrivilege(call: ApiCall, ...sections: readonly Row[]): void {
+  if (sections.some((section) => 'env' in section)) call.need(`/vms/${call.vmid}`, 'VM.Config.Options')
+}
+
+function pending(call: ApiCall): Row[] {
+  const guest = call.lxc()
+  requireEnvPrivilege(call, guest.config, guest.pending)
+  return [...pendingRows(guest).filter(({ key }) => key !== 'lxc'), { key: 'digest', value: configDigestOf(guest) }]
+}
+
 function config(call: ApiCall): Row {
   const guest = call.lxc()
   const name = call.text('snapshot')
   if (name !== undefined) {
     const snapshot = guest.snapshots.find((candidate) => candidate.name === name)
     if (!snapshot) throw serverError(`snapshot '${name}' does not exist`)
+    requireEnvPrivilege(call, snapshot.config)
     return { ...withRawLxcPairs(snapshot.config), digest: configDigestOf(guest) }
   }
   const merged: Row = { ...withRawLxcPairs(guest.config), ...(call.flag('current') ? {} : guest.pending) }
+  requireEnvPrivilege(call, merged)
   if (guest.parent !== undefined) merged.parent = guest.parent
   return { ...merged, digest: configDigestOf(guest) }
 }
@@ -238,9 +251,6 @@ export const lxcHandlers: Handlers = {
   'POST /nodes/{node}/lxc/{vmid}/status/suspend': suspend,
   'GET /nodes/{node}/lxc/{vmid}/config': config,
   'PUT /nodes/{node}/lxc/{vmid}/config': put,
-  'GET /nodes/{node}/lxc/{vmid}/pending': (call) => [
-    ...pendingRows(call.lxc()).filter(({ key }) => key !== 'lxc'),
-    { key: 'digest', value: configDigestOf(call.lxc()) },
-  ],
+  'GET /nodes/{node}/lxc/{vmid}/pending': pending,
   'PUT /nodes/{node}/lxc/{vmid}/resize': resize,
 }

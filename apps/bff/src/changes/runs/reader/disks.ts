@@ -40,7 +40,7 @@ export function copiesOn(
   })
 }
 
-export const diskReader = ({ cluster, clusterView, clusterState, fetchData }: ReaderContext): DiskReader => ({
+export const diskReader = ({ api, cluster, clusterView, clusterState, fetchData }: ReaderContext): DiskReader => ({
   report: (node) => readDiskReport(cluster.installations, node),
   async health(node) {
     const { poller, diagnosis } = clusterView()
@@ -52,7 +52,7 @@ export const diskReader = ({ cluster, clusterView, clusterState, fetchData }: Re
   },
   async guests(node) {
     const view = clusterView()
-    const configs = await readCurrentConfigs(view)
+    const configs = await readCurrentConfigs(view, api)
     function configOf(vmid: number) {
       const values = configs.get(String(vmid))?.value.values
       return values ? withoutLostDisks(values, cluster.installations?.of(node)?.lostDisks) : null

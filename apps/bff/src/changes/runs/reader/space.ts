@@ -69,7 +69,7 @@ export const spaceReader = ({ api, clock, clusterView, clusterState, fetchData }
       })),
   async guests() {
     const view = clusterView()
-    const configs = await readCurrentConfigs(view)
+    const configs = await readCurrentConfigs(view, api)
     return [...clusterState().guests.values()]
       .filter((row) => view.view.access.row.guests(row))
       .map(({ id, vmid, kind, node, name, state, template, unknown }) => ({
@@ -81,7 +81,7 @@ export const spaceReader = ({ api, clock, clusterView, clusterState, fetchData }
         values: configs.get(id)?.value.values ?? null,
       }))
   },
-  configLines: () => readConfigLines(clusterView()),
+  configLines: () => readConfigLines(clusterView(), api),
   async thinPools(node) {
     const pools = await fetchData('nodeLvmThin', { node })
     const groups = (await fetchData('nodeLvm', { node })).children

@@ -28,7 +28,7 @@ export const storageReader = (
   },
   async guestsOn(storage) {
     const view = clusterView()
-    const vmids = await guestsWith(view, (volid) => volid.startsWith(`${storage}:`))
+    const vmids = await guestsWith(view, api, (volid) => volid.startsWith(`${storage}:`))
     return vmids
       .toSorted((a, b) => a - b)
       .map((vmid) => {
@@ -51,7 +51,7 @@ export const storageReader = (
     const data = await fetchData('storageVolume', { node, storage, volume: volid }).catch(nullIfUnreadable)
     return data && { bytes: data.size, format: data.format, path: data.path, ...(data.used ? { used: data.used } : {}) }
   },
-  usersOf: (volid) => readVolumeUsers(clusterView(), volid),
+  usersOf: (volid) => readVolumeUsers(clusterView(), api, volid),
 })
 
 export const toFile = (file: StorageVolume & { flags: BackupFlags }): FileNow => ({
@@ -69,7 +69,11 @@ type PolledConfig = { values: ConfigValues; pending: readonly { pending?: string
 const volumesIn = ({ values, pending }: PolledConfig): string[] =>
   [...Object.values(values), ...pending.map((change) => change.pending ?? '')].map((line) => parseDisk('', line).volume)
 
-const guestsWith = async (view: ReaderView, matches: (volid: string) => boolean): Promise<number[]> =>
-  [...(await readCurrentConfigs(view))].flatMap(([id, { value }]) =>
+const guestsWith = async (
+  view: ReaderView,
+  api: ReaderContext['api'],
+  matches: (volid: string) => boolean,
+): Promise<number[]> =>
+  [...(await readCurrentConfigs(view, api))].flatMap(([id, { value }]) =>
     volumesIn(value).some(matches) ? [Number(id)] : [],
   )

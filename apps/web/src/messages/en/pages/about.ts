@@ -200,6 +200,8 @@ export const about = {
     'Sys.Modify no longer shows hidden guests in changes, schedules, history and the audit log. Saved settings, rebuilds, boards and notifications need VM.Audit on all guests, and journal lines need Sys.Syslog. Cloud-Init text, env and args are stored encrypted, and masked for other users.',
   newRestorableBackups:
     'An unfinished backup, or one with another key, no longer counts as good: restoring it over a guest, or pruning down to it, is blocked. A restore to a full storage is blocked, and one that fills it fails and can be repeated. Replacing a storage’s key needs its typed name.',
+  newContainerEnv:
+    'Plans no longer overlook the disks and addresses of a container with environment variables, if you may read its configuration. Deleting a disk that it uses is blocked.',
   newSaferDevices:
     'Passthrough passes only the chosen PCI function. A device that carries the node’s network or disks is blocked, also at a start or a backup, and one that cannot be traced needs the typed name. Also blocked: an ID map on a share, and wiping a disk that a guest may use through RAID or LUKS.',
   newForeignSnapshots:

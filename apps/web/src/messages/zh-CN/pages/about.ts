@@ -175,6 +175,7 @@ export const about = translationOf<typeof english>()({
     '仅有 Sys.Modify 不再能在操作、计划任务、历史和审计日志中看到隐藏的客户机。已保存的设置、重建、看板和通知需要所有客户机的 VM.Audit，系统日志行需要 Sys.Syslog。Cloud-Init 文本、env 和 args 加密保存，并对其他用户隐藏。',
   newRestorableBackups:
     '未完成或使用其他密钥的备份不再视为可用：不能用其覆盖客户机，也不能精简到只剩此类备份。不能还原到已满的存储；还原后存储被占满则视为失败，可以重试。更换存储的密钥需要输入名称确认。',
+  newContainerEnv: '只要你有权读取其配置，计划就不再遗漏带环境变量的容器的磁盘和地址。删除它正在使用的磁盘会被阻止。',
   newSaferDevices:
     '直通只传递所选的 PCI 功能。承载节点网络或磁盘的设备会被阻止，启动和备份时也是如此；无法追踪的设备需要输入名称确认。不能对共享目录使用 ID 映射，也不能擦除客户机可能通过 RAID 或 LUKS 使用的磁盘。',
   newForeignSnapshots:

@@ -14,8 +14,8 @@ import type { ReaderView } from '../reader-context.ts'
 type Deps = { api: () => PveApi; view: ReaderView; entry: PveReader['entry'] }
 
 /** The current configurations, or the last readings if there is no poller. */
-export const readCurrentConfigs = async ({ poller }: ReaderView): Promise<GuestConfigs> =>
-  (await poller.configsNow?.()) ?? poller.gathered().inputs.guestConfigs.read
+export const readCurrentConfigs = async ({ poller }: ReaderView, api: () => PveApi): Promise<GuestConfigs> =>
+  (await poller.configsNow?.(api)) ?? poller.gathered().inputs.guestConfigs.read
 
 /** Addresses that no guest may get: a second machine with a node's address would cut that node off. */
 export async function readUsedAddresses(deps: Deps): Promise<UsedAddresses> {
@@ -26,7 +26,7 @@ export async function readUsedAddresses(deps: Deps): Promise<UsedAddresses> {
     used: [
       ...ofNodes.used,
       ...(entry === null || reported.has(entry) || isLocalOnly(entry) ? [] : [{ address: entry, node: null }]),
-      ...addressesOfGuests(await readCurrentConfigs(deps.view)),
+      ...addressesOfGuests(await readCurrentConfigs(deps.view, deps.api)),
       ...reportedAddresses(deps.view),
     ],
     unread: ofNodes.unread,
