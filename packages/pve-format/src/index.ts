@@ -134,3 +134,4 @@ export {
 } from './node/saved-settings.ts'
 export { isEmptyVmConfig } from './guest/empty-vm.ts'
 export { parseCardAddresses, pciAddressInName } from './node/card-addresses.ts'
+export { parsePermissionError } from './permission-error.ts'

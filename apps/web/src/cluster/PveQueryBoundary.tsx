@@ -1,3 +1,4 @@
+import { parsePermissionError } from '@steward/pve-format'
 import type { UseQueryResult } from '@tanstack/react-query'
 import type { ReactNode } from 'react'
 import { toApiError } from '../api/index.ts'
@@ -20,7 +21,9 @@ export function PveQueryBoundary<Data>({ query, right, children }: Props<Data>) 
   const error = toApiError(query.error)
   if (error.code !== 'forbidden' && error.code !== 'pve-refused')
     return <ErrorNotice error={error} onAgain={() => void query.refetch()} />
-  return <MissingPermission right={right}>{t('guest:right', right)}</MissingPermission>
+  // PVE may demand more than the call's own permission, such as for a container with `env`.
+  const missing = error.message.includes(right.privilege) ? right : (parsePermissionError(error.message) ?? right)
+  return <MissingPermission right={missing}>{t('guest:right', missing)}</MissingPermission>
 }
 
 export const guestAuditPermission = (id: string) => ({ privilege: 'VM.Audit', path: `/vms/${id}` })

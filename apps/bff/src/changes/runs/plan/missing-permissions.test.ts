@@ -1,7 +1,6 @@
-import { ReadRefused } from '@steward/runbooks'
 import { expect, test } from 'vitest'
 import { fakeActor } from '../testing/fake-actor.ts'
-import { findMissingPermissions, hasPermissionsNow, permissionInRefusal } from './missing-permissions.ts'
+import { findMissingPermissions, hasPermissionsNow } from './missing-permissions.ts'
 
 const path = '/vms/101'
 const backUp = { path, privilege: 'VM.Backup', or: 'VM.Allocate', orOn: '/pool/family' }
@@ -33,11 +32,4 @@ test('a failed reading does not count as a grant', async () => {
   await expect(findMissingPermissions(fakeActor({ permissions: {} }), needs, batch as never)).rejects.toThrow(
     'no answer',
   )
-})
-
-test.each([
-  ['Permission check failed (/vms/101, VM.Audit|VM.Backup)', { path, privilege: 'VM.Audit' }],
-  ['storage is offline', null],
-])('the refusal "%s" names %j', (message, permission) => {
-  expect(permissionInRefusal(new ReadRefused(message))).toEqual(permission)
 })

@@ -1,5 +1,5 @@
 import type { RunPlan } from '@steward/contracts'
-import type { ReadRefused, Permission } from '@steward/runbooks'
+import type { Permission } from '@steward/runbooks'
 import { grantCommands, privilegesAtPath, readRoles } from '../../../pve/permissions/grants.ts'
 import { hasPrivilege, type Actor } from '../../../users/access/actor.ts'
 import { toEngineError } from '../execute/errors.ts'
@@ -52,10 +52,4 @@ export async function hasPermissionsNow(actor: Actor, needs: readonly Permission
     }),
   )
   return held.every(Boolean)
-}
-
-/** The permission that is missing according to PVE's refusal; the first one if PVE names alternatives. */
-export function permissionInRefusal({ message }: ReadRefused): Permission | null {
-  const [, path, privilege] = /Permission check failed \((\/[^,\s]*), ([A-Za-z.]+)/.exec(message) ?? []
-  return path === undefined || privilege === undefined ? null : { path, privilege }
 }

@@ -1,3 +1,4 @@
+import { parsePermissionError } from '@steward/pve-format'
 import {
   planMissingPermission,
   planWithoutQuorum,
@@ -8,7 +9,6 @@ import {
   type Runbook,
 } from '@steward/runbooks'
 import { AppError } from '../../../runtime/app-error.ts'
-import { permissionInRefusal } from './missing-permissions.ts'
 
 /**
  * If the plan needs data that the user may not read, that permission is reported as missing, like any other. A read
@@ -26,7 +26,7 @@ export async function planUnread(
     return guest && { ...guest }
   }
   if (error.message.includes('no quorum')) return planWithoutQuorum(book, input, await findGuest())
-  const need = permissionInRefusal(error)
+  const need = parsePermissionError(error.message)
   // PVE begins the message of every 403 like this; its other errors have nothing to do with permissions.
   const isForbidden = /^Permission check failed|^Only root/i.test(error.message)
   if (need === null) throw new AppError(isForbidden ? 'pve-refused' : 'pve-failed', error.message)
