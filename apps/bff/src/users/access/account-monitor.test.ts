@@ -17,6 +17,7 @@ function setUp(changes: object = {}) {
     log: [] as object[],
     accessPermissions: { '/vms/101': { 'VM.Console': 0 } },
     hasReader: true,
+    readerSeesLog: true,
     hasTicket: true,
     ticketAgeSec: 0,
     clockOffset: 0,
@@ -28,21 +29,22 @@ function setUp(changes: object = {}) {
   const auth = given.hasTicket ? { ticket: 't' } : null
   const signIn = { user: 'ann@pve', auth, ticketAtMs: (now - given.ticketAgeSec) * 1000, signedInAt: now - 100 }
   const all = [null, 7].map((run) => ({ run, holders: new Map([['lab', { ...signIn }]]) }))
-  const api = {
+  const apiOf = (caller: 'token' | 'user') => ({
     async call(name: string, { max }: { max: number }) {
-      if (!given.hasReader && given.accessPermissions === refused) throw refused
-      const data = name === 'clusterLog' ? given.log.slice(0, max) : Reflect.get(given, name)
+      if (caller === 'user' && given.accessPermissions instanceof PveError) throw given.accessPermissions
+      const log = caller === 'token' && !given.readerSeesLog ? [] : given.log
+      const data = name === 'clusterLog' ? log.slice(0, max) : Reflect.get(given, name)
       if (data instanceof PveError) throw data
       return { data }
     },
-  }
+  })
   const nodeTime = { read: new Map([['ash', { value: { time: given.clockOffset, askedAt: 0 } }]]) }
   const poller = { status: () => ({ connection: given }), gathered: () => ({ inputs: { nodeTime } }) }
   const cluster = {
     record: { id: 'lab' },
     userAccess: new Map([['ann@pve', { permissions: { '/': { 'Sys.Syslog': 1 } } }]]),
-    api: () => api,
-    reader: () => (given.hasReader ? api : null),
+    api: () => apiOf('user'),
+    reader: () => (given.hasReader ? apiOf('token') : null),
     anyPoller: () => poller,
     sharedPoller: () => (given.hasReader ? poller : null),
   }
@@ -94,6 +96,7 @@ test.each([
   ['it was another user’s', { log: [newPassword('bob@pve', now)] }, []],
   ['many entries have followed it', { log: [...noise, newPassword('ann@pve', now)] }, ['new-password 2']],
   ['only a user can read the log', { hasReader: false, log: [newPassword('ann@pve', now)] }, ['new-password 2']],
+  ['the token sees an empty log', { readerSeesLog: false, log: [newPassword('ann@pve', now)] }, ['new-password 2']],
   ['she may only see the guest', { accessPermissions: { '/vms/101': { 'VM.Audit': 1 } } }, ['console']],
 ])('what ends if %s', async (_, changes, ended) => {
   expect(await setUp(changes).checkAt(0)).toEqual(ended)
@@ -106,10 +109,13 @@ test('accounts are checked again in less than a minute, and when one expires', a
   expect([await checkAt(40), await checkAt(60)]).toEqual([[], ['disabled 2']])
 })
 
-test('an entry from a node whose clock is ahead signs a user out only once', async () => {
-  const { checkAt } = setUp({ log: [newPassword('ann@pve', now + 3600)] })
-  expect([await checkAt(0), await checkAt(60)]).toEqual([['new-password 2'], []])
-})
+test.each([true, false])(
+  'an entry from a node whose clock is ahead signs a user out only once (token reads it: %s)',
+  async (readerSeesLog) => {
+    const { checkAt } = setUp({ readerSeesLog, log: [newPassword('ann@pve', now + 3600)] })
+    expect([await checkAt(0), await checkAt(60)]).toEqual([['new-password 2'], []])
+  },
+)
 
 test('a new password also cancels the pending sign-ins of a user without a session', async () => {
   const { checkAt, cancel } = setUp({ log: [newPassword('bob@pve', now)] })

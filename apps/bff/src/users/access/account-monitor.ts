@@ -150,7 +150,7 @@ async function checkUnlisted(
 async function checkPasswords(context: Context) {
   const { cluster, sessions, revocation } = context
   const { id } = cluster.record
-  for (const { user, at } of await readPasswordChanges(context)) {
+  for (const { user, at } of (await readPasswordChanges(context)) ?? []) {
     context.signIn.cancel(id, user, at)
     const older = sessions
       .ofUser(id, user)
@@ -162,7 +162,8 @@ async function checkPasswords(context: Context) {
 async function readPasswordChanges(context: Context): ReturnType<PasswordChangeReader> {
   const { cluster, state, accepted } = context
   const token = readerOf(cluster)
-  if (token) return state.readPasswordChanges(token)
+  const byToken = token && (await state.readPasswordChanges(token))
+  if (byToken) return byToken
   const reader = signInsOf(context).find(
     ({ user, auth }) => auth && hasPrivilegeAt(cluster.userAccess.get(user)?.permissions ?? {}, '/', 'Sys.Syslog'),
   )

@@ -6,8 +6,11 @@ const recentEntries = 50
 /** More than PVE's ring buffer holds. */
 const allEntries = 5000
 
-/** Returns the password changes that are new in the cluster log, with their time by PVE's clock. */
-export type PasswordChangeReader = (api: PveApi) => Promise<{ user: string; at: number }[]>
+/**
+ * Returns the password changes that are new in the cluster log, with their time by PVE's clock. Returns null if the log
+ * is empty: without `Sys.Syslog`, PVE lists only the caller's own entries.
+ */
+export type PasswordChangeReader = (api: PveApi) => Promise<{ user: string; at: number }[] | null>
 
 export function createPasswordChangeReader(answerMs: number): PasswordChangeReader {
   let seen = new Set<string>()
@@ -18,6 +21,7 @@ export function createPasswordChangeReader(answerMs: number): PasswordChangeRead
         id: `${row.node} ${row.uid} ${row.time}`,
       }))
     const recent = await read(recentEntries)
+    if (recent.length === 0) return null
     const hasGap = recent.length >= recentEntries && !recent.some(({ id }) => seen.has(id))
     const entries = hasGap ? await read(allEntries) : recent
     const added = entries.filter(({ id }) => !seen.has(id))
