@@ -23,7 +23,7 @@ export const runForms = {
   draftNotSaved: 'Could not save the draft',
   draftNewer: 'Load the newer version',
   askStorageGone: 'Storage {{name}} not found',
-  askStorageGoneWhy: 'It was removed, or you lack the permission to see it.',
+  askStorageGoneWhy: 'The storage was removed, or you lack the permission to see it.',
   askGuestGone: '{{name}} was removed, or you may no longer see it. Choose another guest.',
   draftSignIn: 'Sign in to continue your draft',
   draftGone: 'Draft not found, the form is empty',

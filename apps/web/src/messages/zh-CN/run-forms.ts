@@ -23,7 +23,7 @@ export const runForms = translationOf<typeof english>()({
   draftNotSaved: '无法保存草稿',
   draftNewer: '加载新版本',
   askStorageGone: '未找到存储 {{name}}',
-  askStorageGoneWhy: '它已被移除，或你没有查看它的权限。',
+  askStorageGoneWhy: '该存储已被移除，或你没有查看权限。',
   askGuestGone: '{{name}} 已被删除，或你已无权查看。请选择其他客户机。',
   draftSignIn: '登录后可继续填写草稿',
   draftGone: '草稿不存在，表单为空',
