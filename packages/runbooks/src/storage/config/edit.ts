@@ -47,7 +47,7 @@ const typesWith: Readonly<Record<string, readonly string[]>> = {
 const ifSupported =
   (setting: string) =>
   ({ config }: FormContext): boolean =>
-    typesWith[setting]?.includes(String(config?.['type'])) ?? true
+    config === null || (typesWith[setting]?.includes(String(config['type'])) ?? true)
 
 const keepField = (period: (typeof periods)[keyof typeof periods]) =>
   number({

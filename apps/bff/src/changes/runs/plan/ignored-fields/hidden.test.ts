@@ -17,3 +17,9 @@ test.each([
     expect(hiddenFields(findRunbook('guest-clones')!, { sent, parsed: sent }, { poller } as never)).toEqual(hidden)
   },
 )
+
+test('no setting of a storage is hidden, because its type is not known here', () => {
+  const poller = { clusterState: () => ({ guests: new Map(), nodes: [], storages: [] }) }
+  const sent = { storage: 'nas', keepDaily: 7, options: 'soft' }
+  expect(hiddenFields(findRunbook('storage-edit')!, { sent, parsed: sent }, { poller } as never)).toEqual([])
+})
