@@ -1,6 +1,6 @@
 import type { RunCheck } from '@steward/contracts'
 import { isPveFalse, ownerOfVolume, parseDisks, type Disk } from '@steward/pve-format'
-import { block, listChecks, ok } from '../define-runbook.ts'
+import { block, listChecks, ok, warn } from '../define-runbook.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { volumeInUseMessage } from '../shared/volume-in-use.ts'
@@ -15,7 +15,9 @@ export async function checkDiskDeletion(effect: DeletesDisks, context: SafetyCon
   const { guest, by, keys, isElsewhere, orphan } = effect
   if (orphan) {
     const { node, volid } = orphan
-    return checkForeignSnapshots(await storedDisks({ unused0: volid }, context, () => true), { node, name: volid }, pve)
+    const disks = await storedDisks({ unused0: volid }, context, () => true)
+    const result = await checkForeignSnapshots(disks, { node, name: volid }, pve)
+    return { ...result, checks: listChecks(result.checks, await unreadGuestsCheck(null, pve)) }
   }
   if (!guest) return { checks: [] }
   const isGone = by === 'undo' && (await pve.guest.find(guest.vmid)) === null
@@ -34,6 +36,7 @@ export async function checkDiskDeletion(effect: DeletesDisks, context: SafetyCon
     checks: listChecks(
       !isElsewhere && (await quorumCheck(guest.node, pve)),
       await sharedDiskChecks(own, { ...effect, guest }, pve),
+      own.length > 0 && by !== 'undo' && (await unreadGuestsCheck(guest.vmid, pve)),
       snapshots.checks,
       by === 'removal' && (await lastBackupChecks(guest, own, pve)),
       // A restore stops the guest first, so the check for stopping Steward's own guest already refuses it and lists the
@@ -87,6 +90,12 @@ async function sharedDiskChecks(
     return [block(`disk-${volid}`, say('delete.disk-used', { volid, guests: await readGuestNames(others, pve) }))]
   })
   return (await Promise.all(checks)).flat()
+}
+
+/** Does not name the guests, which may be hidden from the user. */
+export async function unreadGuestsCheck(owner: number | null, pve: PveReader): Promise<RunCheck | null> {
+  const isIncomplete = (await pve.storage.unreadGuests()).some((vmid) => vmid !== owner)
+  return isIncomplete ? { ...warn('guests-unread', say('delete.guests-unread')), unchecked: true } : null
 }
 
 /** The names of these guests. One that the user may not see is named by its VMID. */

@@ -5,7 +5,7 @@ import { findNewestSnapshot } from '../shared/guest/newest-snapshot.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { lastBackupChecks } from './backups.ts'
-import { readGuestNames } from './disks.ts'
+import { readGuestNames, unreadGuestsCheck } from './disks.ts'
 import type { EffectGuest, RollsBackSnapshot } from '../effect.ts'
 import type { SafetyContext, EffectResult } from './result.ts'
 import { isInSnapshot, isZfs, formatDiskKeys, storagesOfDisks, storedDisks, type StoredDisk } from './stored-disks.ts'
@@ -48,6 +48,7 @@ export async function checkRollback(effect: RollsBackSnapshot, context: SafetyCo
         block('newest', say('snapshot.not-newest', { snapshot: newest.name, storages: storages.join(', ') })),
       await otherToolsChecks(effect, { disks: disks.filter(isZfs), known }, pve),
       await otherGuestChecks(guest, disks, pve),
+      disks.length > 0 && (await unreadGuestsCheck(guest.vmid, pve)),
       // A rollback also discards changes that wait for a restart.
       settingChecks(guest, { saved, now: now.values, pending: Object.keys(now.pending) }),
       await lastBackupChecks(guest, disks.filter(isDataDisk), pve),

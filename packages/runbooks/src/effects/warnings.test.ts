@@ -260,3 +260,16 @@ test('Steward’s own guest is also found on a node that is about to join', asyn
   const pve = readerFor({ at: async () => readerFor({ self }) })
   expect(await ownGuestChecks({ steps, effects: [], hasSiblings: true }, pve)).toMatchObject([{ level: 'block' }])
 })
+
+test.each<Effect>([
+  removal,
+  { kind: 'deletes-disks', guest: null, by: 'unused', orphan: { node, volid: 'fast:vm-300-disk-0' } },
+  rollback,
+])('$kind says that it could not check the other guests', async (effect) => {
+  const checkWith = async (unread: number[]) =>
+    (await checkEffects([effect], readerFor({ 'storage.unreadGuests': unread }))).checks.find(
+      ({ says }) => says.key === 'delete.guests-unread',
+    )
+  expect(await checkWith([102])).toMatchObject({ level: 'warning', unchecked: true })
+  expect(await checkWith([])).toBeUndefined()
+})

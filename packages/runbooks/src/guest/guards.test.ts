@@ -101,7 +101,7 @@ test('a restored guest is not removed while another guest uses its disk, or with
       guest: {
         config: async () => ({ digest: 'd1', pending: {}, values: { scsi0: 'nas:101/vm-101-disk-0.qcow2,size=8G' } }),
       },
-      storage: { usersOf: async () => users },
+      storage: { usersOf: async () => users, unreadGuests: async () => [] },
     })
   const guard = async (users: number[], quorate = true) =>
     typeof undo === 'object' && 'act' in undo ? undo.guard?.(pve(users, quorate)) : 'there is no way back'

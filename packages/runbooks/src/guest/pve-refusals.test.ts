@@ -181,7 +181,7 @@ test('a disk that another guest also uses is reported before its owner is remove
         { scsi1: `${volume},shared=1,size=8G` },
         { status: 'stopped' },
         {
-          storage: { usersOf: async () => users, files: async () => [] },
+          storage: { usersOf: async () => users, unreadGuests: async () => [], files: async () => [] },
           guest: { lastBackup: async () => null, ownerOf: async () => ({ name: 'other' }) },
           safety: { storageTraits: async () => new Map(), problems: async () => ({ open: [], unchecked: [] }) },
         },

@@ -76,4 +76,6 @@ export type StorageReader = {
   volume(place: VolumePlace): Promise<VolumeNow | null>
   /** VMIDs whose configuration, as last read, names a volume; includes guests that the user may not see. */
   usersOf(volid: string): Promise<readonly number[]>
+  /** VMIDs that `usersOf` may miss, because their configuration could not be read. */
+  unreadGuests(): Promise<readonly number[]>
 }

@@ -286,6 +286,7 @@ function storageAnswers(situation: Situation): Answers {
     'storage.files': filesOn,
     'storage.findVolume': 'there',
     'storage.usersOf': [],
+    'storage.unreadGuests': [],
     'storage.guestsOn': [],
     'GET /nodes/{node}/vzdump/defaults': {},
     'guest.lastBackup': files[0] ? { ...files[0], storage: 'nas' } : null,

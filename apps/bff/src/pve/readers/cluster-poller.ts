@@ -73,6 +73,7 @@ export type ClusterPoller = {
   noteGuest(guest: { vmid: number; status: string }): void
   /** The guests' configurations at this moment. */
   configsNow: FreshConfigReader['read']
+  unreadConfigs: FreshConfigReader['unread']
   /** For a scrape: resolves when the cluster state shows which nodes are online now, or after a few seconds. */
   membersNow(): Promise<void>
   /** Resolves when PVE's guests and tasks have been read again, or the attempt has failed. */
@@ -274,6 +275,7 @@ export function createClusterPoller(deps: PollerDeps): ClusterPoller {
       sections.readBy('tasks', clock.monotonic())
     },
     configsNow: (userApi) => configs.read(userApi),
+    unreadConfigs: (userApi) => configs.unread(userApi),
     membersNow: () => members.read(),
     listsNow: () =>
       new Promise((resolve) => {

@@ -48,3 +48,16 @@ test('a refused container is read once by the first user who may, and kept witho
   expect(await read(later)).toEqual(expected)
   expect(later).not.toHaveBeenCalled()
 })
+
+test.each([
+  ['forbidden', ['101']],
+  ['timeout', []],
+])('after the error "%s" a guest is unread, and with an earlier reading these are: %j', async (kind, later) => {
+  const fail = () => Promise.reject(new PveError({ kind } as never))
+  const answers = [fail, () => ({ data: [] }), fail]
+  const { configs } = readerOf('lxc', () => answers.shift()?.())
+  for (const expected of [['101'], [], later]) {
+    configs.noteWritten('101')
+    expect(await configs.unread(() => ({ call: fail }) as never)).toEqual(expected)
+  }
+})

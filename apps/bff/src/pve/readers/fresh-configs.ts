@@ -16,6 +16,8 @@ export type FreshConfigReader = {
    * PVE refuses to a read-only token (docs/dev/pve-behaviour.md §3.10).
    */
   read(userApi: () => PveApi): Promise<GuestConfigs>
+  /** The VMIDs for which `read` has no configuration, or only one from before PVE began to refuse it. */
+  unread(userApi: () => PveApi): Promise<string[]>
   /** Steward has just written to this guest. */
   noteWritten(vmid: string): void
 }
@@ -38,7 +40,11 @@ const atOnce = 6
 const skewSec = 10
 
 type RequestOptions = { id: string; node: string; kind: 'qemu' | 'lxc' }
-type Result = { configs: Map<string, InputReading<GuestConfig>>; refused: Set<RequestOptions> }
+type Result = {
+  guests: readonly RequestOptions[]
+  configs: Map<string, InputReading<GuestConfig>>
+  refused: Set<RequestOptions>
+}
 
 /** What one user has read serves all, so it must not hold the setting for which PVE refuses the others. */
 const withoutEnv = ({ values: { env: _env, ...values }, pending }: GuestConfig): GuestConfig => ({
@@ -106,7 +112,7 @@ export function createFreshConfigReader({
         return last ? [[id, last] as const] : []
       }),
     )
-    return { configs, refused }
+    return { guests, configs, refused }
   }
 
   /** If the list cannot be read, the last known guests are used. */
@@ -149,17 +155,23 @@ export function createFreshConfigReader({
     }
   }
 
+  async function readAs(userApi: () => PveApi): Promise<Result> {
+    if (!held || clock.monotonic() - held.atMs > lifeMs) held = { atMs: clock.monotonic(), value: readAll() }
+    const { guests, configs, refused } = await held.value
+    await readEach(refused, async (guest) => {
+      const reading = (await readOne(guest, userApi())) === 'read' && lastOf(guest.id)
+      if (!reading) return
+      configs.set(guest.id, reading)
+      refused.delete(guest)
+    })
+    return { guests, configs, refused }
+  }
+
   return {
-    async read(userApi) {
-      if (!held || clock.monotonic() - held.atMs > lifeMs) held = { atMs: clock.monotonic(), value: readAll() }
-      const { configs, refused } = await held.value
-      await readEach(refused, async (guest) => {
-        const reading = (await readOne(guest, userApi())) === 'read' && lastOf(guest.id)
-        if (!reading) return
-        configs.set(guest.id, reading)
-        refused.delete(guest)
-      })
-      return configs
+    read: async (userApi) => (await readAs(userApi)).configs,
+    async unread(userApi) {
+      const { guests, configs, refused } = await readAs(userApi)
+      return guests.filter((guest) => refused.has(guest) || !configs.has(guest.id)).map(({ id }) => id)
     },
     noteWritten(vmid) {
       written.add(vmid)

@@ -17,6 +17,8 @@ export const removal = {
   'delete.ha': 'Managed by HA. The guest is also removed from HA, backup jobs and replication.',
   'delete.template':
     'This is a template. On LVM-thin, its linked clones keep working without it. On other storages, PVE refuses to remove it while they exist.',
+  'delete.guests-unread':
+    'Another guest’s configuration could not be read. If that guest uses one of these disks, it loses data too',
   'delete.disk-used': 'Disk {{volid}} is used by {{guests}} as well. PVE would delete it',
   'delete.needed_one': 'Linked clone {{names}} needs the disk of this template. Remove or move it first.',
   'delete.needed_other':

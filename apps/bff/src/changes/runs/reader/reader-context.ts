@@ -21,7 +21,7 @@ import type { ShellReads } from './shell-reads.ts'
 /** The subset of a cluster view that a run reads. */
 export type ReaderView = StuckView & {
   poller: Pick<ClusterPoller, 'clusterState' | 'readings' | 'gathered'> &
-    Partial<Pick<ClusterPoller, 'configsNow' | 'listsNow' | 'readNow'>>
+    Partial<Pick<ClusterPoller, 'configsNow' | 'unreadConfigs' | 'listsNow' | 'readNow'>>
   /** The diagnosis; empty where no rules run. */
   diagnosis: Partial<
     Pick<Diagnosis, 'outcomeForPlans' | 'forecast' | 'findings' | 'stoppingNodes' | 'knowledge' | 'diskHistories'>

@@ -52,6 +52,7 @@ export const storageReader = (
     return data && { bytes: data.size, format: data.format, path: data.path, ...(data.used ? { used: data.used } : {}) }
   },
   usersOf: (volid) => readVolumeUsers(clusterView(), api, volid),
+  unreadGuests: async () => (await clusterView().poller.unreadConfigs?.(api))?.map(Number) ?? [],
 })
 
 export const toFile = (file: StorageVolume & { flags: BackupFlags }): FileNow => ({
