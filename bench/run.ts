@@ -1,5 +1,6 @@
 import { backupsMemoryBenchmark, backupsPageBenchmark } from './figures/backups.ts'
 import { boardTileBenchmark } from './figures/board.ts'
+import { everydayChangesBenchmark, tagBatchBenchmark } from './figures/changes.ts'
 import { patchSizeBenchmark, clusterStateBuildBenchmark } from './figures/cluster-state.ts'
 import { consoleLatencyBenchmark } from './figures/console.ts'
 import { dailyRequestsBenchmark } from './figures/daily-requests.ts'
@@ -54,7 +55,10 @@ const all = [
   consoleLatencyBenchmark,
   runOverheadBenchmark,
   quorumViewsBenchmark,
-  cloningBenchmark,
+  everydayChangesBenchmark,
+  tagBatchBenchmark,
+  cloningBenchmark('clone.batch-ratio', { count: 20, replyMs: 0 }),
+  cloningBenchmark('clone.batch-ratio-50', { count: 50, replyMs: 20 }),
   savePointBenchmark,
   scheduleDelayBenchmark,
   uploadBenchmark,

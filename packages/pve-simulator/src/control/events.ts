@@ -10,6 +10,9 @@ const kinds: readonly InvalidResponseKind[] = ['half', 'huge', 'large', 'not-jso
 
 /** Invalid replies and delays that a client must cope with, although PVE does not send them. */
 const clientEvents: Readonly<Record<string, Event>> = {
+  speed: ({ world }, body) => {
+    world.scheduler.speed = numberField(body, 'factor') ?? 1
+  },
   latency: ({ disturbances }, body) => {
     const ms = numberField(body, 'ms') ?? 0
     if (ms === 0) disturbances.latencies = []
