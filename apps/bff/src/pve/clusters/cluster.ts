@@ -20,6 +20,7 @@ import type { GuestIdentities } from './guest-identities.ts'
 import type { NewObjectTracker } from './new-objects.ts'
 import type { UserAccess } from './user-access.ts'
 import type { ClusterView } from './views.ts'
+import type { Repair } from '../diagnosis/recent-repairs.ts'
 
 /** One connected cluster: its connection, its readers, and its views for users with different access. */
 export type Cluster = {
@@ -91,6 +92,8 @@ export type Cluster = {
   room(): number
   /** Records a guest's state that a run has just read to confirm its change. */
   noteGuest(guest: { vmid: number; status: string }): void
+  /** Lets the problems that these runs repair close as soon as they are no longer found. */
+  noteRepairs(repairs: readonly Repair[]): void
   /** A run has written to a guest, so earlier readings of it are outdated. */
   noteWritten(vmid: string): void
   /** Rebuilds the cluster state at once, after a change to data that Steward adds to the rows. */

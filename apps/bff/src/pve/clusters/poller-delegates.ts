@@ -31,6 +31,9 @@ export const pollerDelegates = (pollers: ReturnType<typeof createPollers>) =>
     noteGuest(guest) {
       for (const poller of pollers.all()) poller.noteGuest(guest)
     },
+    noteRepairs(repairs) {
+      for (const poller of pollers.all()) pollers.diagnosisOf(poller).noteRepairs(repairs)
+    },
     noteWritten(vmid) {
       for (const poller of pollers.all()) poller.noteWritten(vmid)
     },

@@ -40,6 +40,7 @@ import { withCurrentThresholdNames } from './renamed-thresholds.ts'
 import { newInputCache, ruleInputsOf } from './rule-inputs.ts'
 import { againAtOf, createRuleRunner } from './rule-runner.ts'
 import { refuseOddThreshold, ruleRow, withChanges } from './rule-settings.ts'
+import { createRecentRepairs, type Repair } from './recent-repairs.ts'
 
 /** Some rules depend on the time, so all of them run again this often even when nothing has changed. */
 const rerunAllMs = 5 * 60_000
@@ -55,6 +56,7 @@ export type Diagnosis = {
   update(poller: ClusterPoller, reused?: ReadonlyMap<string, number>): void
   /** Drops the findings, and their notes, of a guest whose VMID was reused. */
   forgetGuest(vmid: string): void
+  noteRepairs(repairs: readonly Repair[]): void
   /** When time alone may change the findings, so that a new cluster state is needed (Unix seconds). */
   nextTurnAt(): number
   /** A rule's newest result, including the subjects that the settings ignore. */
@@ -127,6 +129,7 @@ export function createDiagnosis({ cluster, clock, log, remembered, own }: Deps):
   const { outcomes } = runner
   const wasCheckedBefore = parseLastCheckedAt(remembered?.observed ?? null)
   let initialScan = clampInitialScanTime(parseInitialScan(remembered?.observed ?? null), startedAt)
+  const recentRepairs = createRecentRepairs(() => unixSeconds(clock))
   const memory = newInputCache()
   let lastAllMs = 0
   let checkedAt: number | null = null
@@ -165,7 +168,9 @@ export function createDiagnosis({ cluster, clock, log, remembered, own }: Deps):
     checkedAt = now
     const absenceOf = (row: FindingRow): Absence => {
       const rule = byId.get(row.rule)
-      return !rule || runSettings.ignores(rule.id, row.subject) ? 'obsolete' : classifyAbsence(rule, row, inputs)
+      if (!rule || runSettings.ignores(rule.id, row.subject)) return 'obsolete'
+      const absence = classifyAbsence(rule, row, inputs)
+      return absence === 'gone' && recentRepairs.covers(row, rule) ? 'repaired' : absence
     }
     if (hasChanged || all || now >= nextTurnAt || deferred.some((row) => absenceOf(row) !== 'unchecked'))
       follow(now, before, absenceOf)
@@ -215,6 +220,10 @@ export function createDiagnosis({ cluster, clock, log, remembered, own }: Deps):
     forgetGuest(vmid) {
       life = { ...life, rows: new Map([...life.rows].filter(([, row]) => vmidOfFinding(row) !== vmid)) }
       lastAllMs = -Infinity
+    },
+    noteRepairs(repairs) {
+      recentRepairs.note(repairs)
+      nextTurnAt = 0
     },
     outcomeForPlans: runner.outcomeForPlans,
     forecast: runner.forecast,

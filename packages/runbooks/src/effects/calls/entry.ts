@@ -14,11 +14,48 @@ export type Write = {
 export type Touches = (write: Write) => TouchedObject[]
 export type Effects = (write: Write) => Effect[]
 
-/** What a write changes or relies on, and either its effects or the reason why it has none. */
-export type Entry = { touches: readonly Touches[] } & ({ effects: readonly Effects[] } | { noEffects: string })
+/** Data that the server polls rarely. It checks these names against its own at compile time. */
+export type PolledReading =
+  | 'backupJobs'
+  | 'ceph'
+  | 'cloudInit'
+  | 'clusterOptions'
+  | 'firewall'
+  | 'goneStorages'
+  | 'guestConfigs'
+  | 'guestFirewalls'
+  | 'haResources'
+  | 'newestBackups'
+  | 'nodeCertificates'
+  | 'nodeFirewalls'
+  | 'nodeHosts'
+  | 'nodeLayout'
+  | 'nodeNetwork'
+  | 'nodePackages'
+  | 'nodeReplication'
+  | 'nodeRepositories'
+  | 'nodeServices'
+  | 'nodeStatus'
+  | 'nodeThinPools'
+  | 'nodeTime'
+  | 'nodeZfs'
+  | 'notBackedUp'
+  | 'snapshots'
+  | 'storageConfig'
+  | 'users'
 
-export const withEffects = (effects: readonly Effects[], ...touches: Touches[]): Entry => ({ effects, touches })
-export const withoutEffects = (reason: string, ...touches: Touches[]): Entry => ({ noEffects: reason, touches })
+type Declared = { touches: readonly Touches[] } & ({ effects: readonly Effects[] } | { noEffects: string })
+
+/** What a write changes or relies on, its effects or the reason why it has none, and what must be read again after it. */
+export type Entry = Declared & { outdated: readonly PolledReading[] }
+
+const declare = (declared: Declared) => ({
+  /** Completes the entry. If a reading is missing here, a problem that the write has repaired stays open for hours. */
+  outdates: (...outdated: PolledReading[]): Entry => ({ ...declared, outdated }),
+})
+
+export const withEffects = (effects: readonly Effects[], ...touches: Touches[]) => declare({ effects, touches })
+export const withoutEffects = (reason: string, ...touches: Touches[]) => declare({ noEffects: reason, touches })
 
 export const changesNode: Touches = ({ node }) => [{ kind: 'node', id: node }]
 export const needsNode: Touches = ({ node }) => [{ kind: 'node', id: node, isDependency: true }]

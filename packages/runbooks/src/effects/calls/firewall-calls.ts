@@ -2,9 +2,9 @@ import type { PveWrite } from '../../pve-write.ts'
 import { changesGuest, needsCluster, needsNode, withoutEffects, type Entry } from './entry.ts'
 
 const reason = 'the lockout checks need all steps of the change'
-const datacenter = withoutEffects(reason, needsCluster)
-const node = withoutEffects(reason, needsNode)
-const guest = withoutEffects(reason, changesGuest)
+const datacenter = withoutEffects(reason, needsCluster).outdates('firewall')
+const node = withoutEffects(reason, needsNode).outdates('nodeFirewalls')
+const guest = withoutEffects(reason, changesGuest).outdates('guestFirewalls')
 
 export const firewallCalls = {
   'POST /cluster/firewall/aliases': datacenter,

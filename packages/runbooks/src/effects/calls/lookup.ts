@@ -2,7 +2,7 @@ import type { Act, PveAct } from '../../acts.ts'
 import type { TouchedObject } from '../../pve-reader.ts'
 import { resolveTextRefs, type ActText } from '../../text.ts'
 import type { Effect, EffectGuest } from '../../effect.ts'
-import type { Entry, Write } from './entry.ts'
+import type { Entry, PolledReading, Write } from './entry.ts'
 import { callEffects } from './pve-calls.ts'
 import { commandEffects } from './shell-commands.ts'
 
@@ -68,4 +68,13 @@ export function consequencesOf(act: Act | null, read?: EffectGuest | null): Cons
     touches: entry.touches.flatMap((touches) => touches(write)),
     guest: write.guest,
   }
+}
+
+/** The readings that an act makes out of date, and its values, which name their node, guest or storage. */
+export function outdatedBy(act: Act): { readings: PolledReading[]; values: Write['values'] } {
+  const found = match(act)
+  if (!found) return { readings: [], values: {} }
+  const freesSpace = consequencesOf(act).effects.some(({ kind }) => kind === 'deletes-disks')
+  const pools: PolledReading[] = freesSpace ? ['nodeThinPools', 'nodeZfs'] : []
+  return { readings: [...found.entry.outdated, ...pools], values: found.values }
 }

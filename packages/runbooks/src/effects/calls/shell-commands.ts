@@ -15,42 +15,64 @@ import {
   type Entry,
 } from './entry.ts'
 
-const readOnly = withoutEffects('only reads')
+const readOnly = withoutEffects('only reads').outdates()
 
 export const commandEffects: Readonly<Record<ShellCommand['name'], Entry>> = {
-  'guest-unlock': withoutEffects('removes only the lock', changesGuest),
-  'container-unmount': withoutEffects('the container is off', changesGuest),
-  'container-trim': withoutEffects('discards only unused blocks', usesGuest),
-  'thin-pool-grow': withoutEffects('uses only unallocated space', needsNodeAreas('node', 'storage')),
+  'guest-unlock': withoutEffects('removes only the lock', changesGuest).outdates('guestConfigs'),
+  'container-unmount': withoutEffects('the container is off', changesGuest).outdates('guestConfigs'),
+  'container-trim': withoutEffects('discards only unused blocks', usesGuest).outdates('nodeThinPools', 'nodeZfs'),
+  'thin-pool-grow': withoutEffects('uses only unallocated space', needsNodeAreas('node', 'storage')).outdates(
+    'nodeThinPools',
+  ),
   'zfs-scrub': withoutEffects(
     'rewrites only damaged blocks, from their good copies',
     needsNodeAreas('node', 'storage'),
+  ).outdates('nodeZfs'),
+  'packages-clean': withoutEffects('installs nothing', needsNodeAreas('node')).outdates(
+    'nodeRepositories',
+    'nodePackages',
   ),
-  'packages-clean': withoutEffects('installs nothing', needsNodeAreas('node')),
-  'guest-config-move': withoutEffects('moves only the configuration of a guest that is off', changesGuest, needsNode),
-  'guest-updates-start': withoutEffects('acts only inside the guest', usesGuest),
+  'guest-config-move': withoutEffects(
+    'moves only the configuration of a guest that is off',
+    changesGuest,
+    needsNode,
+  ).outdates(),
+  'guest-updates-start': withoutEffects('acts only inside the guest', usesGuest).outdates(),
   'service-restart': withEffects(
     [(write) => (write.values['service'] === 'corosync' ? risksVote(write) : [])],
     changesNode,
+  ).outdates('nodeServices'),
+  'packages-upgrade': withEffects([({ node }) => [{ kind: 'installs-packages', node }]], changesNode).outdates(
+    'nodeRepositories',
+    'nodePackages',
   ),
-  'packages-upgrade': withEffects([({ node }) => [{ kind: 'installs-packages', node }]], changesNode),
-  'apt-sources-replace': withoutEffects('installs nothing', needsNodeAreas('node', 'repository')),
-  'ha-maintenance': withoutEffects('the node keeps its vote, and HA moves the guests', changesNode, needsHa),
-  'pvecm-expected': withoutEffects('takes no vote away', changesCluster),
-  'pvecm-delnode': withoutEffects('the node is off, so its vote is missing already', changesCluster),
-  'pvecm-updatecerts': withoutEffects('leaves corosync running', changesNode),
-  'qdevice-setup': withoutEffects('PVE refuses it unless all nodes are online', changesCluster),
-  'qdevice-remove': withoutEffects('PVE refuses it unless all nodes are online', changesCluster),
-  'corosync-replace': withoutEffects('corosync reloads the file without leaving the cluster', changesCluster),
-  'corosync-replace-local': withoutEffects('nothing happens until corosync restarts', changesCluster),
-  'ghost-remove': withoutEffects('the node is no longer a member', needsCluster),
-  'ghost-keys-remove': withoutEffects('the node is no longer a member', needsCluster),
-  'interfaces-append': withoutEffects('nothing happens until the network is reloaded', changesNode),
-  'interfaces-hold': withoutEffects('only sets or clears the rollback timer', changesNode),
-  'interfaces-keep': withoutEffects('only sets or clears the rollback timer', changesNode),
-  'interfaces-return': withoutEffects('restores the former network, which no check may prevent', changesNode),
-  'snippet-write': withoutEffects('a small file that only Steward writes', needsStorage),
-  'snippet-remove': withoutEffects('a small file that only Steward writes', needsStorage),
+  'apt-sources-replace': withoutEffects('installs nothing', needsNodeAreas('node', 'repository')).outdates(
+    'nodeRepositories',
+    'nodePackages',
+  ),
+  'ha-maintenance': withoutEffects('the node keeps its vote, and HA moves the guests', changesNode, needsHa).outdates(),
+  'pvecm-expected': withoutEffects('takes no vote away', changesCluster).outdates(),
+  'pvecm-delnode': withoutEffects('the node is off, so its vote is missing already', changesCluster).outdates(),
+  'pvecm-updatecerts': withoutEffects('leaves corosync running', changesNode).outdates('nodeCertificates'),
+  'qdevice-setup': withoutEffects('PVE refuses it unless all nodes are online', changesCluster).outdates(),
+  'qdevice-remove': withoutEffects('PVE refuses it unless all nodes are online', changesCluster).outdates(),
+  'corosync-replace': withoutEffects(
+    'corosync reloads the file without leaving the cluster',
+    changesCluster,
+  ).outdates(),
+  'corosync-replace-local': withoutEffects('nothing happens until corosync restarts', changesCluster).outdates(),
+  'ghost-remove': withoutEffects('the node is no longer a member', needsCluster).outdates(),
+  'ghost-keys-remove': withoutEffects('the node is no longer a member', needsCluster).outdates(),
+  'interfaces-append': withoutEffects('nothing happens until the network is reloaded', changesNode).outdates(
+    'nodeNetwork',
+  ),
+  'interfaces-hold': withoutEffects('only sets or clears the rollback timer', changesNode).outdates('nodeNetwork'),
+  'interfaces-keep': withoutEffects('only sets or clears the rollback timer', changesNode).outdates('nodeNetwork'),
+  'interfaces-return': withoutEffects('restores the former network, which no check may prevent', changesNode).outdates(
+    'nodeNetwork',
+  ),
+  'snippet-write': withoutEffects('a small file that only Steward writes', needsStorage).outdates(),
+  'snippet-remove': withoutEffects('a small file that only Steward writes', needsStorage).outdates(),
 
   'lock-holders': readOnly,
   'path-types': readOnly,

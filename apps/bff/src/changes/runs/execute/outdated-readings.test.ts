@@ -19,7 +19,7 @@ const after = (act: Act, untouched = false) =>
 
 test('a change outdates the readings of its own node or guest', () => {
   expect(after(call('/nodes/ash/network'))).toEqual(['nodeNetwork ash'])
-  expect(after(call('/nodes/ash/lxc/102/snapshot/before'))).toEqual(['snapshots 102'])
+  expect(after(call('/nodes/ash/lxc/102/snapshot', 'POST'))).toEqual(['snapshots 102'])
   expect(after({ kind: 'shell', node: 'ash', command: { name: 'packages-upgrade', digest: 'c' } })).toContain(
     'nodePackages ash',
   )

@@ -6,6 +6,7 @@ import type { ConnectionService } from '../../../pve/connections/service.ts'
 import type { SshAccessService } from '../../channel/service.ts'
 import { confirmWebPage } from '../confirm-web-page.ts'
 import { readingsOutdatedBy, readingsRepairedBy } from './outdated-readings.ts'
+import type { Repair } from '../../../pve/diagnosis/recent-repairs.ts'
 
 type Deps = {
   store: Pick<RunStore, 'childrenOf'>
@@ -54,5 +55,14 @@ export async function refreshAfterRun(
   const children = await store.childrenOf(run.id)
   const runs = [run, ...children.map(({ record }) => record)]
   const outdated = [...runs.flatMap(readingsRepairedBy), ...readingsOutdatedBy(runs)].slice(0, maxReadings)
-  if (outdated.length > 0) await cluster.clusterView(run.user)?.poller.readNow(outdated)
+  cluster.noteRepairs(runs.flatMap(toRepair))
+  const poller = cluster.clusterView(run.user)?.poller
+  // Locks, tags and new guests are in PVE's lists.
+  await Promise.all([poller?.listsNow(), poller?.readNow(outdated)])
+  cluster.showChange()
+}
+
+function toRepair({ runbook, input, state }: RunRecord): Repair[] {
+  const book = state === 'succeeded' ? findRunbook(runbook) : undefined
+  return book ? [{ runbook, subject: book.subject(input) }] : []
 }
