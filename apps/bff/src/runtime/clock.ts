@@ -20,13 +20,14 @@ const togetherMs = 500
 export const idleIntervalMs = 7000
 /** Just after an alignment point, a sleep may be shortened by this much, so that once-a-second work stays in step. */
 const earlyMs = 50
+export const longestExactSleepMs = 299
 
 /**
  * The duration of a sleep that starts at `atMs` (monotonic), adjusted so that it ends together with others. Short
  * sleeps are exact.
  */
 export function alignedSleepMs(ms: number, atMs: number): number {
-  if (ms < 300) return ms
+  if (ms <= longestExactSleepMs) return ms
   if (ms % idleIntervalMs === 0) return Math.round((atMs + ms) / idleIntervalMs) * idleIntervalMs - atMs
   return Math.ceil((atMs + ms - earlyMs) / togetherMs) * togetherMs - atMs
 }

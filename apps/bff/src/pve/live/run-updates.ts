@@ -20,14 +20,23 @@ export function createRunUpdatePublisher(publish: (message: LiveMessage) => void
     else shown.delete(record.id)
     changed.add(record.id)
     if (record.parent !== null) changed.add(record.parent)
-    timer ??= setTimeout(() => {
-      publish({ type: 'runs', ids: [...changed], listed })
-      // The message of earlier releases, which programs wait for.
-      publish({ type: 'changed', topic: 'runs' })
-      changed.clear()
-      listed = false
+    // The user is waiting for the end.
+    const isEnd = record.endedAt !== null && record.parent === null
+    if (isEnd && timer) {
+      clearTimeout(timer)
       timer = null
-    }, gatherMs)
+    }
+    timer ??= setTimeout(
+      () => {
+        publish({ type: 'runs', ids: [...changed], listed })
+        // The message of earlier releases, which programs wait for.
+        publish({ type: 'changed', topic: 'runs' })
+        changed.clear()
+        listed = false
+        timer = null
+      },
+      isEnd ? 0 : gatherMs,
+    )
   }
 }
 

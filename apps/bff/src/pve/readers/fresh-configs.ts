@@ -35,6 +35,7 @@ type Deps = {
 const lifeMs = 2000
 /** This many guests are read whatever the budget says, because a user is waiting. */
 const alwaysRead = 20
+const maxChanged = 100
 const atOnce = 6
 /** The clocks of nodes differ a little. */
 const skewSec = 10
@@ -97,8 +98,10 @@ export function createFreshConfigReader({
     const readable = guests.filter(({ node }) => isNodeReadable(clusterState().nodes.get(node)))
     const byAge = readable.toSorted((a, b) => (lastOf(a.id)?.readAt ?? 0) - (lastOf(b.id)?.readAt ?? 0))
     const inTurn = [...byAge.filter(isOld), ...byAge.filter((guest) => !isOld(guest))]
+    // A batch uses up the budget, and its guests are the ones that the next plan must know.
+    const justChanged = Math.min(maxChanged, readable.filter((guest) => written.has(guest.id)).length)
     // Use half of the budget, leaving the rest for readings that become due meanwhile.
-    const left = inTurn.slice(0, Math.max(alwaysRead, Math.floor(budget.room(clock.monotonic()) / 2)))
+    const left = inTurn.slice(0, Math.max(alwaysRead, justChanged, Math.floor(budget.room(clock.monotonic()) / 2)))
     const refused = new Set<RequestOptions>()
     await readEach(left, async (guest) => {
       if ((await readOne(guest, api)) === 'refused' && guest.kind === 'lxc') refused.add(guest)

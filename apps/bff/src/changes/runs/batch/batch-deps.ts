@@ -11,6 +11,8 @@ export type BatchDeps = {
   findCluster(id: string): Cluster | null
   /** Starts one child run; throws if it is refused. */
   startChild(record: RunRecord, child: StartedChild): Promise<{ id: number }>
+  /** Aborts when the next child run ends or has to wait. */
+  nextChildStop(): AbortSignal
   stopping(): boolean
 }
 

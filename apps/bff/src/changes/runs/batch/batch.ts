@@ -6,7 +6,6 @@ import {
   say,
   TicketExpired,
   transition,
-  wasSent,
   type Batch,
   type StepOutputs,
   type ChildRun,
@@ -22,16 +21,8 @@ import { finishBatch } from './batch-end.ts'
 import { createBusyChildren, type BusyChildren } from './busy-guests.ts'
 import { smallBatchSize, toJson } from './plan-batch.ts'
 
+/** A child run that stops ends this pause. It only delays noticing a cancel, a freeze or a guest that is free again. */
 const turnMs = 500
-/**
- * The pause between two rounds of a small batch. Each round reads all child runs, which costs almost nothing for a few.
- */
-const quickTurnMs = 100
-/**
- * The requests that one child run needs: its plan, its write, and a check before and after it. Everything else is read
- * once for the whole batch.
- */
-const requestsPerChild = 4
 
 /** Runs a batch: starts its child runs in order, with a limit in each lane, until each has ended. */
 export async function executeBatch(record: RunRecord, batch: Batch, deps: BatchDeps): Promise<void> {
@@ -41,13 +32,15 @@ export async function executeBatch(record: RunRecord, batch: Batch, deps: BatchD
   // Nobody is there to retry a child run of a schedule.
   const busyChildren = batch.waitsForGuests || record.planned?.schedule !== undefined ? createBusyChildren(clock) : null
   let heldUpBy: PausedFor | null = null
+  let children: StoredRun[] = []
   while (!deps.stopping()) {
-    const children = await store.childrenOf(record.id)
+    const childStopped = deps.nextChildStop()
+    children = await readChildren(store, record.id, children)
     const begun = new Set(children.map((child) => childIndexOf(child)))
     const waiting = runs.flatMap((_, at) => (begun.has(at) || failedToStart.has(at) || record.cancelling ? [] : [at]))
     const working = children.filter((child) => !hasRunEnded(child.record))
     if (waiting.length === 0 && working.every((child) => child.record.state === 'needs-attention'))
-      return finishBatch({ record, children, total: runs.length }, deps)
+      return finishBatch({ record, children: await store.childrenOf(record.id), total: runs.length }, deps)
     const cluster = deps.findCluster(record.cluster)
     if (!cluster) return
     await showPause(record, { cluster, store, pausedFor: cluster.freeze ? 'freeze' : heldUpBy })
@@ -56,8 +49,15 @@ export async function executeBatch(record: RunRecord, batch: Batch, deps: BatchD
       commonPause(working)
     const isIdle = working.length === 0 && inCurrentStage(runs, waiting, []).every((at) => busyChildren?.isWaiting(at))
     if (isIdle) heldUpBy ??= 'busy'
-    await clock.sleep(runs.length > smallBatchSize || isIdle ? turnMs : quickTurnMs)
+    await clock.sleep(turnMs, childStopped)
   }
+}
+
+/** Child runs that have succeeded are not read again, or a batch of a thousand would mostly parse its own past. */
+async function readChildren(store: RunStore, parent: number, known: readonly StoredRun[]): Promise<StoredRun[]> {
+  const succeeded = known.filter(({ record }) => record.state === 'succeeded')
+  const others = await store.childrenOf(parent, { except: succeeded.map(({ record }) => record.id) })
+  return [...succeeded, ...others].toSorted((a, b) => a.record.id - b.record.id)
 }
 
 type Pause = { cluster: Cluster; store: RunStore; pausedFor: PausedFor | null }
@@ -102,9 +102,6 @@ async function startSome(turn: Turn, deps: BatchDeps): Promise<PausedFor | null>
   const busyNow = working.filter((child) => child.record.state !== 'needs-attention')
   for (const child of busyNow) for (const lane of lanesOf(runs[childIndexOf(child)])) count(busy, lane)
   if (together) return startTogether({ ...turn, withinSec: together.withinSec }, deps)
-  // Active child runs still have to send requests, which come before new child runs.
-  let room =
-    cluster.room() - sum(working.map(({ record: child }) => requestsPerChild - Number(child.steps.some(wasSent))))
   for (const at of inCurrentStage(runs, waiting, busyNow)) {
     const run = runs[at]
     if (!run || turn.busyChildren?.isWaiting(at)) continue
@@ -135,9 +132,6 @@ async function startSome(turn: Turn, deps: BatchDeps): Promise<PausedFor | null>
       })
     const lanes = lanesOf(run)
     if (before !== 'done' || lanes.some((lane) => (busy.get(lane) ?? 0) >= atOnce)) continue
-    // A few child runs count like single clicks of a user; only a large batch has to wait for the request budget.
-    if (runs.length > smallBatchSize && room < requestsPerChild) return null
-    room -= requestsPerChild
     const result = await startOne(turn, deps, { at, run })
     if (result === 'begun') for (const lane of lanes) count(busy, lane)
     else if (result !== 'refused' && result !== 'postponed') return result === 'cancelled' ? null : result
@@ -253,7 +247,6 @@ function standingOf({ after = [] }: ChildRun, { runs, children, failedToStart }:
   return each.find((state) => state === 'lost') ?? each.find((state) => state === 'open') ?? 'done'
 }
 
-const sum = (numbers: readonly number[]) => numbers.reduce((total, number) => total + number, 0)
 const count = (counts: Map<string, number>, key: string) => void counts.set(key, (counts.get(key) ?? 0) + 1)
 /**
  * The idempotency key of a child run. Browsers cannot send such a key, because the contract does not allow a colon in

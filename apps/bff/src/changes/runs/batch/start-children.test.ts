@@ -32,7 +32,8 @@ test.each<[Case, boolean]>([
   const deps = {
     clock: { now: () => 100_000, sleep: async () => {} },
     store: { childrenOf: async () => [{ record: child }], note: async () => {} },
-    findCluster: () => ({ clusterView: () => null, room: () => 100 }),
+    findCluster: () => ({ clusterView: () => null }),
+    nextChildStop: () => undefined,
     startChild: async (_: unknown, { key }: { key: string }) => started.push(key),
     stopping: () => rounds++ > 0,
   }
@@ -51,7 +52,8 @@ test('a busy guest holds back the later stages, but not its own', async () => {
   const deps = {
     clock: { monotonic: () => 0, sleep: async () => {} },
     store: { childrenOf: async () => [] },
-    findCluster: () => ({ clusterView: () => null, room: () => 100 }),
+    findCluster: () => ({ clusterView: () => null }),
+    nextChildStop: () => undefined,
     async startChild(_: unknown, { key }: { key: string }) {
       if (key === 'part:1-0') throw new AppError('run-busy', 'busy')
       started.push(key)

@@ -65,12 +65,19 @@ export function createRunDriver(deps: ExecutorDeps) {
   const followerOf = createReadOnlyFollowers(clock)
   /** Shared readings, by batch and user. */
   const shared = new Map<string, SharedGuests>()
+  /** By batch. */
+  const childStops = new Map<number, AbortController>()
   let stopping = false
 
   async function advanceBatch({ record, plan, overtaken }: DrivenRun, batch: Batch) {
     await executeBatch(record, batch, {
       ...deps,
       stopping: () => stopping || overtaken.signal.aborted,
+      nextChildStop() {
+        const stop = new AbortController()
+        childStops.set(record.id, stop)
+        return stop.signal
+      },
       startChild: (parent, child) =>
         deps
           .startChild(parent, child, sharedOf(parent.id, parent))
@@ -155,9 +162,11 @@ export function createRunDriver(deps: ExecutorDeps) {
     advanceBatch,
     rest,
     auditEnd,
+    noteChildStopped: (parent: number) => childStops.get(parent)?.abort(),
     /** Drops the credentials and readings that a run has shared with its child runs. */
     release(root: number) {
       deps.roots.drop(root)
+      childStops.delete(root)
       deps.releaseSignIn(root).catch((error: unknown) => deps.log.error({ err: error }, 'a sign-in could not be ended'))
       for (const key of shared.keys()) if (key.startsWith(`${root} `)) shared.delete(key)
     },

@@ -118,6 +118,7 @@ export function createRunExecutor(deps: ExecutorDeps): RunExecutor {
     if (held.get(record.id) !== entry) return
     if (hasRunEnded(record)) release(record)
     else if (goesOn(entry)) return go(record, plan)
+    if (record.parent !== null) driver.noteChildStopped(record.parent)
     for (const listen of listeners) listen(record)
   }
 

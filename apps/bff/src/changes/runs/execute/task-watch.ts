@@ -1,12 +1,11 @@
 import { parseTaskResult, type PveApi } from '@steward/pve-client'
 import { PveUnreachable, type TaskEndNow } from '@steward/runbooks'
-import type { Clock } from '../../../runtime/clock.ts'
+import { longestExactSleepMs, type Clock } from '../../../runtime/clock.ts'
 import { toEngineError } from './errors.ts'
 import { readTaskResult } from './wait-task.ts'
 
 type Waiter = {
   upid: string
-  sinceMs: number
   /** When the task's own node was last queried, or when the wait began (monotonic clock). */
   askedAloneAt: number
   api: () => PveApi
@@ -22,13 +21,11 @@ type Waiter = {
 const fewWaiters = 2
 const fewMs = 1000
 const busyPollMs = 1500
-/**
- * Up to this many tasks are polled often at first, then less and less often, because single changes and clones mostly
- * end soon.
- */
-const handful = 8
-const soonestMs = 500
-const shareOfAge = 0.4
+/** Most tasks end soon, so up to this many are polled closely at first, then less and less often. */
+const maxYoung = 16
+const youngMs = 2500
+const soonestMs = 50
+const shareOfAge = 0.3
 /**
  * How often a task's own node is queried. The cluster's list shows the tasks of an unresponsive node as running for as
  * long as that lasts.
@@ -55,6 +52,7 @@ export type TaskWatch = {
 export function createTaskWatch(clock: Clock): TaskWatch {
   const groups = new Map<string, Set<Waiter>>()
   let stopping = false
+  let young = 0
 
   async function lookAfter(key: string, group: Set<Waiter>) {
     while (group.size > 0) {
@@ -66,22 +64,38 @@ export function createTaskWatch(clock: Clock): TaskWatch {
         const node = waiter.offline()
         if (node !== null) waiter.fail(new PveUnreachable(`${node} is offline`, { node }))
       }
-      const maxWaitMs = alone ? fewMs : busyPollMs
-      const age = clock.monotonic() - Math.max(...[...group].map(({ sinceMs }) => sinceMs))
-      const soon = Math.max(soonestMs, age * shareOfAge)
-      if (group.size > 0) await clock.sleep(group.size > handful ? maxWaitMs : Math.min(soon, maxWaitMs))
+      if (group.size > 0) await clock.sleep(alone ? fewMs : busyPollMs)
     }
     groups.delete(key)
   }
 
+  /** Null if the task goes on, or needs the attention that the common loop gives it. */
+  async function followYoung(upid: string, { api, cancelled }: WaitOptions): Promise<TaskEndNow | null> {
+    const since = clock.monotonic()
+    const ageMs = () => clock.monotonic() - since
+    young += 1
+    try {
+      while (ageMs() < youngMs && !cancelled()) {
+        if (stopping) break
+        const end = await readTaskResult(api(), upid)
+        if (end) return end
+        await clock.sleep(Math.min(Math.max(soonestMs, Math.round(ageMs() * shareOfAge)), longestExactSleepMs))
+      }
+      return null
+    } finally {
+      young -= 1
+    }
+  }
+
   return {
-    wait(requestAuth, upid, { api, cancelled, offline = () => null }) {
+    async wait(requestAuth, upid, { api, cancelled, offline = () => null }) {
+      const early = young < maxYoung ? await followYoung(upid, { api, cancelled }) : null
+      if (early) return early
       return new Promise((resolve, reject) => {
         const group = groups.get(requestAuth) ?? new Set<Waiter>()
         const leave = () => void group.delete(waiter)
         const waiter: Waiter = {
           upid,
-          sinceMs: clock.monotonic(),
           askedAloneAt: clock.monotonic(),
           api,
           cancelled,

@@ -62,7 +62,7 @@ export type RunStore = {
    */
   list(cluster: string): Promise<StoredRun[]>
   newestChildren(cluster: string, limit: number): Promise<StoredRun[]>
-  childrenOf(parent: number): Promise<StoredRun[]>
+  childrenOf(parent: number, options?: { except: readonly number[] }): Promise<StoredRun[]>
   /** The newest run that does the remainder of this one. */
   continuationOf(run: Pick<RunRecord, 'cluster' | 'id'>): Promise<StoredRun | null>
   log(run: number): Promise<RunLogEntry[]>
@@ -271,8 +271,9 @@ export function runStore(database: Database): RunStore {
       const children = select().where('cluster', '=', cluster).where('parent', 'is not', null)
       return (await children.orderBy('id', 'desc').limit(limit).execute()).map(read)
     },
-    async childrenOf(parent) {
-      return (await select().where('parent', '=', parent).orderBy('id').execute()).map(read)
+    async childrenOf(parent, { except } = { except: [] }) {
+      const children = select().where('parent', '=', parent).where('id', 'not in', except)
+      return (await children.orderBy('id').execute()).map(read)
     },
     async continuationOf({ cluster, id }) {
       const row = await select()

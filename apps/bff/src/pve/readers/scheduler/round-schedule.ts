@@ -192,7 +192,12 @@ export function createRoundSchedule(deps: Deps): RoundSchedule {
         }
       }),
     hurry,
-    readNow: targets.readNow,
+    readNow(requests) {
+      // A batch outdates readings for each of its guests. Counting those would stop the detection of failures.
+      const isAfterChange = requests.every(({ withinMs }) => withinMs === 0)
+      const closeBudget = isAfterChange ? deps.budget.open() : undefined
+      return targets.readNow(requests).finally(closeBudget)
+    },
     isHurried: () => hurried.size > 0,
     firstLook: () => firstLook(),
     forget: (target) => targets.forget(target),
