@@ -13,10 +13,11 @@ import type {
 import type * as z from 'zod'
 import type { Effect } from './effect.ts'
 import type { SourceGuest, FieldValue } from './form/field-types.ts'
-import type { PveReader } from './pve-reader.ts'
-import type { RunMessageKey } from './say.ts'
+import type { Assumptions, PveReader } from './pve-reader.ts'
+import type { Message, RunMessageKey } from './say.ts'
 import type { Step } from './step.ts'
 import type { Json, OutputLookup, Output } from './text.ts'
+import type { BlockGroup, BlockKey } from './ways-out/table.ts'
 
 /** A privilege on a path that a run needs. If it is missing, the plan shows the command that grants it. */
 export type Permission = {
@@ -177,6 +178,8 @@ export type ChildRun = DeferredRunRequest & {
    * start if its real plan has different calls.
    */
   forecast?: Json
+  /** What the child runs before it will have done. Only the batch's plan relies on it. */
+  assumes?: Assumptions
   /** Resources that handle only `atOnce` child runs at a time, such as a storage. By default, its guest's node. */
   lanes?: readonly string[]
   /** Starts only when all child runs before it have ended, whatever their result. */
@@ -188,6 +191,8 @@ export type ChildRun = DeferredRunRequest & {
 export type Batch = {
   runs: readonly ChildRun[]
   atOnce: number
+  /** The child runs are the steps of one change, so their checks and typed confirmation are the batch's own. */
+  isSequence?: true
   /** All child runs are planned first and then start together. One that cannot start in time is skipped. */
   together?: { withinSec: number }
   /** A child run whose guest is busy waits for it instead of being skipped, as in every batch of a schedule. */
@@ -230,7 +235,12 @@ export const noImpact: RunImpact = { downtime: 'none', data: 'none', says: null 
 
 export const ok = (id: string, says: TranslatableMessage): RunCheck => ({ id, level: 'ok', says })
 export const warn = (id: string, says: TranslatableMessage): RunCheck => ({ id, level: 'warning', says })
-export const block = (id: string, says: TranslatableMessage): RunCheck => ({ id, level: 'block', says })
+
+/** Only compiles if `ways-out/table.ts` has a way out for its message, or for its group. */
+export const block = (
+  id: string,
+  ...[says, group]: [says: Message<BlockKey>] | [says: TranslatableMessage, group: BlockGroup]
+): RunCheck => ({ id, level: 'block', says, ...(group && { group }) })
 
 /** One condition per argument: `listChecks(quorateCheck(readings), isTaken && block(…), diskChecks(readings))`. */
 export const listChecks = (

@@ -53,6 +53,7 @@ export type PveReader = {
   space: SpaceReader
   task: TaskReader
   safety: SafetyReader
+  assumed?: Assumptions
   restoreTest: RestoreTestReader
   guestUpdate: GuestUpdateReader
   /** Reads another PVE, with the permissions that the user has there. */
@@ -72,4 +73,13 @@ export type PveReader = {
   self: { vmid: number | null; node: string | null }
   /** The current time in Unix seconds. */
   now(): number
+}
+
+/** The expected results of earlier child runs. `stopped` and `unlocked` are VMIDs. */
+export type Assumptions = {
+  stopped?: number
+  unlocked?: number
+  deletedSnapshots?: readonly string[]
+  isHaDisarmed?: true
+  hasLeftHaRule?: true
 }

@@ -14,6 +14,7 @@ import { guestFeatures } from './settings/features.ts'
 import { guestSystemDrive } from './settings/system-drive.ts'
 import { withReboot } from './settings/with-reboot.ts'
 import type { Json } from './text.ts'
+import { definePreparedChange } from './ways-out/prepared-change.ts'
 
 const mayNeedReboot = [
   guestConfig,
@@ -31,10 +32,17 @@ export const runbooks: readonly Runbook[] = [
   ...Object.values(catalogue),
   ...mayNeedReboot.map(withReboot),
   ...resources.flatMap(formRunbooksOf),
+  definePreparedChange(requireRunbook),
 ].toSorted((a, b) => (a.id < b.id ? -1 : 1))
 
 const byId = new Map<string, Runbook>([...runbooks, adHocBatch].map((book) => [book.id, book]))
 export const findRunbook = (id: string): Runbook | null => byId.get(id) ?? null
+
+function requireRunbook(id: string): Runbook {
+  const book = findRunbook(id)
+  if (!book) throw new TypeError(`there is no runbook ${id}`)
+  return book
+}
 
 /** Whether a run changes votes or members. These are rarely polled, so they are read again after such a run. */
 export function changesMembership({ runbook, input }: { runbook: string; input: Json }): boolean {

@@ -1,4 +1,3 @@
-import type { TranslatableMessage } from '@steward/contracts'
 import type { en } from './messages/en.ts'
 
 type Texts = keyof (typeof en)['runs']
@@ -9,8 +8,10 @@ export type RunMessageKey = Texts extends infer Key
     : Key
   : never
 
+export type Message<Key> = { key: Key; params?: Record<string, string | number> }
+
 /** A translatable message of a run. A key without a message does not compile. */
-export const say = (key: RunMessageKey, params?: Record<string, string | number>): TranslatableMessage =>
+export const say = <Key extends RunMessageKey>(key: Key, params?: Record<string, string | number>): Message<Key> =>
   params === undefined ? { key } : { key, params }
 
 /** Formats a time as a message parameter, the same in every language and time zone. */

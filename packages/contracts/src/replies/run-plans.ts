@@ -4,6 +4,7 @@ import type { RunbookId } from '../run-request.ts'
 import { EffectKind } from './effects.ts'
 import { TranslatableMessage } from './message.ts'
 import { RebuildSummary } from './rebuild.ts'
+import { WayOut } from './ways-out.ts'
 
 /** Any string in the API, because later releases add runbooks. Steward's own code sees the ids that exist now. */
 // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- replies only name runbooks from the registry
@@ -98,6 +99,7 @@ export const RunCheck = z.object({
     .object({ runbook: RunbookName, input: z.unknown() })
     .exactOptional()
     .describe('An alternative run that achieves the same result, or one that removes the block.'),
+  waysOut: z.array(WayOut).exactOptional().describe('For a block, and for some warnings. The harmless way is first.'),
   passes: z
     .literal(true)
     .exactOptional()
@@ -195,6 +197,26 @@ export const RunImpact = z
         '`if-rolled-back`: an automatic rollback would lose recent data. ' +
           '`if-alive`: data is lost if a node that is believed to be off is still running.',
       ),
+    affected: z
+      .array(
+        z.object({
+          how: z.enum([
+            'started',
+            'restarted',
+            'paused',
+            'off',
+            'removed',
+            'overwritten',
+            'rolled-back',
+            'disk-deleted',
+            'node-down',
+          ]),
+          name: z.string(),
+          vmid: z.int().exactOptional(),
+        }),
+      )
+      .exactOptional()
+      .describe('What the steps do to which guest, disk or node.'),
     says: TranslatableMessage.nullable().describe('A further explanation, if there is one.'),
   })
   .describe("How a run affects the guest's users and its data.")

@@ -88,7 +88,7 @@ export const withSnippet = (cicustom: string, snippet: SnippetReadings | null): 
   snippet?.file ? withOption(cicustom, snippet.file.part, `${snippet.storage}:snippets/${snippet.file.name}`) : cicustom
 
 export function snippetChecks(snippet: SnippetReadings | null): RunCheck[] {
-  if (snippet?.problem) return [block('snippet', snippet.problem)]
+  if (snippet?.problem) return [block('snippet', snippet.problem, 'input')]
   if (!snippet?.file) return []
   const { file, storage, content, warnings, presentOn, absentOn } = snippet
   if (content === null) return [block('snippet', say('snippet.no-storage', { storage }))]

@@ -39,7 +39,7 @@ export type Creation = {
   input: StoredClone
   source: CloneReadings
   vmid: VmidReadings | null
-  checks: Omit<RunCheck, 'instead'>[]
+  checks: Omit<RunCheck, 'instead' | 'waysOut'>[]
   effects: readonly Effect[]
 }
 

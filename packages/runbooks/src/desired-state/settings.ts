@@ -104,7 +104,7 @@ function differenceChecks(readings: DesiredStateReadings): RunCheck[] {
   const detached = detachedDisksOf(readings)
   return listChecks(
     readings.isOld && block('digest', say('wanted.old', { name: readings.guest.name })),
-    readings.refused.map(({ at, says }) => block(at, says)),
+    readings.refused.map(({ at, says }) => block(at, says, 'input')),
     detached.length > 0 && [
       warn('detached', say('wanted.detached', { disks: detached.join(', ') })),
       ...unprotectedChecks(readings.isProtected),

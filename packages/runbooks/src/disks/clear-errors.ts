@@ -26,7 +26,10 @@ export const zfsClearErrors = defineRunbook<PoolInput, { obstacle: TranslatableM
   },
   title: (input) => say('zfs-clear.title', input),
   checks: (input, { obstacle, isDamaged }) =>
-    listChecks(obstacle && block('pool', obstacle), isDamaged && block('data', say('zfs.damaged', input))),
+    listChecks(
+      obstacle && block('pool', obstacle, 'node-disks'),
+      isDamaged && block('data', say('zfs.damaged', input)),
+    ),
   locks: ({ node, pool }) => diskLocks(node, [pool]),
   steps: (input) => [
     {

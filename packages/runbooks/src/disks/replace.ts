@@ -30,7 +30,7 @@ function sizeCheck(sizeBytes: number, neededBytes: number | null): RunCheck {
 
 function checksOf(input: ReplaceInput, readings: ReplaceReadings): RunCheck[] {
   const { obstacle, target, link, member, boot } = readings
-  if (obstacle) return [block('pool', obstacle)]
+  if (obstacle) return [block('pool', obstacle, 'node-disks')]
   if (!member) return [block('old', say('zfs-replace.no-member', input))]
   return listChecks(
     targetChecks(target, { mayWipe: false }),

@@ -17,7 +17,7 @@ export const zfsScrub = defineRunbook<PoolInput, { obstacle: TranslatableMessage
   title: (input) => say('zfs-scrub.title', input),
   checks: (input, { obstacle, isDegraded }) =>
     listChecks(
-      obstacle ? block('pool', obstacle) : ok('pool', say('zfs-scrub.ready', input)),
+      obstacle ? block('pool', obstacle, 'node-disks') : ok('pool', say('zfs-scrub.ready', input)),
       isDegraded && warn('degraded', say('zfs-scrub.degraded', input)),
     ),
   locks: ({ node, pool }) => diskLocks(node, [pool]),

@@ -23,7 +23,7 @@ export function requireDisk({ disk }: Target): PhysicalDisk {
 export function targetChecks({ serial, disk, obstacle }: Target, { mayWipe }: { mayWipe: boolean }): RunCheck[] {
   const id = `disk-${serial}`
   if (!disk) return [block(id, say('disks.missing', { serial }))]
-  if (obstacle) return [block(id, obstacle)]
+  if (obstacle) return [block(id, obstacle, 'node-disks')]
   if (disk.used === null) return [ok(id, say('disks.empty', { disk: shortName(disk) }))]
   const params = { disk: describeDisk(disk), partitions: describePartitions(disk).join(', ') }
   if (!mayWipe) return [block(id, say('disks.not-empty', params))]

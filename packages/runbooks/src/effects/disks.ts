@@ -86,7 +86,7 @@ async function sharedDiskChecks(
     const others = (await pve.storage.usersOf(volid)).filter((vmid) => vmid !== guest.vmid)
     const inUse = volumeInUseMessage(others)
     if (inUse === null) return []
-    if (by === 'undo') return [block(`disk-${volid}`, inUse)]
+    if (by === 'undo') return [block(`disk-${volid}`, inUse, 'other-guests')]
     return [block(`disk-${volid}`, say('delete.disk-used', { volid, guests: await readGuestNames(others, pve) }))]
   })
   return (await Promise.all(checks)).flat()

@@ -1,4 +1,5 @@
 import type { RunImpact } from '@steward/contracts'
+import { mergeAffected } from './affected.ts'
 
 const downtimes: readonly RunImpact['downtime'][] = ['none', 'maybe', 'paused', 'restart', 'off', 'for-good']
 const losses: readonly RunImpact['data'][] = [
@@ -23,7 +24,9 @@ export function worstImpact(first: RunImpact, ...others: readonly RunImpact[]): 
   const all = [first, ...others]
   const [worst = first] = all.toSorted((a, b) => byLoss(a, b) || byDowntime(a, b))
   const [longest = first] = all.toSorted(byDowntime)
+  const affected = mergeAffected(all.flatMap((impact) => impact.affected ?? []))
   return {
+    ...(affected.length > 0 && { affected }),
     ...(all.some(({ irreversible }) => irreversible) && { irreversible: true }),
     downtime: longest.downtime,
     data: worst.data,

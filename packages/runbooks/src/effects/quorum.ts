@@ -75,7 +75,11 @@ async function checkReset(node: string, stopping: readonly string[], pve: PveRea
       : say('safety.ha-resets', { ...names, names: joinGuestNames(running) })
   return {
     checks: [overridableBlock('ha-reset', node, says, quorumRules)],
-    impact: { downtime: 'restart', data: 'unsaved-work', says: say('safety.ha-reset-costs', names) },
+    impact: {
+      downtime: 'restart',
+      data: running.length > 0 ? 'unsaved-work' : 'none',
+      says: say('safety.ha-reset-costs', names),
+    },
   }
 }
 

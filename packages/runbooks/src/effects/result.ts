@@ -1,7 +1,9 @@
-import type { RunCheck, RunImpact, TranslatableMessage } from '@steward/contracts'
+import type { RunCheck, RunImpact } from '@steward/contracts'
 import { block } from '../define-runbook.ts'
 import type { PveReader } from '../pve-reader.ts'
 import type { Effect } from '../effect.ts'
+import type { Message } from '../say.ts'
+import type { BlockKey } from '../ways-out/table.ts'
 
 /**
  * A check of an effect. `rules` are the diagnostic rules that report the same fault; the check links to the first with
@@ -65,7 +67,7 @@ export function createSafetyContext(pve: PveReader): SafetyContext {
 export const overridableBlock = (
   id: string,
   subject: string,
-  says: TranslatableMessage,
+  says: Message<BlockKey>,
   rules: readonly string[],
 ): SafetyCheck => ({
   ...block(id, says),

@@ -1,13 +1,13 @@
 import type { RunCheck } from '@steward/contracts'
 import { isDataDisk, ownerOfVolume, parseDisks, type ConfigValues } from '@steward/pve-format'
 import { block, listChecks, warn } from '../define-runbook.ts'
-import { findNewestSnapshot } from '../shared/guest/newest-snapshot.ts'
+import { findNewestSnapshot, snapshotsNewerThan } from '../shared/guest/newest-snapshot.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { lastBackupChecks } from './backups.ts'
 import { readGuestNames, unreadGuestsCheck } from './disks.ts'
 import type { EffectGuest, RollsBackSnapshot } from '../effect.ts'
-import type { SafetyContext, EffectResult } from './result.ts'
+import { createSafetyContext, type SafetyContext, type EffectResult } from './result.ts'
 import { isInSnapshot, isZfs, formatDiskKeys, storagesOfDisks, storedDisks, type StoredDisk } from './stored-disks.ts'
 import { datasetOf, listSnapshotsCommand, listZfsSnapshots } from './zfs-snapshots.ts'
 
@@ -26,10 +26,18 @@ export const rollsBackToNewestOnly = async (
 ): Promise<boolean> =>
   newestOnly(await storedDisks(await context.pve.guest.snapshotConfig(guest, name), context, isInSnapshot)).length > 0
 
+/** Whether only the user can tell that no other tool has a newer ZFS snapshot. */
+export async function needsManualZfsCheck(guest: EffectGuest, name: string, pve: PveReader): Promise<boolean> {
+  const disks = await storedDisks(await pve.guest.snapshotConfig(guest, name), createSafetyContext(pve), isInSnapshot)
+  for (const disk of disks.filter(isZfs))
+    if (!(await listZfsSnapshots(disk, guest.node, pve))?.includes(name)) return true
+  return false
+}
+
 /** PVE rolls back the volumes of the snapshot, not the current ones (pve-guest-common: src/PVE/AbstractConfig.pm). */
 export async function checkRollback(effect: RollsBackSnapshot, context: SafetyContext): Promise<EffectResult> {
-  const { guest, name, deletedFirst = [] } = effect
   const { pve } = context
+  const { guest, name, deletedFirst = pve.assumed?.deletedSnapshots ?? [] } = effect
   if (effect.isTakenByRun) {
     const limited = newestOnly(await storedDisks((await pve.safety.config(guest)) ?? {}, context, isInSnapshot))
     const says = say('guest-update.newest-only', { storages: limited.join(', ') })
@@ -45,8 +53,15 @@ export async function checkRollback(effect: RollsBackSnapshot, context: SafetyCo
     checks: listChecks(
       newest &&
         newest.name !== name &&
-        block('newest', say('snapshot.not-newest', { snapshot: newest.name, storages: storages.join(', ') })),
-      await otherToolsChecks(effect, { disks: disks.filter(isZfs), known }, pve),
+        block(
+          'newest',
+          say('snapshot.not-newest', {
+            snapshot: newest.name,
+            newer: snapshotsNewerThan(name, listed).length,
+            storages: storages.join(', '),
+          }),
+        ),
+      await otherToolsChecks({ ...effect, deletedFirst }, { disks: disks.filter(isZfs), known }, pve),
       await otherGuestChecks(guest, disks, pve),
       disks.length > 0 && (await unreadGuestsCheck(guest.vmid, pve)),
       // A rollback also discards changes that wait for a restart.

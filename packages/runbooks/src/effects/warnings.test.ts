@@ -91,7 +91,8 @@ test('an overridden block stays as a marked warning, with its impact', async () 
   const pve = readerFor({ ...lastVote, 'safety.ha': { resources: [], watched: ['beech'] } })
   expect(await checkEffects([nodeStop], pve, { overrides: ['ha-reset:alder'] })).toMatchObject({
     checks: [{ id: 'quorum' }, { id: 'ha-reset', level: 'warning', overridden: true }],
-    impacts: [{ downtime: 'restart', data: 'unsaved-work' }],
+    // No guest runs on the node that would be reset.
+    impacts: [{ downtime: 'restart', data: 'none' }],
   })
 })
 

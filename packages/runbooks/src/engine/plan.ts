@@ -11,11 +11,14 @@ import { worstImpact } from '../effects/impact.ts'
 import { ownGuestChecks } from '../effects/own-guest.ts'
 import { isSecretValue } from '../form/fields.ts'
 import { permissionsBeforeReading, permissionsForPlan } from '../permissions.ts'
-import type { GuestNow, PveReader } from '../pve-reader.ts'
+import type { Assumptions, GuestNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
 import { isSecret, type Json } from '../text.ts'
 import { outputLookupFor } from './record.ts'
+import { findAffected } from '../effects/affected.ts'
+import { withAssumptions } from '../ways-out/assumptions.ts'
+import { withWaysOut } from '../ways-out/resolve.ts'
 
 export type BuiltPlan = Omit<RunPlan, 'hash' | 'busyWith' | 'missing' | 'input'> & {
   readings: Json
@@ -34,6 +37,7 @@ type Options = {
   overrides?: readonly string[]
   /** Whether the run is one of several child runs of a batch. */
   hasSiblings?: boolean
+  assumes?: Assumptions | undefined
 }
 
 /** Reads, checks and lists the steps. Sends no changes. */
@@ -41,7 +45,17 @@ export async function makePlan(
   book: Runbook,
   input: unknown,
   pve: PveReader,
-  { readWays, overrides = [], hasSiblings = false }: Options = {},
+  options: Options = {},
+): Promise<BuiltPlan> {
+  const plan = await readAndCheck(book, input, options.assumes ? withAssumptions(pve, options.assumes) : pve, options)
+  return { ...plan, checks: withWaysOut(book, { ...plan, input }) }
+}
+
+async function readAndCheck(
+  book: Runbook,
+  input: unknown,
+  pve: PveReader,
+  { readWays, overrides = [], hasSiblings = false }: Options,
 ): Promise<BuiltPlan> {
   const readings = await book.read(input, pve, overrides)
   // SSH access is checked after the readings, one of which may have found that the node presents another host key.
@@ -60,6 +74,7 @@ export async function makePlan(
   const isBlocked = safety.checks.some(({ level }) => level === 'block')
   const allSteps = [...steps, ...(book.childSteps?.(input, readings, outputLookupFor({ steps: [] })) ?? [])]
   if (!isBlocked) safety.checks.push(...(await newProblemChecks(allSteps, [...own.checks, ...safety.checks], pve)))
+  safety.impacts.push({ ...noImpact, affected: findAffected(steps, ofRun) })
   return withSafety(
     isBlocked ? planFromReadings(book, input, readings, { wayOf, isBlocked }) : withoutOwnSave(own, pve),
     safety,
@@ -200,7 +215,11 @@ export function planMissingPermission(
 /** A plan for a subject that could not be read, because some of PVE's reads take a cluster-wide lock. */
 export const planWithoutQuorum = (book: Runbook, input: unknown, guest: GuestNow | null): BuiltPlan => ({
   ...blockedPlan(book, input, guest),
-  checks: [block('quorum', say('check.quorum-lost'))],
+  checks: withWaysOut(book, {
+    checks: [block('quorum', say('check.quorum-lost'))],
+    input,
+    subject: book.subject(input),
+  }),
 })
 
 function blockedPlan(book: Runbook, input: unknown, guest: GuestNow | null): BuiltPlan {

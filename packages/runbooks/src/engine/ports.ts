@@ -44,6 +44,8 @@ export type EnginePorts = {
   pve: PveReader
   /** The reader for verification, which always returns the current state. */
   proof: PveReader
+  /** Checks share their reads until the next save, write or wait. This ends that sooner. */
+  forgetReads?: () => void
   /** The current time in Unix seconds. */
   now(): number
   /** Seconds on a clock that never jumps, for timeouts. */

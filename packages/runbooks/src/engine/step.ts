@@ -224,6 +224,7 @@ async function waitForUser(doing: StepContext): Promise<StepResult | null> {
     const against = isGuardDue(doing) ? await step.guard?.(ports.pve) : null
     if (!against) return { kind: 'paused', pausedFor: 'person' }
     // The check takes a while, during which the command may have been run: then its precondition is no longer true.
+    ports.forgetReads?.()
     if (!(await isDone())) return failStep(doing, { says: against, words: null, doubtful: true })
   }
   record.accepted = true

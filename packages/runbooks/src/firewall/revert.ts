@@ -71,7 +71,7 @@ export const firewallRevert = defineFirewallChange({
     if (!config || !isValid || !/^[01]$/.test(input.lines['enable'] ?? '0'))
       return { checks: [block('lines', say('firewall.bad-lines'))] }
     const refused = await findRefusedRule(pve, input.scope, before, config)
-    if (refused) return { checks: [block('rule', refused)] }
+    if (refused) return { checks: [block('rule', refused, 'firewall')] }
     return { config, checks: changedAgainChecks(input, now) }
   },
 })

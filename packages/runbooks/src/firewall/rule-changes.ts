@@ -113,7 +113,7 @@ function changeRule(
         }),
       ),
       rule.action === 'ACCEPT' && hides(rule, { type: 'in' }) && warn('open', say('firewall.allows-all')),
-      conflicts.flatMap(([field, says]) => (says ? block(field, says) : [])),
+      conflicts.flatMap(([field, says]) => (says ? block(field, says, 'input') : [])),
       former && (former.type === 'group') !== (rule.type === 'group') && block('kind', say('firewall.type-rule')),
       keepsError && block('invalid', say('firewall.still-invalid', { words: former.error ?? '' })),
       rule.type === 'forward' && warn('forward', say('firewall.forward-unchecked')),

@@ -20,7 +20,7 @@ export function updateChecks(input: UpdateInput, readings: UpdateReadings): RunC
       notTemplateChecks(readings),
       guest.lock
         ? unlockedChecks(readings)
-        : { ...block('access', obstacle), ...(isBooting && { passes: true as const }) },
+        : { ...block('access', obstacle, 'guest-updates'), ...(isBooting && { passes: true as const }) },
     )
   return listChecks(
     quorateCheck(readings),

@@ -5,6 +5,7 @@ import { makePlan } from '../engine/plan.ts'
 import { initialFieldValues, formOf } from '../form/form.ts'
 import { vmCreate } from '../new-guest/vm.ts'
 import type { GuestNow, PveReader } from '../pve-reader.ts'
+import { ReadRefused } from '../reader/errors.ts'
 import { readerWith, type ReaderOverrides } from '../reader/testing.ts'
 import { downloadChecks } from '../storage/download.ts'
 import { networkAccessPermissions, mayDownloadAt } from '../storage/download-permission.ts'
@@ -19,6 +20,7 @@ import { guestSnapshot } from './snapshot/snapshot.ts'
 import { guest } from './testing/guest.ts'
 
 const unasked = async () => Promise.reject(new Error('nothing outside is asked here'))
+const refused = async () => Promise.reject(new ReadRefused('no permission'))
 const noOutside = { text: unasked, find: unasked, start: unasked, refuses: async () => false }
 
 /** A cluster of two nodes with one guest, with just the data that these plans read. */
@@ -80,8 +82,10 @@ async function against(book: Runbook, typed: object, pve: PveReader): Promise<st
 test('HA accepts a target node but no target storage, and guests with an affinity move along', async () => {
   const ha = { managed: true, state: 'started' }
   const moved = (more: Partial<GuestNow>) =>
-    against(guestMigrate, { target: 'beech', storage: 'nas' }, holding({}, more))
-  expect(await moved({ ha })).toEqual(expect.arrayContaining(['block migrate.ha-storage', 'warning migrate.ha-along']))
+    against(guestMigrate, { target: 'beech', storage: 'nas' }, holding({}, more, { safety: { failover: refused } }))
+  expect(await moved({ ha })).toEqual(
+    expect.arrayContaining(['block migrate.ha-storage', 'warning migrate.ha-along', 'warning migrate.ha-unchecked']),
+  )
   expect(await moved({})).not.toContain('block migrate.ha-storage')
 })
 

@@ -28,7 +28,7 @@ const shared = {
   changes: ['ha'],
   read: async (_: unknown, pve: PveReader): Promise<Readings> => ({
     ...(await readFencing(pve)),
-    quorate: await pve.cluster.quorate(),
+    quorate: await pve.cluster.quorate(undefined, { fresh: true }),
     ha: await readHaForPlan(pve),
   }),
   permissions: [{ privilege: 'Sys.Console', on: '/' }],
@@ -75,7 +75,8 @@ export const haArm = defineRunbook<object, Readings>({
   title: () => say('ha.arm'),
   checks: (_, readings) =>
     listChecks(
-      commonChecks(readings),
+      // After a node's shutdown, arming is scheduled, and waits for the node's vote.
+      commonChecks(readings).map((check) => (readings.quorate ? check : { ...check, passes: true as const })),
       (['starts', 'stops'] as const).flatMap((effect) => {
         const name = namesOf(readings.ha, guestsThatHa(readings.ha, effect))
         return name ? warn(effect, say(`ha.${effect}`, { name })) : []
@@ -83,6 +84,7 @@ export const haArm = defineRunbook<object, Readings>({
       moveChecks(settle(readings.ha).moves),
     ),
   steps: (_, { mode }) => [switchStep('arm', mode)],
+  isNeedless: (_, { state }) => state === 'armed' || state === 'standby',
   impact: (_, { ha }) => ({
     ...noImpact,
     downtime:

@@ -72,7 +72,7 @@ function deviceChecks({ guest, device, key, losses = [] }: Readings): RunCheck[]
   return listChecks(
     nodes && !nodes.includes(node) && block('mapping', say('device.not-here', { node, device: device.name })),
     kind === 'pci' && iommuGroup === -1 && block('iommu', say('device.no-iommu', { node })),
-    losses.map(({ id, isNeeded, says }) => (isNeeded === 'yes' ? block : warn)(id, says)),
+    losses.map(({ id, isNeeded, says }) => (isNeeded === 'yes' ? block(id, says, 'guest-device') : warn(id, says))),
     device.id === device.sharedId && { ...warn('twin', say('device.twin')), advisory: true },
     nodes === null ? warn('root', say('device.only-root')) : ok('mapping', say('device.mapped')),
     others.length > 0

@@ -86,7 +86,9 @@ export const poolResource = defineResource({
     columns: ['column.members'],
     async describe({ id, settings }, pve) {
       const { guests, storages, pools } = await readContents(id, pve)
-      const meaning = [say(guests.length > 0 ? 'pool.guests' : 'pool.no-guests', { count: guests.length })]
+      const meaning = [
+        say<RunMessageKey>(guests.length > 0 ? 'pool.guests' : 'pool.no-guests', { count: guests.length }),
+      ]
       if (storages.length > 0) meaning.push(say('pool.storages', { names: listNames(storages) }))
       if (pools.length > 0) meaning.push(say('pool.nested', { names: listNames(pools) }))
       const vmids = guests.map(({ vmid }) => vmid)

@@ -23,6 +23,7 @@ import { newGuest } from './en/new-guest.ts'
 import { node } from './en/node.ts'
 import { notify } from './en/notify.ts'
 import { outcomes } from './en/outcomes.ts'
+import { plan } from './en/plan.ts'
 import { power } from './en/power.ts'
 import { rebuild } from './en/rebuild.ts'
 import { remedies } from './en/remedies.ts'
@@ -51,6 +52,7 @@ export const en = {
     ...cluster,
     ...many,
     ...outcomes,
+    ...plan,
     ...power,
     ...lock,
     ...rebuild,

@@ -23,6 +23,7 @@ import { newGuest } from './zh-CN/new-guest.ts'
 import { node } from './zh-CN/node.ts'
 import { notify } from './zh-CN/notify.ts'
 import { outcomes } from './zh-CN/outcomes.ts'
+import { plan } from './zh-CN/plan.ts'
 import { power } from './zh-CN/power.ts'
 import { rebuild } from './zh-CN/rebuild.ts'
 import { remedies } from './zh-CN/remedies.ts'
@@ -50,6 +51,7 @@ export const zhCN = {
     ...cluster,
     ...many,
     ...outcomes,
+    ...plan,
     ...power,
     ...lock,
     ...rebuild,

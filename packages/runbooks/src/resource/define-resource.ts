@@ -13,7 +13,7 @@ import type * as z from 'zod'
 import type { Permission } from '../define-runbook.ts'
 import type { PveWrites } from '../generated/pve-writes.ts'
 import type { FailoverFacts, PveReader } from '../pve-reader.ts'
-import { say, type RunMessageKey } from '../say.ts'
+import { say, type Message, type RunMessageKey } from '../say.ts'
 import type { Json } from '../text.ts'
 import type { Entry, EntryChange, EntryPath, PveList } from './entries.ts'
 import type { Review } from './review.ts'
@@ -120,5 +120,5 @@ export const revertRulesOf = ({ revert, form }: Resource): NonNullable<Resource[
   revert ?? { keys: Object.keys(form?.fields ?? {}), addsAndRemoves: form !== undefined }
 
 /** A shared message that names the kind of entry. */
-export const sayAbout = ({ noun }: Resource, key: RunMessageKey, id: string): TranslatableMessage =>
+export const sayAbout = <Key extends RunMessageKey>({ noun }: Resource, key: Key, id: string): Message<Key> =>
   say(key, { id, noun: noun.en, 'noun.zh-CN': noun['zh-CN'] })

@@ -37,7 +37,7 @@ const users = defineResource({
   checks: ({ from, to }, { jobs }) =>
     listChecks(
       jobs > 0 && !to && warn('jobs', say('job.undo')),
-      !from && (jobs > 0 || to?.['comment'] === 'legacy') && block('old', say('rule.wrong')),
+      !from && (jobs > 0 || to?.['comment'] === 'legacy') && block('old', say('rule.wrong'), 'input'),
     ),
   usedBy: async (_, pve) => (await pve.get('/access/acl')).map(({ path }) => path),
 })

@@ -5,7 +5,7 @@ import type { Step } from '../step.ts'
 
 /** The verdict on a change that depends on more data than a run should store. */
 export type Review = {
-  checks: Omit<RunCheck, 'instead'>[]
+  checks: Omit<RunCheck, 'instead' | 'waysOut'>[]
   comparison: ComparisonRow[]
   /** The text to type before the start. */
   confirm: string | null

@@ -9,7 +9,7 @@ import { say } from '../say.ts'
 const atOnce = 5
 
 /** A check, as it is stored with a run. */
-export type StoredCheck = Omit<RunCheck, 'level' | 'command' | 'instead'>
+export type StoredCheck = Omit<RunCheck, 'level' | 'command' | 'instead' | 'waysOut'>
 /** A guest that the change leaves out, with the checks that are the reason. */
 export type SkippedGuest = { vmid: number; reasons: readonly StoredCheck[] }
 export type CheckedGuest<Found> = SkippedGuest & { found: Found | null }
@@ -58,7 +58,9 @@ export const skippedGuestsOf = (judged: readonly CheckedGuest<unknown>[]): Skipp
     })
 
 export const storedChecksOfLevel = (checks: readonly RunCheck[], wanted: RunCheck['level']): StoredCheck[] =>
-  checks.flatMap(({ level, command: _command, instead: _instead, ...remark }) => (level === wanted ? [remark] : []))
+  checks.flatMap(({ level, command: _command, instead: _instead, waysOut: _waysOut, ...remark }) =>
+    level === wanted ? [remark] : [],
+  )
 
 /** Prefixes the ids of warnings with the guest's VMID, from which the plan names it. */
 export const guestWarnings = (vmid: number, all: readonly StoredCheck[]): RunCheck[] =>
@@ -70,7 +72,7 @@ export const skippedGuestChecks = (leftOut: readonly SkippedGuest[]): RunCheck[]
 /** The checks of a change that leaves out every guest. If an override would let some take part, their reasons block. */
 export function allSkippedChecks(leftOut: readonly SkippedGuest[], says: TranslatableMessage): RunCheck[] {
   const overridable = leftOut.filter(isOverridable)
-  if (overridable.length === 0) return [block('able', says), ...skippedGuestChecks(leftOut)]
+  if (overridable.length === 0) return [block('able', says, 'other-guests'), ...skippedGuestChecks(leftOut)]
   return [
     ...skippedGuestChecks(overridable).map((check): RunCheck => ({ ...check, level: 'block' })),
     ...skippedGuestChecks(leftOut.filter((entry) => !isOverridable(entry))),

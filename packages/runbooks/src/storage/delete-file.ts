@@ -51,7 +51,7 @@ async function ownerOf(pve: PveReader, volid: string): Promise<number | null> {
 
 function usersCheck({ users }: Readings): RunCheck[] {
   const says = volumeInUseMessage(users)
-  return says ? [block('users', says)] : []
+  return says ? [block('users', says, 'other-guests')] : []
 }
 
 /** Deletes an unused image, ISO, container template, or disk of a guest that no longer exists. */

@@ -235,7 +235,7 @@ function fileChecks(
   const sum = parseChecksum(checksum ?? '')
   const isPlain = content === 'vztmpl' && /\.tar$/i.test(file ?? '')
   return listChecks(
-    trouble && block('file', trouble),
+    trouble && block('file', trouble, 'input'),
     other && block('kind', say(other === 'text' ? 'storage.is-page' : `storage.not-${content}`)),
     (file === null || (isPlain && !supportsUncompressedTemplates(version))) &&
       block('name', say(`upload.name-${content}`)),

@@ -33,14 +33,14 @@ const existingFileChecks = ({ node, cicustom = '' }: TemplateInput, { missingFil
   )
 
 function accessChecks(input: TemplateInput, readings: TemplateReadings): RunCheck[] {
-  if (readings.keyTrouble) return [block('access', readings.keyTrouble)]
+  if (readings.keyTrouble) return [block('access', readings.keyTrouble, 'input')]
   if (withSnippet(input.cicustom ?? '', readings.snippet).includes('user=')) return []
   const noKey: RunCheck = { ...warn('no-key', say('template.no-key')), advisory: true }
   return listChecks(accessCheck(input, readings), input.keys.length + readings.keys.length === 0 && noKey)
 }
 
 function imageChecks({ source, trouble, from }: TemplateReadings): RunCheck[] {
-  if (trouble) return [block('image', trouble)]
+  if (trouble) return [block('image', trouble, 'input')]
   if (!source) return []
   const { name, build, url, bytes, via, sum, there, renamed, mirrorLacks } = source
   const storage = from?.storage ?? ''

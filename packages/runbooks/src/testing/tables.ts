@@ -13,6 +13,7 @@ import type { OutputLookup } from '../text.ts'
 import { expectBlock, expectReason } from './assertions.ts'
 import { expectSafeCalls } from './call-rules.ts'
 import { combine, readerFor, type Situation } from './situation.ts'
+import { expectWaysOut } from './ways-out.ts'
 
 /** A condition, how it differs from the table's situation, and the message that refuses it; null if it is allowed. */
 export type Row = readonly [condition: string, change: Situation, refusal: RunMessageKey | null]
@@ -28,6 +29,7 @@ export async function planIn(
   const plan = await makePlan(book, input, readerFor(situation), { overrides, hasSiblings })
   if (!plan.blocked) expectSafeCalls(id, book.steps(input, plan.readings, outputLookupFor({ steps: [] })))
   if (!plan.blocked) assert(outcomeOfTitle(plan.title), `messages/*/outcomes.ts lack 'done.${plan.title.key}'`)
+  expectWaysOut(id, plan.checks)
   return { book, input, plan }
 }
 

@@ -228,7 +228,7 @@ export function backupOwnerChecks(
   if (contents.isOwn === true) return [ok('own', say('restore.own', params))]
   if (contents.isOwn === null) return [warn('own', say('restore.own-unknown', params))]
   const says: TranslatableMessage = say('restore.other', params)
-  return [isOver ? block('own', says) : warn('own', says)]
+  return [isOver ? block('own', says, 'guest-backups') : warn('own', says)]
 }
 
 /** Warns that a restored copy shares the node's directories with its original. */

@@ -32,6 +32,7 @@ import {
   type VolumeReadings,
 } from './migrate-volumes.ts'
 import { readFailedTargetStorages } from './target-storages.ts'
+import { leaveRuleRequest, readMoveBack, type MoveBack } from '../../ha/move-back.ts'
 
 const Input = z.object({
   vmid: guest(),
@@ -60,6 +61,7 @@ type Readings = GuestReadings & {
   cards: DeviceProblem[]
   /** Directories and devices that the target lacks, as seen over SSH. */
   paths: DeviceProblem[]
+  moveBack: MoveBack | 'unknown' | null
 }
 
 /** Moves a guest to another node; HA moves the guests that it manages (docs/dev/pve-behaviour.md §4.6). */
@@ -89,6 +91,7 @@ export const guestMigrate = defineRunbook<Input, Readings>({
       target: named(target),
       own: named(guest?.node),
       allowed,
+      moveBack: goes ? await readMoveBack(guest, target, pve) : null,
       disks,
       gone: goes ? [...(await readMissingDisks(guest, pve)), ...failedStorages] : [],
       cards: goes ? await readNetworkCardProblems(lines, { kind: guest.kind, node: target }, pve) : [],
@@ -96,7 +99,7 @@ export const guestMigrate = defineRunbook<Input, Readings>({
       paths: (await readHostPathProblems(target, lines, pve)).filter(({ unchecked }) => !unchecked),
     }
   },
-  stored: upgradeWithDefaults(2, { gone: [], cards: [], paths: [] }),
+  stored: upgradeWithDefaults(3, { moveBack: null, gone: [], cards: [], paths: [] }),
   title: ({ vmid, target }, { guest }) => say('migrate.title', { ...guestTitleParams(vmid, guest), target }),
   checks: (input, readings) =>
     listChecks(guestExistsCheck(readings), readings.guest && checksFor(input, readings, readings.guest)),
@@ -185,12 +188,21 @@ function whyNotThere(
 /**
  * HA only accepts the target node (qemu-server: src/PVE/API2/Qemu.pm, pve-container: src/PVE/API2/LXC.pm, migrate_vm).
  */
-function haChecks({ storage, target }: Input, { allowed }: Readings, guest: GuestNow): RunCheck[] {
+function haChecks({ storage, target }: Input, { allowed, moveBack }: Readings, guest: GuestNow): RunCheck[] {
   const along = allowed?.together ?? []
   return listChecks(
     guest.ha.managed && storage !== null && block('ha-storage', say('migrate.ha-storage')),
+    moveBack && moveBackCheck(moveBack, guest),
     along.length > 0 && warn('ha-along', say('migrate.ha-along', { names: along.join(', '), target })),
   )
+}
+
+const moveBackParams = ({ rule, nodes }: MoveBack, { name }: GuestNow) => ({ name, rule, nodes: nodes.join(', ') })
+
+function moveBackCheck(moveBack: MoveBack | 'unknown', guest: GuestNow): RunCheck {
+  if (moveBack === 'unknown') return { ...warn('ha-rule', say('migrate.ha-unchecked')), unchecked: true }
+  const check = warn('ha-rule', say('migrate.ha-moves-back', moveBackParams(moveBack, guest)))
+  return { ...check, advisory: true, ...(leaveRuleRequest(moveBack) && { group: 'ha-rule' }) }
 }
 
 function deviceChecks({ allowed }: Readings, guest: GuestNow): RunCheck[] {
@@ -212,7 +224,7 @@ function copyCheck({ disks }: Readings, { storage }: Input): RunCheck[] {
 /** The step of one migration, also used by other runs. */
 export function migrateStep(
   { target, storage }: Pick<Input, 'target' | 'storage'>,
-  { allowed, disks }: Pick<Readings, 'allowed'> & Partial<Pick<Readings, 'disks'>>,
+  { allowed, disks, moveBack }: Pick<Readings, 'allowed'> & Partial<Pick<Readings, 'disks' | 'moveBack'>>,
   guest: GuestNow,
 ): Step {
   const { node, kind, vmid } = guest
@@ -251,6 +263,8 @@ export function migrateStep(
       const [failed] = await readFailedTargetStorages(guest, { target, storage, localVolumes }, pve)
       return failed?.says ?? null
     },
+    remark: async () =>
+      moveBack && moveBack !== 'unknown' ? say('migrate.ha-will-move', moveBackParams(moveBack, guest)) : null,
     retry: retryAfterCleanUp(guest),
     async verify(pve) {
       const now = await pve.guest.find(vmid)

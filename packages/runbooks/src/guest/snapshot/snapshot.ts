@@ -144,7 +144,11 @@ export const guestSnapshot = defineRunbook<Take, Readings>({
 })
 
 const notAble = ({ guest, unable, ofNode }: Readings): RunCheck =>
-  block('able', snapshotObstacleMessage(guest?.kind ?? 'qemu', { unable, ofNode }) ?? say('snapshot.not-able'))
+  block(
+    'able',
+    snapshotObstacleMessage(guest?.kind ?? 'qemu', { unable, ofNode }) ?? say('snapshot.not-able'),
+    'no-snapshot',
+  )
 
 function memoryChecks({ guest, unsaved }: Readings): RunCheck[] {
   if (guest?.kind === 'lxc') return [block('memory', say('snapshot.no-memory-lxc'))]

@@ -2,7 +2,7 @@ import type { TranslatableMessage } from '@steward/contracts'
 import { findGuest, parseScope, type FirewallEntry, type FirewallModel, type Verdict } from '@steward/verdicts/firewall'
 import { firewallPhrases as english } from '../../messages/en/firewall-phrases.ts'
 import { firewallPhrases as chinese } from '../../messages/zh-CN/firewall-phrases.ts'
-import { say, type RunMessageKey } from '../../say.ts'
+import { say, type Message, type RunMessageKey } from '../../say.ts'
 
 /** A part of a sentence in both languages. */
 export type Phrase = { en: string; 'zh-CN': string }
@@ -19,7 +19,7 @@ export function phrase(key: keyof typeof english, values: Values = {}): Phrase {
   return { en: fill(english[key], 'en'), 'zh-CN': inChinese }
 }
 
-export const sayWith = (key: RunMessageKey, values: Values): TranslatableMessage =>
+export const sayWith = <Key extends RunMessageKey>(key: Key, values: Values): Message<Key> =>
   say(
     key,
     Object.fromEntries(

@@ -31,7 +31,7 @@ type Place = { kind: GuestKind; node: string }
 export const deviceProblemChecks = (all: readonly DeviceProblem[], isNow = true): RunCheck[] =>
   all.map(({ part, isSure, says, unchecked, overrideKey }) =>
     isNow && isSure
-      ? { ...block(part, says), ...(overrideKey && { overrideKey }) }
+      ? { ...block(part, says, 'guest-device'), ...(overrideKey && { overrideKey }) }
       : { ...warn(part, says), ...(unchecked && { unchecked }) },
   )
 

@@ -173,7 +173,7 @@ export function interfaceSettingsChecks(
   return listChecks(
     ports.flatMap((port) => {
       const says = whyNotAPort(port, name, interfaces)
-      return says === null ? [] : [block(`port-${port}`, says)]
+      return says === null ? [] : [block(`port-${port}`, says, 'input')]
     }),
     type === 'bond' && ports.length === 0 && block('ports', say('network.no-slaves')),
     twice && block('gateway', say('network.gateway-twice', { name: twice.name })),

@@ -2,7 +2,7 @@ import * as z from 'zod'
 import type { FormContext } from '../../form/field-types.ts'
 import { choice, number, secret, text, toggle } from '../../form/fields.ts'
 import { refinementError } from '../../form/form.ts'
-import { say } from '../../say.ts'
+import { say, type RunMessageKey } from '../../say.ts'
 import type { ActText } from '../../text.ts'
 import { contentField, directoryField, fingerprintField, nodesField, storageIdField, userField } from './fields.ts'
 import { splitServer, splitShare } from './pasted-location.ts'
@@ -147,7 +147,7 @@ export const AddStorageInput = z
     port: number({ label: 'storage-add.port', min: 1, max: 65_535, advanced: true, shown: forTypes('pbs') }).optional(),
   })
   .superRefine((input, context) => {
-    const fail = (field: string, says = say('storage-config.required')) =>
+    const fail = (field: string, says = say<RunMessageKey>('storage-config.required')) =>
       context.addIssue({ code: 'custom', ...refinementError(says, field) })
     for (const field of requiredByType[input.type]) if (input[field] === undefined) fail(field)
     // PVE ignores the password of an SMB share without a user.

@@ -1,0 +1,59 @@
+/** Ways out that several checks share. */
+import type { InputOf } from '@steward/contracts'
+import { either, field, form, page, plan, steps, type Blocked, type Offer } from './builders.ts'
+
+const ofGuest =
+  <const More extends object>(more: More) =>
+  ({ vmid }: Blocked) =>
+    vmid === null ? null : { vmid, ...more }
+const ofNode = ({ node }: Blocked) => (node === null ? null : { node })
+const orGuests = (offer: Offer): Offer => either(offer, page('guests'))
+const orNodes = (offer: Offer): Offer => either(offer, page('nodes'))
+
+const power = (action: InputOf<'guest-power'>['action'] & ('start' | 'stop' | 'shutdown' | 'resume')) =>
+  orGuests(plan(`way.${action}`, 'guest-power', ofGuest({ action })))
+
+export const start = power('start')
+export const stop = power('stop')
+export const resume = power('resume')
+export const shutDown = steps('shutdown', power('shutdown'))
+export const unlock = steps('unlock', orGuests(plan('way.unlock', 'guest-clear-lock', ofGuest({}))))
+export const unprotect = orGuests(plan('way.unprotect', 'guest-config', ofGuest({ protection: false })))
+export const removeRemains = orGuests(plan('way.remove-guest', 'guest-delete', ofGuest({ halfMade: true })))
+export const discardMemory = plan('way.discard-memory', 'guest-discard-hibernation', ofGuest({}))
+export const clearHaError = either(
+  plan('way.clear-ha-error', 'ha-clear-error', ofGuest({ wanted: 'stopped' })),
+  page('ha'),
+)
+export const setUpAgent = orGuests(plan('way.agent', 'guest-agent', ofGuest({})))
+export const backUp = either(form('way.backup', 'guest-backup', ofGuest({})), page('backups'))
+export const deleteNewerSnapshots = steps('delete-snapshots', page('guest-snapshots'))
+
+export const wake = orNodes(plan('way.wake', 'node-wake', ofNode))
+export const discardNetwork = orNodes(plan('way.discard-network', 'network-discard', ofNode))
+export const disarmHa = steps(
+  'disarm-ha',
+  plan('way.disarm-ha', 'ha-disarm', () => ({})),
+)
+export const armHa = plan('way.arm-ha', 'ha-arm', () => ({}))
+export const leaveHaRule = steps('leave-ha-rule', page('ha'))
+export const removeQdevice = plan('way.remove-qdevice', 'qdevice-remove', () => ({}))
+export const refreshPackages = plan('way.refresh-packages', 'packages-refresh', () => ({}))
+export const createCluster = form('way.create-cluster', 'cluster-create')
+
+export const otherStorage = field('storage', 'source')
+export const otherNode = field('target', 'targets')
+export const otherVmid = field('newid', 'first', 'vmid')
+export const unprotectBackup = plan('way.unprotect', 'backup-protect', ({ node, input: { volid } }) =>
+  node !== null && typeof volid === 'string' ? { node, volid, protected: false } : null,
+)
+export const resumeReplication = plan('way.resume', 'replication-edit', ({ params: { id } }) => ({
+  id: String(id),
+  enabled: true,
+}))
+
+/** The list in which an entry is released. Pools, HA groups and roles can be in use. */
+export const usersOfEntry: Offer = (blocked) => {
+  const { fields } = blocked
+  return page(fields.includes('poolid') ? 'pools' : fields.includes('group') ? 'ha' : 'users')(blocked)
+}

@@ -1,0 +1,163 @@
+import { uncheckedRequest } from '@steward/contracts'
+import { isHaDisarmed } from '@steward/verdicts'
+import * as z from 'zod'
+import { block, defineRunbook, listChecks, noImpact, warn, type ChildRun, type Runbook } from '../define-runbook.ts'
+import { needsManualZfsCheck } from '../effects/rollback.ts'
+import { leaveRuleRequest, readMoveBack, type MoveBack } from '../ha/move-back.ts'
+import type { Assumptions, GuestNow, PveReader } from '../pve-reader.ts'
+import { say } from '../say.ts'
+import { snapshotsNewerThan } from '../shared/guest/newest-snapshot.ts'
+import { displayName } from '../shared/guest/read-guest.ts'
+import { canPrepare, preparations, preparedIds, type PreparedId } from './preparations.ts'
+
+const Request = z.object({
+  first: z.enum(preparations).describe('What to do before the change'),
+  runbook: z.enum(preparedIds).describe('The runbook of the change'),
+  input: z.unknown().describe('The input of that runbook'),
+})
+type Input = z.infer<typeof Request>
+
+type Readings = {
+  guest: GuestNow | null
+  /** The snapshots that keep the rollback from working, newest first. */
+  newer: readonly string[]
+  needsZfsCheck: boolean
+  moveBack: MoveBack | null
+  isHaArmed: boolean
+  at: number
+}
+
+/** The fields of the main change that the preparations need. */
+const MainFields = z.object({
+  vmid: z.number().default(0),
+  node: z.string().default(''),
+  name: z.string().default(''),
+  target: z.string().default(''),
+  command: z.string().default(''),
+})
+
+async function read({ first, input }: Input, pve: PveReader): Promise<Readings> {
+  const { vmid, name, target } = MainFields.parse(input)
+  const guest = first === 'disarm-ha' ? null : await pve.guest.find(vmid)
+  const newer = guest && first === 'delete-snapshots' ? snapshotsNewerThan(name, await pve.guest.snapshots(guest)) : []
+  const moveBack = guest && first === 'leave-ha-rule' ? await readMoveBack(guest, target, pve) : null
+  return {
+    guest,
+    newer,
+    needsZfsCheck: guest !== null && newer.length > 0 && (await needsManualZfsCheck(guest, name, pve)),
+    moveBack: moveBack === 'unknown' ? null : moveBack,
+    isHaArmed: first === 'disarm-ha' && !isHaDisarmed(await pve.get('/cluster/ha/status/current')),
+    at: pve.now(),
+  }
+}
+
+/** By then the cluster has noticed that the vote is gone. */
+const armAfterSec = 120
+
+/** Without quorum HA cannot be armed, and it only returns with the node. */
+const armsLater = ({ first, input }: Input): boolean =>
+  first === 'disarm-ha' && MainFields.parse(input).command === 'shutdown'
+
+type Parts = { before: ChildRun[]; assumes: Assumptions; afterwards?: ChildRun | false }
+
+function partsOf(request: Input, { guest, newer, needsZfsCheck, moveBack, isHaArmed }: Readings): Parts {
+  const { vmid, name } = MainFields.parse(request.input)
+  switch (request.first) {
+    case 'shutdown':
+      return {
+        before: guest?.status === 'running' ? [{ runbook: 'guest-power', input: { vmid, action: 'shutdown' } }] : [],
+        assumes: { stopped: vmid },
+        // The guest also starts again if the change has failed.
+        afterwards: request.runbook !== 'guest-delete' && {
+          runbook: 'guest-power',
+          input: { vmid, action: 'start' },
+          after: ['0'],
+          alone: true,
+        },
+      }
+    case 'unlock':
+      return {
+        before: guest?.lock ? [{ runbook: 'guest-clear-lock', input: { vmid } }] : [],
+        assumes: { unlocked: vmid },
+      }
+    case 'delete-snapshots':
+      return {
+        before: newer.map((snapshot, at) => ({
+          runbook: 'guest-snapshot-delete',
+          input: { vmid, name: snapshot, ...(at === 0 && needsZfsCheck && { forRollbackTo: name }) },
+        })),
+        assumes: { deletedSnapshots: newer },
+      }
+    case 'disarm-ha':
+      return {
+        before: isHaArmed ? [{ runbook: 'ha-disarm', input: {} }] : [],
+        assumes: { isHaDisarmed: true },
+        afterwards: !armsLater(request) && { runbook: 'ha-arm', input: {}, after: ['main'] },
+      }
+    case 'leave-ha-rule': {
+      const leave = moveBack && leaveRuleRequest(moveBack)
+      return { before: leave ? [leave] : [], assumes: { hasLeftHaRule: true } }
+    }
+  }
+}
+
+/**
+ * A change together with what has to be done before it. Each part is a child run with all checks of its own runbook.
+ * The plan assumes that the earlier parts succeed, and each is planned again when its turn comes.
+ */
+export const definePreparedChange = (bookOf: (id: PreparedId) => Runbook): Runbook =>
+  defineRunbook<Input, Readings>({
+    id: 'prepared-change',
+    input: Request.superRefine(({ first, runbook, input }, context) => {
+      if (!canPrepare(first, runbook))
+        context.addIssue({ code: 'custom', path: ['first'], message: `${first} cannot come before ${runbook}` })
+      for (const { path, message } of bookOf(runbook).input.safeParse(input).error?.issues ?? [])
+        context.addIssue({ code: 'custom', path: ['input', ...path], message })
+    }).describe('A change after the steps that remove its obstacle, as a check offers it in `waysOut`'),
+    subject: ({ runbook, input }) => bookOf(runbook).subject(input),
+    // Its child runs take the locks, so that Force stop can still replace a shutdown that hangs.
+    locksNothing: true,
+    read,
+    resolveInput: (request) => ({ ...request, input: bookOf(request.runbook).input.parse(request.input) }),
+    title({ first, runbook, input }, { guest }) {
+      const { vmid, node, command } = MainFields.parse(input)
+      const name = first === 'disarm-ha' ? node : displayName(vmid, guest)
+      return say(`prepared.${first}`, { context: command || runbook, name })
+    },
+    checks: (request, readings) =>
+      listChecks(
+        partsOf(request, readings).before.length === 0 && {
+          ...block('needed', say('prepared.needless')),
+          instead: { runbook: request.runbook, input: request.input },
+        },
+        armsLater(request) && warn('arm', say('prepared.arms-later')),
+      ),
+    steps: () => [],
+    batch(request, readings) {
+      const { before, assumes, afterwards } = partsOf(request, readings)
+      const inOrder: ChildRun[] = [
+        ...before,
+        { ...uncheckedRequest({ runbook: request.runbook, input: request.input }), id: 'main', assumes },
+      ]
+      const runs = inOrder.map((run, at) => ({ id: String(at), ...run, ...(at > 0 && { after: [String(at - 1)] }) }))
+      return {
+        runs: afterwards ? [...runs, { id: 'afterwards', ...afterwards, assumes }] : runs,
+        atOnce: 1,
+        isSequence: true,
+        // The last poll may still lack the vote of the node that has just returned.
+        ...(request.first === 'disarm-ha' && { waitsForGuests: true }),
+      }
+    },
+    impact: ({ first }, { guest, newer, moveBack }) => ({
+      ...noImpact,
+      says:
+        first === 'delete-snapshots'
+          ? say('prepared.deletes', { names: newer.join(', ') })
+          : moveBack && say('prepared.leaves-rule', { name: guest?.name ?? '', rule: moveBack.rule }),
+    }),
+    permissions: [],
+    cleanUp: (request, { at }, state) =>
+      armsLater(request) && state === 'succeeded' ? { runbook: 'ha-arm', input: {}, at: at + armAfterSec } : null,
+    alternatives: ({ first }) =>
+      first === 'disarm-ha' ? [{ runbook: 'ha-arm', input: {}, title: say('ha.arm') }] : [],
+  })

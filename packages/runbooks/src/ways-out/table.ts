@@ -1,0 +1,29 @@
+import { anyField, field, page, type Offers } from './builders.ts'
+import { backUp, leaveHaRule, otherNode } from './offers.ts'
+import { access } from './tables/access.ts'
+import { backups } from './tables/backups.ts'
+import { cluster } from './tables/cluster.ts'
+import { guests } from './tables/guests.ts'
+import { newGuests } from './tables/new-guests.ts'
+import { storage } from './tables/storage.ts'
+
+const byMessage = { ...access, ...backups, ...cluster, ...guests, ...newGuests, ...storage }
+
+/** For checks whose message comes from a reading, so that the compiler does not know it. */
+const byGroup = {
+  input: [anyField],
+  'guest-device': [otherNode, field('path', 'bridge', 'device'), page('guest-hardware')],
+  'guest-updates': [page('guest-updates')],
+  'other-guests': [page('guests')],
+  'node-disks': [page('node-disks')],
+  'no-snapshot': [backUp, page('guest-hardware')],
+  'guest-backups': [page('guest-backups')],
+  firewall: [page('firewall')],
+  'ha-rule': [leaveHaRule],
+} satisfies Record<string, Offers>
+
+export const waysOut = { ...byMessage, ...byGroup }
+
+/** The messages that may block a plan. */
+export type BlockKey = keyof typeof byMessage
+export type BlockGroup = keyof typeof byGroup
