@@ -111,7 +111,7 @@ export function createRunService(deps: Deps): RunService {
       if (continues !== undefined) await find(actor, continues)
       const { freeze } = actor.cluster
       if (freeze) throw new AppError('frozen', `Changes to this cluster are stopped: ${freeze.reason}`)
-      const made = await planNow(actor, wanted)
+      const made = await planNow(actor, { ...wanted, isConfirmation: true })
       assertMayStart(made.plan, { hash, confirm })
       if (planned) {
         assertSchedulable(made, planned, unixSeconds(clock))

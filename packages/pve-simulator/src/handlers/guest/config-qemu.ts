@@ -65,12 +65,13 @@ function config(call: ApiCall): Row {
 
 export function pendingRows(guest: Guest): Row[] {
   const keys = new Set([...Object.keys(guest.config), ...Object.keys(guest.pending)])
-  return [...keys].map((key) => ({
+  const rows: Row[] = [...keys].map((key) => ({
     key,
     ...(guest.config[key] === undefined ? {} : { value: masked(key, guest.config[key]) }),
     ...(guest.pending[key] === undefined ? {} : { pending: masked(key, guest.pending[key]) }),
     ...(guest.pendingDelete.has(key) ? { delete: 1 } : {}),
   }))
+  return guest.parent === undefined ? rows : [...rows, { key: 'parent', value: guest.parent }]
 }
 
 function prepare(call: ApiCall): ConfigChange {

@@ -34,7 +34,7 @@ import { rootRunId } from '../batch/root-run.ts'
 import type { Credentials, RunOwner } from '../credentials.ts'
 import type { NewSecrets } from '../new-secrets.ts'
 import type { SharedGuests } from '../reader/guest/shared-guests.ts'
-import { reusingConfigs } from '../reader/guest/reused-configs.ts'
+import { createReadCache } from '../reader/read-cache.ts'
 import { createPveReader } from '../reader/pve-reader.ts'
 import { shellReads } from '../reader/shell-reads.ts'
 import type { OpenSecrets } from '../secrets.ts'
@@ -103,6 +103,7 @@ export function createPorts(deps: PortDeps, taken: Taken): EnginePorts {
     },
     proof,
     pve,
+    forgetReads: forget,
     async save(run) {
       forget()
       overtaken.throwIfAborted()
@@ -215,8 +216,10 @@ function readersOf(deps: PortDeps, cluster: Cluster, { taken, ways }: { taken: T
   const { clock, channel, outside, store } = deps
   /** The last reading of each guest. */
   const seen = new Map<number, GuestNow>()
+  const cache = createReadCache(clock)
   const reader = {
     ...own,
+    cache,
     clock,
     reach,
     outside,
@@ -235,14 +238,9 @@ function readersOf(deps: PortDeps, cluster: Cluster, { taken, ways }: { taken: T
   }
   const proof = createPveReader(reader)
   const { parent } = record
-  if (parent === null) return { seen, proof, pve: proof, forget: () => undefined }
-  const forChecks = reusingConfigs(createPveReader({ ...reader, shared: deps.sharedOf(parent, record) }), clock)
-  const forProof = reusingConfigs(proof, clock)
-  function forget() {
-    forChecks.forget()
-    forProof.forget()
-  }
-  return { seen, forget, proof: forProof.pve, pve: forChecks.pve }
+  // A guard reads its guest itself: the list that a batch shares can lag ten seconds behind a task.
+  const shared = parent === null ? null : { ...deps.sharedOf(parent, record), guest: null }
+  return { seen, proof, pve: shared ? createPveReader({ ...reader, shared }) : proof, forget: () => cache.clear() }
 }
 
 type Sending = { run: RunRecord; act: Act; taken: Taken; ways: Ways }

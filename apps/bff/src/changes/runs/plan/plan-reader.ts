@@ -9,12 +9,12 @@ import type { GuestUpdateSourcesOf } from '../../guest-updates/sources.ts'
 import { ownerAccessOf, type Actor } from '../../../users/access/actor.ts'
 import type { DependentsOf } from '../access-dependents.ts'
 import { createTargetConnector, userConnection, type DirectConnections } from '../execute/target-connections.ts'
-import type { SharedGuests } from '../reader/guest/shared-guests.ts'
 import { createPveReader } from '../reader/pve-reader.ts'
-import type { PveConnection } from '../reader/reader-context.ts'
+import type { PveConnection, ReaderDeps } from '../reader/reader-context.ts'
 import { shellReads } from '../reader/shell-reads.ts'
 import type { RunSecrets } from '../secrets.ts'
 import { storedSavePoints } from '../stored-save-points.ts'
+import { createReadCache } from '../reader/read-cache.ts'
 
 export type PlanReaderDeps = {
   clock: Clock
@@ -34,7 +34,7 @@ export async function createPlanReader(
   deps: PlanReaderDeps,
   actor: Actor,
   input: Json,
-  shared: SharedGuests | undefined,
+  { shared, referenceCache }: Pick<ReaderDeps, 'shared' | 'referenceCache'> = {},
 ) {
   const { versions, clock, store, secrets, directConnections, channel, outside, trustFor, guestUpdatesOf } = deps
   const { cluster, user } = actor
@@ -73,6 +73,8 @@ export async function createPlanReader(
     requestAddress: actor.address,
     ownerAccess: ownerAccessOf(actor),
     shared,
+    referenceCache,
+    cache: createReadCache(clock),
     savedWith,
     async leftovers() {
       const steps = (await store.list(cluster.record.id)).flatMap(({ record }) => record.steps)

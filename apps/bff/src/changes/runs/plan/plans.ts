@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto'
+import PQueue from 'p-queue'
 import type { RunCheck, RunLock, RunPlan } from '@steward/contracts'
 import {
   alwaysManual,
@@ -32,6 +33,8 @@ import { parseInput } from './parse-input.ts'
 import { createPlanReader, type PlanReaderDeps } from './plan-reader.ts'
 import { planUnread } from './unread.ts'
 import { withOptionalConfirm } from './start-conditions.ts'
+import { createShownReferences } from './shown-references.ts'
+import { asSequence } from '../batch/sequence.ts'
 
 /**
  * `override`: keys of the blocks that the user overrides. `keepsBusy`: a batch includes the guests that are locked or
@@ -42,6 +45,8 @@ export type PlanRequest = {
   input: unknown
   override?: readonly string[] | undefined
   keepsBusy?: boolean
+  /** The user has seen this plan, and now starts it. */
+  isConfirmation?: boolean
 }
 export type PreparedChild = Pick<PreparedPlan, 'plan' | 'input' | 'readings'>
 /** A plan with the data that is stored when it is started. */
@@ -69,8 +74,12 @@ type Deps = PlanReaderDeps & {
   testActorFor: RestoreTestToken['actorFor']
 }
 
+/** As many as a user may have calls in flight. */
+const childPlansAtOnce = 4
+
 export function createPlanner(deps: Deps): Planner {
   const { clock, store, secrets, channel, outside, testActorFor } = deps
+  const referenceCacheOf = createShownReferences(clock)
 
   async function waysFor(actor: Actor): Promise<ShellModeOf> {
     const run = { user: actor.user, actor }
@@ -101,8 +110,8 @@ export function createPlanner(deps: Deps): Planner {
 
   async function planOne(
     actor: Actor,
-    { runbook, input, override: overrides = [] }: PlanRequest,
-    { shared, hasSiblings = false }: { shared?: SharedGuests | undefined; hasSiblings?: boolean },
+    { runbook, input, override: overrides = [], isConfirmation = false }: PlanRequest,
+    { shared, ...options }: { shared?: SharedGuests | undefined; hasSiblings?: boolean; assumes?: ChildRun['assumes'] },
   ): Promise<Omit<PreparedPlan, 'since'>> {
     const { cluster, user } = actor
     const book = bookOf(runbook)
@@ -118,12 +127,13 @@ export function createPlanner(deps: Deps): Planner {
       const runAs = runner && { user: runner.user, actor: toRunActor(runner) }
       return { plan, readings: made.readings, locks: made.locks, input: parsed, elsewhere: {}, ...(runAs && { runAs }) }
     }
-    const { pve, reach, elsewhere } = await createPlanReader(deps, actor, parsed, shared)
+    const referenceCache = referenceCacheOf(JSON.stringify(owner), isConfirmation)
+    const { pve, reach, elsewhere } = await createPlanReader(deps, actor, parsed, { shared, referenceCache })
     const { kind, id } = book.subject(parsed)
     // A hidden guest looks missing to the user.
     const find = () => Promise.resolve(null)
     const seen = kind === 'guest' && isGuestHidden(actor, id) ? { ...pve, guest: { ...pve.guest, find } } : pve
-    const made = await makePlan(book, parsed, seen, { readWays: () => waysFor(actor), overrides, hasSiblings }).catch(
+    const made = await makePlan(book, parsed, seen, { readWays: () => waysFor(actor), overrides, ...options }).catch(
       (error: unknown) => planUnread(book, parsed, { error, pve: seen }),
     )
     const settled: Json = JSON.parse(JSON.stringify(made.settled))
@@ -149,7 +159,11 @@ export function createPlanner(deps: Deps): Planner {
         reason: { key: 'nested-run' },
       })
     if (child.forecast === undefined)
-      return planOne(actor, { ...child, override }, { shared, hasSiblings: siblings.length > 1 })
+      return planOne(
+        actor,
+        { ...child, override },
+        { shared, hasSiblings: siblings.length > 1, assumes: child.assumes },
+      )
     const input = await secrets.seal(
       { cluster: actor.cluster.record.id, user: actor.user },
       parseInput(book, child.input),
@@ -172,20 +186,19 @@ export function createPlanner(deps: Deps): Planner {
     const own = await planOne(actor, wanted, {})
     if (own.plan.blocked) return own
     const { input, readings, locks, elsewhere } = own
-    const { runs, atOnce } = book.batch(input, readings)
+    const { runs, atOnce, isSequence = false } = book.batch(input, readings)
     const all = createSharedGuests(() => actor.cluster.api(actor.auth), clock)
     // Small batches read each guest separately, because PVE's list can lag ten seconds behind a task.
-    const together = runs.length > smallBatchSize ? all : { ...all, guest: null, isHandful: true }
+    const together = runs.length > smallBatchSize && !isSequence ? all : { ...all, guest: null, isHandful: true }
     const names = runs.map(({ id }, at) => id ?? String(at))
-    const children = []
-    for (const child of runs)
-      children.push({
-        child,
-        ...(await planChild(actor, child, { siblings: names, shared: together, override: wanted.override })),
-      })
+    const queue = new PQueue({ concurrency: childPlansAtOnce })
+    const options = { siblings: names, shared: together, override: wanted.override }
+    const children = await queue
+      .addAll(runs.map((child) => async () => ({ child, ...(await planChild(actor, child, options)) })))
+      .finally(() => queue.clear())
     // A wizard orders its child runs itself.
     const outages = book.id === batchRunbookId ? outagesOf(children.filter(canStart)) : []
-    const reader = outages.length > 1 ? await createPlanReader(deps, actor, input, together) : null
+    const reader = outages.length > 1 ? await createPlanReader(deps, actor, input, { shared: together }) : null
     const joint = reader ? await checkOutages(outages, reader.pve, { atOnce, overrides: wanted.override }) : []
     const whole = {
       ...own.plan,
@@ -197,7 +210,10 @@ export function createPlanner(deps: Deps): Planner {
       children,
     )
     return {
-      plan: withOverrideKeys(plan, whole.blocked ? [whole] : children.map((child) => child.plan)),
+      plan: withOverrideKeys(
+        isSequence ? asSequence(plan, whole, children) : plan,
+        whole.blocked ? [whole] : children.map((child) => child.plan),
+      ),
       readings,
       children,
       elsewhere,

@@ -28,7 +28,9 @@ export function createPveReader({
   cluster,
   user,
   clock,
-  api,
+  api: uncachedApi,
+  cache,
+  referenceCache,
   clusterView,
   shared,
   ownerAccess,
@@ -49,6 +51,7 @@ export function createPveReader({
   saveScreenshot = () => Promise.reject(new ReadRefused('a plan takes no screenshot')),
   guestUpdates = noGuestUpdates,
 }: ReaderDeps): PveReader {
+  const api = () => cache?.wrap(uncachedApi()) ?? uncachedApi()
   function rethrow(error: unknown): never {
     const trouble = toEngineError(error)
     // The message of an abort is read-only.
@@ -58,6 +61,7 @@ export function createPveReader({
   const clusterState = () => clusterView().poller.clusterState()
   const context: ReaderContext = {
     api,
+    uncachedApi,
     fetchData: async (name, args, options) => (await api().call(name, args, options).catch(rethrow)).data,
     clock,
     cluster,
@@ -70,7 +74,14 @@ export function createPveReader({
   }
   const backups = backupReads({ api, clusterView, owner: cluster, user })
   const starts = startReads(context)
-  const vmids = vmidReads({ api, clusterView, promised, may: context.may, isInBatch: shared !== undefined })
+  const vmids = vmidReads({
+    api,
+    clusterView,
+    promised,
+    referenceCache,
+    may: context.may,
+    isInBatch: shared !== undefined,
+  })
 
   const clusterReads = clusterReader(context, { entry, vmids, leftovers, savedWith, changesOf })
 

@@ -17,6 +17,7 @@ import type { GuestUpdateSources } from '../../guest-updates/reader-sources.ts'
 import { toEngineError } from '../execute/errors.ts'
 import type { SharedGuests } from './guest/shared-guests.ts'
 import type { ShellReads } from './shell-reads.ts'
+import type { ReadCache, ReferenceCache } from './read-cache.ts'
 
 /** The subset of a cluster view that a run reads. */
 export type ReaderView = StuckView & {
@@ -42,6 +43,8 @@ export type ReaderDeps = {
   onGuest?: (guest: GuestNow) => void
   /** The readings that the child runs of a batch share. */
   shared?: SharedGuests | undefined
+  cache?: ReadCache
+  referenceCache?: ReferenceCache | undefined
   /** Removes the run's secrets from PVE's messages. */
   hide?: (text: string) => string
   /** Read-only commands over SSH; left out where there is no SSH access. */
@@ -67,6 +70,8 @@ export type ReaderDeps = {
 
 /** The context that all sections of a run's PVE reader share. */
 export type ReaderContext = Pick<ReaderDeps, 'api' | 'clusterView' | 'clock' | 'cluster' | 'user' | 'shared'> & {
+  /** For a diagnosis that compares readings from different moments. */
+  uncachedApi: ReaderDeps['api']
   /** One call's data, with its errors translated. */
   fetchData: <Name extends CallName>(
     name: Name,

@@ -4,35 +4,29 @@ import { linesAtNextStart, type ConfigNow, type GuestNow } from '@steward/runboo
 
 type Place = Pick<GuestNow, 'kind' | 'node' | 'vmid'>
 
-/** A guest's configuration with its pending changes. */
-export const readConfig = async (api: PveApi, guest: Place): Promise<ConfigNow> => (await readWhole(api, guest)).config
-
-/** The configuration of the next start. A container's `lxc.mount.entry` has one entry per line. */
-export async function readNextStartConfig(api: PveApi, guest: Place): Promise<ConfigValues> {
-  const { config, raw } = await readWhole(api, guest)
-  const entries = valuesOf(raw, 'lxc.mount.entry')
-  return { ...linesAtNextStart(config), ...(entries.length > 0 && { 'lxc.mount.entry': entries.join('\n') }) }
-}
-
-export const readLxcValues = async (api: PveApi, guest: Place, key: string): Promise<string[]> =>
-  valuesOf((await readWhole(api, guest)).raw, key)
-
-const valuesOf = (raw: readonly string[][], wanted: string): string[] =>
-  raw.flatMap(([key, value = '']) => (key === wanted ? [value] : []))
-
-async function readWhole(api: PveApi, guest: Place): Promise<{ config: ConfigNow; raw: readonly string[][] }> {
-  const at = { node: guest.node, vmid: guest.vmid }
-  const [current, changes] = await Promise.all([
-    api.call(guest.kind === 'qemu' ? 'qemuConfig' : 'lxcConfig', { ...at, current: true }),
-    api.call(guest.kind === 'qemu' ? 'qemuPending' : 'lxcPending', at),
-  ])
-  const values = stringifyConfigValues(current.data)
+/** A guest's configuration with its pending changes. One call has both, and the digest. */
+export async function readConfig(api: PveApi, { kind, node, vmid }: Place): Promise<ConfigNow> {
+  const { data } = await api.call(kind === 'qemu' ? 'qemuPending' : 'lxcPending', { node, vmid })
+  const values = Object.fromEntries(data.flatMap(({ key, value }) => (value === undefined ? [] : [[key, value]])))
   const pending = Object.fromEntries(
-    changes.data.flatMap((row): [string, string | null][] =>
+    data.flatMap((row): [string, string | null][] =>
       row.pending !== undefined ? [[row.key, row.pending]] : row.delete === undefined ? [] : [[row.key, null]],
     ),
   )
-  return { config: { digest: values['digest'] ?? '', values, pending }, raw: current.data.lxc ?? [] }
+  return { digest: values['digest'] ?? '', values, pending }
+}
+
+/** The configuration of the next start. A container's `lxc.mount.entry` has one entry per line. */
+export async function readNextStartConfig(api: PveApi, guest: Place): Promise<ConfigValues> {
+  const [config, entries] = await Promise.all([readConfig(api, guest), readLxcValues(api, guest, 'lxc.mount.entry')])
+  return { ...linesAtNextStart(config), ...(entries.length > 0 && { 'lxc.mount.entry': entries.join('\n') }) }
+}
+
+/** The raw `lxc.*` lines are missing from the pending configuration (pve-guest-common: src/PVE/GuestHelpers.pm). */
+export async function readLxcValues(api: PveApi, { kind, node, vmid }: Place, wanted: string): Promise<string[]> {
+  if (kind !== 'lxc') return []
+  const { data } = await api.call('lxcConfig', { node, vmid, current: true })
+  return (data.lxc ?? []).flatMap(([key, value = '']) => (key === wanted ? [value] : []))
 }
 
 export const stringifyConfigValues = (config: object): Record<string, string> =>

@@ -1,15 +1,14 @@
 import { PveError, type PveApi } from '@steward/pve-client'
 import type { GuestNow, GuestLocation } from '@steward/runbooks'
 import { interpretGuestStatus } from '../../../../pve/readers/guest-status.ts'
-import type { Clock } from '../../../../runtime/clock.ts'
 import type { ReaderContext } from '../reader-context.ts'
 
 type GuestAt = (place: GuestLocation) => Promise<GuestNow>
 
 export const guestStatusReader =
-  ({ api, clock }: ReaderContext, onGuest: (guest: GuestNow) => void): GuestAt =>
+  ({ api }: ReaderContext, onGuest: (guest: GuestNow) => void): GuestAt =>
   async ({ kind, node, vmid }) => {
-    const guest = await (kind === 'qemu' ? readVm(api(), { node, vmid }, clock) : readContainer(api(), { node, vmid }))
+    const guest = await (kind === 'qemu' ? readVm(api(), { node, vmid }) : readContainer(api(), { node, vmid }))
     onGuest(guest)
     return guest
   }
@@ -40,19 +39,14 @@ export function nullIfNotOnNode(error: unknown): null {
   throw error
 }
 
-async function readVm(
-  api: PveApi,
-  at: { node: string; vmid: number },
-  clock: Pick<Clock, 'monotonic'>,
-): Promise<GuestNow> {
-  const askedMs = clock.monotonic()
-  const { data } = await api.call('qemuStatus', at)
+async function readVm(api: PveApi, at: { node: string; vmid: number }): Promise<GuestNow> {
+  const { data, ms } = await api.call('qemuStatus', at)
   return {
     ...at,
     ...shared(data, at.vmid),
     kind: 'qemu',
     qmp: data.qmpstatus ?? null,
-    qemuAnswers: interpretGuestStatus(data, clock.monotonic() - askedMs).qemuAnswers,
+    qemuAnswers: interpretGuestStatus(data, ms).qemuAnswers,
   }
 }
 

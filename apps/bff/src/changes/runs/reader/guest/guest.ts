@@ -59,7 +59,7 @@ export function guestReader(context: ReaderContext, { onGuest, backups, shell, s
       const permissions = cluster.userAccess.get(user)?.permissions ?? {}
       const stuck = await readStuckDiagnosis({
         clusterView: isTestVmid(vmid) ? await viewWithCopy(context, vmid) : clusterView(),
-        api: api(),
+        api: context.uncachedApi(),
         permissions,
         vmid: String(vmid),
         clock,

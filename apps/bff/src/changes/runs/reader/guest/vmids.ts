@@ -1,10 +1,12 @@
 import { PveError } from '@steward/pve-client'
 import { ReadRefused, type ClusterReader, type GuestReader } from '@steward/runbooks'
 import { readVmidReferences, type ReferenceSources } from './vmid-references.ts'
+import { uncached, type ReferenceCache } from '../read-cache.ts'
 
 export type VmidReads = Pick<ClusterReader, 'freeVmids' | 'vmidRange' | 'vmidReferences'> & Pick<GuestReader, 'ownerOf'>
 type Deps = ReferenceSources & {
   isInBatch?: boolean
+  referenceCache?: ReferenceCache | undefined
   /** VMIDs that active runs will use. */
   promised: () => Promise<ReadonlySet<string>>
 }
@@ -14,7 +16,8 @@ const usual = { lower: 100, upper: 1_000_000 }
 
 /** Finds VMIDs for new guests. */
 export function vmidReads(deps: Deps): VmidReads {
-  const { api, clusterView, promised } = deps
+  const { api, clusterView, promised, referenceCache = (_, read) => read() } = deps
+  const readReferences = (vmids?: readonly number[]) => referenceCache(vmids, () => readVmidReferences(deps, vmids))
   const clusterState = () => clusterView().poller.clusterState()
 
   /** PVE lists a guest that the user may see at once, and its name some seconds later. */
@@ -34,17 +37,17 @@ export function vmidReads(deps: Deps): VmidReads {
    * longer locks the VMID.
    */
   async function guestsNow(): Promise<Set<string>> {
-    const { data } = await api().call('clusterResources', { type: 'vm' })
+    const { data } = await api().call('clusterResources', { type: 'vm' }, uncached)
     return new Set(data.flatMap(({ vmid }) => (vmid === undefined ? [] : [String(vmid)])))
   }
 
   return {
     vmidRange,
     vmidReferences: async (vmids, options) =>
-      options?.unlessInBatch && deps.isInBatch ? { found: [], isComplete: true } : readVmidReferences(deps, vmids),
+      options?.unlessInBatch && deps.isInBatch ? { found: [], isComplete: true } : readReferences(vmids),
     async freeVmids(count, first, options) {
       // This takes longest, so it comes before the readings that another run can outdate.
-      const referenced = new Set((await readVmidReferences(deps)).found.map(({ vmid }) => vmid))
+      const referenced = new Set((await readReferences()).found.map(({ vmid }) => vmid))
       // The order matters: a run that ends in between has created its guests.
       const taken = await promised()
       const made = await guestsNow()

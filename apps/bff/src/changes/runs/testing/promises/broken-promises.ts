@@ -44,6 +44,7 @@ export function brokenPromises(
   const broken = [
     ...writes.flatMap((act, at) => notStored(act, writes.slice(at + 1), after)),
     ...disturbed(plan, before, after),
+    ...(record.state === 'succeeded' ? misstated(plan, before, after) : []),
     ...lost(plan, before, after),
     ...conflicts.filter((conflict) => !shared.includes(conflict)),
   ]
@@ -106,6 +107,18 @@ function disturbed({ impact }: Announced, before: SimulatorState, after: Simulat
     if (now?.state !== 'running') return [`${vmid} is ${now?.state ?? 'gone'}, although no downtime was announced`]
     // After a live migration the guest has another process.
     return now.pid === pid || now.node !== node ? [] : [`${vmid} was restarted, although no downtime was announced`]
+  })
+}
+
+/** Guests that did not end as the plan's impact says, or were interrupted although it only names others. */
+function misstated({ impact: { affected = [] } }: Announced, before: SimulatorState, after: SimulatorState): string[] {
+  const expected = { off: 'stopped', restarted: 'running', paused: 'paused', removed: 'gone' }
+  const isComplete = affected.some(({ how }) => how in expected) && affected.every(({ how }) => how !== 'node-down')
+  return before.guests.flatMap(({ vmid, state }) => {
+    const now = after.guests.find((guest) => guest.vmid === vmid)?.state ?? 'gone'
+    const [, said = isComplete && state === 'running' ? state : now] =
+      Object.entries(expected).find(([how]) => affected.some((item) => item.vmid === vmid && item.how === how)) ?? []
+    return now === said ? [] : [`${vmid} is ${now}, although the impact says ${said}`]
   })
 }
 

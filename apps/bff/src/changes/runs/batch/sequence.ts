@@ -1,0 +1,21 @@
+import type { RunPlan } from '@steward/contracts'
+import type { ChildPlan } from './plan-batch.ts'
+
+/** Shows a batch as one change: a child run's block is its own, and the user types the same name as for that run. */
+export function asSequence(batch: RunPlan, own: RunPlan, children: readonly ChildPlan[]): RunPlan {
+  const plans = children.map(({ plan }) => plan)
+  // A check that has passed on an assumption would describe a state that does not exist yet.
+  const checks = children.flatMap(({ child, plan }) =>
+    plan.checks.filter(({ level }) => !child.assumes || level !== 'ok'),
+  )
+  const declares = plans.find((plan) => plan.declares)?.declares ?? null
+  const confirms = new Set(plans.flatMap(({ confirm }) => confirm ?? []))
+  const restarts = batch.impact.affected?.some(({ how }) => how === 'restarted')
+  return {
+    ...batch,
+    checks: [...new Map([...own.checks, ...checks].map((check) => [JSON.stringify(check.says), check])).values()],
+    confirm: confirms.size > 0 ? [...confirms].join(' ') : null,
+    declares,
+    impact: restarts ? { ...batch.impact, downtime: 'restart' } : batch.impact,
+  }
+}
