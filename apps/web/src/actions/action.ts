@@ -1,13 +1,14 @@
 import type { FindingRow, NodeRow, StorageRow, RunbookId } from '@steward/contracts'
 import type { LinkOptions } from '@tanstack/react-router'
 import type { T } from '../messages/index.ts'
-import type { RunRequest } from '../runs/index.ts'
+import type { FormRequest, RunRequest } from '../runs/index.ts'
 import type { IconName } from '../ui/index.ts'
 
 /** `start` runs at once if its plan is harmless, `confirm` always shows the plan, and `choices` is a submenu. */
 export type ActionTarget =
   | { start: RunRequest }
   | { confirm: RunRequest }
+  | { dialog: FormRequest }
   | { link: LinkOptions }
   | { url: string }
   | { choices: readonly { label: string; target: ActionTarget }[] }

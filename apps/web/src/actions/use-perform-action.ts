@@ -1,7 +1,7 @@
 import { useRouter } from '@tanstack/react-router'
 import { useState } from 'react'
 import { useClusterId } from '../cluster/index.ts'
-import { confirmRun, startOrConfirm } from '../runs/index.ts'
+import { confirmRun, openFormDialog, startOrConfirm } from '../runs/index.ts'
 import type { ActionTarget } from './action.ts'
 
 export type ActionPerformer = (action: { label: string; target: ActionTarget }) => void
@@ -20,6 +20,7 @@ export function usePerformAction(): { perform: ActionPerformer; busy: string | n
     if ('link' in target) void router.navigate(target.link)
     else if ('url' in target) window.open(target.url, '_blank', 'noreferrer')
     else if ('confirm' in target) confirmRun(cluster, target.confirm, label)
+    else if ('dialog' in target) openFormDialog(cluster, target.dialog, label)
     else if ('start' in target && busy === null) void start(label, target)
   }
   return { perform, busy }

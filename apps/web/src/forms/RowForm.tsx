@@ -27,6 +27,8 @@ import { computeFieldSuggestions } from './use-run-form.ts'
 
 export type RowFormState = {
   fields: ReactNode
+  /** With `main`: all other fields. */
+  rareFields: ReactNode
   /** The validated input; null while a field is invalid. */
   input: Readonly<Record<string, unknown>> | null
   /** The user has changed a field. */
@@ -39,6 +41,8 @@ type Props = {
   runbook: RunbookId
   /** The fields to show; by default all, with the advanced ones collapsed. */
   names: readonly string[] | undefined
+  /** The fields to show at first. One that needs a value joins them, and stays. */
+  main?: readonly string[]
   config: FormContext['config']
   /** Fixed values that have no field. */
   given: FormValues
@@ -55,7 +59,7 @@ export function RowForm(props: Props) {
   return <Filled {...props} form={form} />
 }
 
-function Filled({ form, names, given, children, ...start }: Props & { form: RunForm }) {
+function Filled({ form, names, main, given, children, ...start }: Props & { form: RunForm }) {
   const t = useT()
   // Freeze the initial configuration. Only fields that differ from it are sent, and comparing with a newer one would
   // revert other users' changes.
@@ -94,6 +98,11 @@ function Filled({ form, names, given, children, ...start }: Props & { form: RunF
     })
     return () => subscription.unsubscribe()
   }, [watch, written, suggest, getValues, setValues])
+  // Choices from earlier runs arrive later than the form.
+  useEffect(() => {
+    const next = suggest(getValues())
+    if (Object.keys(next).length > 0) setValues(next)
+  }, [suggest, getValues, setValues])
   const fill = useCallback((name: string, value: string) => setValue(name, value), [setValue])
 
   const about = buildFormContext(form, watch(), known)
@@ -109,14 +118,18 @@ function Filled({ form, names, given, children, ...start }: Props & { form: RunF
   })
   const { input, problems } = parseForm(form, { ...about, typed: { ...about.typed, ...Object.fromEntries(merged) } })
   const shown = fieldsOf(form).filter((field) => isShown(field, about) && !field.given && !(field.name in given))
-  const advanced = shown.filter((field) => !names && field.advanced === true)
+  // A field that is being typed in would lose the focus if it moved.
+  const needed = [...(main ?? []), ...Object.keys(problems)].filter((name) => !written.has(name))
+  const [unfolded, setUnfolded] = useState(needed)
+  if (main && needed.some((name) => !unfolded.includes(name))) setUnfolded([...unfolded, ...needed])
+  const advanced = shown.filter((field) => (main ? !unfolded.includes(field.name) : !names && field.advanced === true))
   const toField = (field: (typeof shown)[number]) => (
     <FormField key={field.name} field={field} control={control} about={about} onFill={fill} />
   )
   const fields = (
     <>
       {shown.filter((field) => !advanced.includes(field)).map(toField)}
-      {advanced.length > 0 && <Disclosure summary={t('run:askAll')}>{advanced.map(toField)}</Disclosure>}
+      {!main && advanced.length > 0 && <Disclosure summary={t('run:askAll')}>{advanced.map(toField)}</Disclosure>}
     </>
   )
   const changes = shown.flatMap((field) => {
@@ -127,7 +140,13 @@ function Filled({ form, names, given, children, ...start }: Props & { form: RunF
     const isEdited = typed !== inWords(defaultValues[field.name])
     return { label: translateRunMessage(t, { key: field.label }), before, after: isEdited ? typed : before }
   })
-  return children({ changes, fields, input: Object.keys(problems).length > 0 ? null : input, isTouched })
+  return children({
+    changes,
+    fields,
+    rareFields: advanced.map(toField),
+    input: Object.keys(problems).length > 0 ? null : input,
+    isTouched,
+  })
 }
 
 function valueInWords(

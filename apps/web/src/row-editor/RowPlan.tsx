@@ -1,5 +1,4 @@
 import { type RunPlan, uncheckedRequest } from '@steward/contracts'
-import { Link } from '@tanstack/react-router'
 import { type ReactNode, useEffect } from 'react'
 import { ErrorNotice, FormError, useClusterId } from '../cluster/index.ts'
 import { useT } from '../messages/index.ts'
@@ -7,6 +6,7 @@ import { paths } from '../routes/index.ts'
 import {
   followRun,
   needsFullPlan,
+  PlanDetails,
   PlanSummary,
   StartBar,
   toPlanSearch,
@@ -25,6 +25,10 @@ type PlanProps = {
   /** For a caller that shows the values before and after. */
   onPlan?: (plan: RunPlan | null) => void
   startAt?: { from: number; until: number } | undefined
+  /** The dialog has its own Details, and offers to schedule the change. */
+  isInDialog?: boolean
+  /** By default the progress bar follows the run. */
+  onStarted?: ((id: number) => void) | undefined
   cancel: ReactNode
   onClose: () => void
 }
@@ -37,11 +41,22 @@ function withUndo(plan: RunPlan): RunPlan {
 }
 
 /** The plan beside the fields of an open row, with its start button. */
-export function RowPlan({ runRequest, cancel, onClose, isPreview, renderDetails, onPlan, ...start }: PlanProps) {
+export function RowPlan({
+  runRequest,
+  cancel,
+  onClose,
+  isPreview,
+  renderDetails,
+  onPlan,
+  onStarted,
+  isInDialog = false,
+  ...start
+}: PlanProps) {
   const t = useT()
   const cluster = useClusterId()
   const view = usePlan(runRequest, (id) => {
-    followRun(cluster, id)
+    if (onStarted) onStarted(id)
+    else followRun(cluster, id)
     onClose()
   })
   const { plan, error } = view
@@ -67,9 +82,11 @@ export function RowPlan({ runRequest, cancel, onClose, isPreview, renderDetails,
         <Notice tone="warn">{t('run:planChanged')}</Notice>
       )}
       <PlanSummary
-        plan={isPreview ? { ...plan, steps: [] } : withUndo(plan)}
+        plan={isPreview ? { ...plan, steps: [] } : plan}
+        onEdit={null}
+        onLeave={onClose}
         showsValues={view.isOther && !onPlan}
-        showsComparison={!onPlan}
+        showsComparison={!onPlan || isInDialog}
       />
       {renderDetails?.(plan)}
       {isPreview ? (
@@ -80,13 +97,11 @@ export function RowPlan({ runRequest, cancel, onClose, isPreview, renderDetails,
           {cancel}
         </p>
       ) : (
-        <StartBar plan={plan} view={view} {...start}>
+        <StartBar plan={plan} view={view} hasDetails mayWait={isInDialog && !onStarted} {...start}>
           {cancel}
-          <Link {...fullPlan} className="link-action tap ms-auto">
-            {t('run:fullPlan')}
-          </Link>
         </StartBar>
       )}
+      {!isInDialog && !isPreview && <PlanDetails plan={withUndo(plan)} onOverride={view.override} />}
     </>
   )
 }

@@ -21,6 +21,7 @@ export function RunHost() {
         <WithRunStrings>
           <ClusterContext value={asked.cluster}>
             <LazyPlanDialog
+              key={JSON.stringify(asked.request)}
               runRequest={asked.request}
               title={asked.title}
               onClose={closeConfirmation}

@@ -1,5 +1,12 @@
 export { PlanSummary } from './plan/PlanSummary.tsx'
-export { confirmRun, followRun } from './run-host-state.ts'
+export {
+  confirmRun,
+  followRun,
+  closeConfirmation,
+  openFormDialog,
+  useRunHostState,
+  type FormRequest,
+} from './run-host-state.ts'
 export { RunHost } from './RunHost.tsx'
 export { LazyPlanDialog } from './plan/LazyPlanDialog.tsx'
 export { Checks } from './plan/Checks.tsx'
@@ -56,3 +63,5 @@ export { startOrConfirm } from './start-or-confirm.ts'
 export { needsTestToken, TestTokenSetUp } from './tokens/TestTokenSetUp.tsx'
 export { TokenDetails } from './tokens/TokenDetails.tsx'
 export { BeforeAndAfter, PlanComparison } from './plan/BeforeAndAfter.tsx'
+export { PlanDetails } from './plan/PlanDetails.tsx'
+export { WaysOut } from './plan/WaysOut.tsx'

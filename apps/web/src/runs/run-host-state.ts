@@ -1,13 +1,27 @@
+import type { GuestRow, RunbookId } from '@steward/contracts'
 import { useSyncExternalStore } from 'react'
 import type { RunRequest } from './run-request.ts'
 
 export type PendingConfirmation = { cluster: string; request: RunRequest; title: string }
 export type FollowedRun = { cluster: string; id: number }
-type State = { asked: PendingConfirmation | null; followed: readonly FollowedRun[] }
+/** The form of a change of one guest. `main` are the fields that are not folded. */
+export type FormRequest = {
+  runbook: RunbookId
+  guest: GuestRow
+  main: readonly string[]
+  given?: Readonly<Record<string, string>>
+  /** The result is something to pass on or to sign in to, which only its page shows. */
+  opensResult?: true
+}
+type State = {
+  form: { cluster: string; request: FormRequest; label: string } | null
+  asked: PendingConfirmation | null
+  followed: readonly FollowedRun[]
+}
 
 const maxFollowed = 3
 
-let state: State = { asked: null, followed: [] }
+let state: State = { form: null, asked: null, followed: [] }
 const listeners = new Set<() => void>()
 
 function change(next: Partial<State>): void {
@@ -27,7 +41,11 @@ export const useRunHostState = (): State => useSyncExternalStore(subscribe, () =
 export const confirmRun = (cluster: string, request: RunRequest, title: string): void =>
   change({ asked: { cluster, request, title } })
 
-export const closeConfirmation = (): void => change({ asked: null })
+/** `label` is the text of the button that starts the change. */
+export const openFormDialog = (cluster: string, request: FormRequest, label: string): void =>
+  change({ form: { cluster, request, label } })
+
+export const closeConfirmation = (): void => change({ asked: null, form: null })
 
 /** Shows a run in the progress bar, which stays when the page changes. */
 export const followRun = (cluster: string, id: number): void =>

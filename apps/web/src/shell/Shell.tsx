@@ -20,6 +20,7 @@ import { DemoControls, DemoLine } from './DemoControls.tsx'
 import { pagePaddingClass } from './PageErrorBoundary.tsx'
 import { PullToRefresh } from './PullToRefresh.tsx'
 import { Sidebar } from './Sidebar.tsx'
+import { FormDialogHost } from './FormDialogHost.tsx'
 
 const loadSignInDialog = withPageStrings(async () => ({
   default: (await import('../pages/sign-in/index.ts')).SignInDialog,
@@ -133,6 +134,7 @@ export function Shell() {
         </div>
         <BottomNavigation cluster={cluster} onSearch={() => setFinding(true)} demo={hasRail ? null : (demo ?? null)} />
         <RunHost />
+        <FormDialogHost />
         {finding && cluster !== null && (
           <Suspense fallback={null}>
             <Palette onClose={() => setFinding(false)} />

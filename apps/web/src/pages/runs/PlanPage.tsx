@@ -6,13 +6,13 @@ import { useT } from '../../messages/index.ts'
 import { paths, useUrlSearch } from '../../routes/index.ts'
 import {
   endsWithSignInDetails,
-  includedGuestsOf,
-  Checks,
-  PlanComparison,
-  PlanImpact,
-  PlanNotes,
+  PlanDetails,
+  PlanSummary,
+  WaysOut,
   type PlanView,
   translateRunMessage,
+  joinSentences,
+  needsTestToken,
   StartBar,
   toRunRequest,
   usePlan,
@@ -26,7 +26,6 @@ import {
   Notice,
   PageHead,
   WithRunStrings,
-  Section,
   SelectField,
   FoldedSection,
 } from '../../ui/index.ts'
@@ -118,54 +117,81 @@ function Shown({ view, plan, runRequest, onBack, summary }: Props) {
       {t('run:planAgain')}
     </Button>
   )
-  const steps = plan.steps.length > 0 && <PlannedSteps plan={plan} />
+  const place = { plan, isPage: true, onEdit: onBack }
+  const reason = headlineCheckOf(plan)
+  const [headline = title, ...explanation] = reason
+    ? translateRunMessage(t, reason.says).split(/\. (?=\p{Lu})|。(?!$)/u)
+    : []
+  const unchanged = translateRunMessage(t, { key: 'plan.unchanged', params: { title } })
   // New values are read before the button that writes them. Longer plans would push it off the screen.
   const showsValues =
-    !plan.comparison &&
+    !isComparison(plan.runbook) &&
     plan.steps.length <= 2 &&
     plan.impact.data === 'none' &&
     plan.steps.some(({ change }) => change.length > 0)
   return (
     <>
       <RunCrumbs subject={plan.subject} />
-      <PageHead title={title} size="headline" lead={t(leadOf(plan))}>
-        <HeadlineClauses text={title} />
+      <PageHead
+        title={title}
+        size="headline"
+        lead={reason ? joinSentences([...explanation, unchanged]) : t(leadOf(plan))}
+      >
+        <HeadlineClauses text={headline} />
       </PageHead>
       {summary}
       {view.isOther && <Notice tone="warn">{t('run:planChanged')}</Notice>}
-      <Section label={t('run:checks')} action={again} heavy>
-        <Checks checks={plan.checks} {...includedGuestsOf(plan)} />
-      </Section>
-      {plan.comparison && (
-        <Section label={t('resources:comparison')}>
-          <PlanComparison plan={plan} />
-        </Section>
-      )}
-      {showsValues && steps}
-      <Section label={t('run:impact')}>
-        <div className="grid content-start gap-4">
-          <PlanImpact impact={plan.impact} />
-          <PlanNotes plan={plan} />
-          {plan.impact.data === 'lost' && plan.subject.kind === 'guest' && (
-            <BackupFirst vmid={plan.subject.id} restores={plan.runbook === 'guest-restore'} />
-          )}
-          {plan.saves && <SavePointOffer vmids={plan.saves} title={title} onSaved={view.again} />}
-          {plan.runbook === 'many' && <PerNode />}
-          {big.has(plan.runbook) && <TryOnCopy />}
-          {plan.runbook === 'guest-rollback' && <StartAfter runRequest={runRequest} />}
-          <StartBar plan={plan} view={view} mayWait={plan.runbook !== 'save-point' && !endsWithSignInDetails(plan)}>
-            {onBack && <Button onClick={onBack}>{t('run:editValues')}</Button>}
-          </StartBar>
-        </div>
-      </Section>
-      {!showsValues && steps}
-      {plan.steps.length > 0 && (
-        <FoldedSection label={t('run:exportTitle')} small={t('run:exportSmall')}>
-          <ExportSection runRequest={runRequest} />
-        </FoldedSection>
-      )}
+      <div className="grid grid-cols-1 content-start gap-4 border-t border-ink py-5">
+        {reason?.waysOut && <WaysOut ways={reason.waysOut} place={place} />}
+        <PlanSummary
+          {...place}
+          plan={{ ...plan, checks: plan.checks.filter((check) => check !== reason) }}
+          showsValues={showsValues}
+        />
+        {plan.impact.data === 'lost' && plan.subject.kind === 'guest' && (
+          <BackupFirst vmid={plan.subject.id} restores={plan.runbook === 'guest-restore'} />
+        )}
+        {plan.saves && <SavePointOffer vmids={plan.saves} title={title} onSaved={view.again} />}
+        {plan.runbook === 'many' && <PerNode />}
+        {big.has(plan.runbook) && <TryOnCopy />}
+        {plan.runbook === 'guest-rollback' && <StartAfter runRequest={runRequest} />}
+        <StartBar
+          plan={plan}
+          view={view}
+          hasDetails
+          mayWait={plan.runbook !== 'save-point' && !endsWithSignInDetails(plan)}
+        >
+          {onBack && <Button onClick={onBack}>{t('run:editValues')}</Button>}
+          {again}
+        </StartBar>
+      </div>
+      <PlanDetails
+        plan={plan}
+        open={isComparison(plan.runbook) || plan.steps.some(({ wayBack }) => wayBack)}
+        onOverride={view.override}
+        steps={
+          plan.steps.length > 0 && (
+            <div>
+              <PlannedSteps plan={plan} open />
+              <FoldedSection label={t('run:exportTitle')} small={t('run:exportSmall')}>
+                <ExportSection runRequest={runRequest} />
+              </FoldedSection>
+            </div>
+          )
+        }
+      />
     </>
   )
+}
+
+/** Users open these plans to see the differences, which are in the steps. */
+const isComparison = (runbook: string): boolean => /-(wanted|put-back)$/.test(runbook)
+
+/** The only reason against a plan, if it is a plain sentence. */
+function headlineCheckOf({ checks }: RunPlan) {
+  const [first, ...others] = checks.filter(({ level }) => level === 'block')
+  const isPlain = first?.waysOut && !first.command && !first.id.includes('/') && !first.says.params?.['rule']
+  return isPlain && others.length === 0 && !needsTestToken([first]) ? first : null
 }
 
 /** Runs that affect whole nodes, the cluster or many guests at once. */

@@ -5,13 +5,15 @@ import { planKind, StepItem, StepList } from '../../runs/index.ts'
 import { Button } from '../../ui/index.ts'
 
 const maxShown = 20
-const openUpTo = 3
-
-/** Users open these plans to see the differences, which are in the steps. */
-const isComparison = (runbook: string): boolean => /-(wanted|put-back)$/.test(runbook)
 
 /** The steps of a plan. Those that depend on earlier results are listed apart, under their own numbers. */
-export function PlannedSteps({ plan: { steps, runbook } }: { plan: RunPlan }) {
+export function PlannedSteps({
+  plan: { steps },
+  open = steps.some(({ wayBack }) => wayBack),
+}: {
+  plan: RunPlan
+  open?: boolean
+}) {
   const t = useT()
   const [all, setAll] = useState(false)
   const shown = all ? steps : steps.slice(0, maxShown)
@@ -26,16 +28,18 @@ export function PlannedSteps({ plan: { steps, runbook } }: { plan: RunPlan }) {
       {shown.map(
         (step, index) =>
           (step.conditional ?? false) === isConditional && (
-            <StepItem key={step.id} step={step} number={index + 1} showsCommands={showsCommands} />
+            <StepItem
+              key={`${step.id} ${JSON.stringify(step.title)}`}
+              step={step}
+              number={index + 1}
+              showsCommands={showsCommands}
+            />
           ),
       )}
     </ol>
   )
   return (
-    <StepList
-      small={summary.join(' · ')}
-      open={steps.length <= openUpTo || isComparison(runbook) || steps.some(({ wayBack }) => wayBack)}
-    >
+    <StepList small={summary.join(' · ')} open={open}>
       {(showsCommands) => (
         <>
           {list(false, showsCommands)}

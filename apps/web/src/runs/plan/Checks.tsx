@@ -8,6 +8,7 @@ import { ButtonLink, CodeLine, cx, Icon, StatusIcon, UntrustedText } from '../..
 import { bulkPlanSearch, toPlanSearch, type RunRequest } from '../run-request.ts'
 import { CheckText } from './CheckText.tsx'
 import { type CheckLine, groupChecks } from './group-checks.ts'
+import { type PlanPlace, WaysOut } from './WaysOut.tsx'
 
 const marks = { warning: 'warn', block: 'critical' } as const
 
@@ -16,6 +17,8 @@ type Props = {
   /** In a bulk run: the guests that are included. */
   able?: ReadonlySet<string>
   small?: boolean
+  /** Given for a plan that can still be changed, whose checks then offer their ways out. */
+  place?: PlanPlace
 }
 
 /** A manual step has not failed: its command is shown below. */
@@ -26,19 +29,21 @@ function wordOf({ leftOut, level, command, overridden }: CheckLine) {
 }
 
 /** The checks of a plan with their reasons, blocking ones first. */
-export function Checks({ checks, able, small = false }: Props) {
+export function Checks({ checks, able, small = false, place }: Props) {
   return (
     <ul className={cx('grid max-w-[74ch]', small ? 'gap-1 text-sm' : 'gap-2 text-base')}>
       {groupChecks(checks, able).map((line) => (
-        <Check key={line.key} line={line} />
+        <Check key={line.key} line={line} place={place} />
       ))}
     </ul>
   )
 }
 
-function Check({ line }: { line: CheckLine }) {
+function Check({ line, place }: { line: CheckLine; place: PlanPlace | undefined }) {
   const t = useT()
   const { level, command, instead, of } = line
+  const ways = place && of.length <= 1 ? (line.waysOut ?? []) : []
+  const isOffered = ways.some((way) => 'runbook' in way && way.runbook === instead?.runbook)
   return (
     <li
       className={cx(
@@ -58,7 +63,8 @@ function Check({ line }: { line: CheckLine }) {
         <CheckText check={line} />
         {of.length > 0 && <SaidOf ids={of} />}
         {command !== undefined && <CodeLine command={command} />}
-        {instead && <Instead runRequest={uncheckedRequest(instead)} of={of} />}
+        {place && <WaysOut ways={ways} place={place} />}
+        {instead && !isOffered && <Instead runRequest={uncheckedRequest(instead)} of={of} />}
       </span>
     </li>
   )

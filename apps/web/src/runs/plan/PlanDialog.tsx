@@ -1,5 +1,5 @@
-import { Link, Navigate } from '@tanstack/react-router'
-import { useId, useState } from 'react'
+import { Navigate } from '@tanstack/react-router'
+import { useState } from 'react'
 import { FormError, ErrorNotice, useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
@@ -7,11 +7,12 @@ import { Button, Dialog, Loading, Notice } from '../../ui/index.ts'
 import { toPlanSearch, type RunRequest } from '../run-request.ts'
 import { translateRunMessage } from '../run-strings.ts'
 import { needsFullPlan } from './needs-full-plan.ts'
-import { PlanChoice, PlanField } from './PlanOptions.tsx'
+import { PlanChoice } from './PlanOptions.tsx'
 import { PlanSummary } from './PlanSummary.tsx'
 import { scheduleSearchOf } from './schedule-search.ts'
 import { StartBar } from './StartBar.tsx'
 import { usePlan } from './use-plan.ts'
+import { PlanDetails } from './PlanDetails.tsx'
 
 type Props = { runRequest: RunRequest; title: string; onClose: () => void; onStarted: (id: number) => void }
 
@@ -19,7 +20,6 @@ type Props = { runRequest: RunRequest; title: string; onClose: () => void; onSta
 export function PlanDialog({ runRequest: first, title, onClose, onStarted }: Props) {
   const t = useT()
   const cluster = useClusterId()
-  const formId = useId()
   const [runRequest, setRunRequest] = useState(first)
   const view = usePlan(runRequest, onStarted)
   const { plan, error } = view
@@ -28,18 +28,15 @@ export function PlanDialog({ runRequest: first, title, onClose, onStarted }: Pro
   const cancel = <Button onClick={onClose}>{t('cancel')}</Button>
   return (
     <Dialog open onClose={onClose} title={plan ? translateRunMessage(t, plan.title) : title}>
-      <PlanField runRequest={runRequest} formId={formId} onChange={setRunRequest} />
       {plan ? (
         <>
           {view.isOther && <Notice tone="warn">{t('run:planChanged')}</Notice>}
-          <PlanSummary plan={plan} showsValues={plan.runbook.endsWith('-put-back')} />
+          <PlanSummary plan={plan} onLeave={onClose} showsValues={plan.runbook.endsWith('-put-back')} />
           <PlanChoice runRequest={runRequest} onChange={setRunRequest} />
-          <StartBar plan={plan} view={view} formId={formId} mayWait={scheduleSearchOf(plan) !== null} stacked>
+          <StartBar plan={plan} view={view} mayWait={scheduleSearchOf(plan) !== null} stacked hasDetails>
             {cancel}
           </StartBar>
-          <Link {...fullPlan} className="link-action tap justify-self-center text-sm">
-            {t('run:fullPlan')}
-          </Link>
+          <PlanDetails plan={plan} onOverride={view.override} />
         </>
       ) : (
         <>

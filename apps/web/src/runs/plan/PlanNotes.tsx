@@ -6,23 +6,21 @@ import { paths } from '../../routes/index.ts'
 import { Card, CodeLine, Notice, UntrustedText, StatusLabel } from '../../ui/index.ts'
 import { runLabel, translateRunMessage, joinSentences } from '../run-strings.ts'
 import { needsTestToken, TestTokenSetUp } from '../tokens/TestTokenSetUp.tsx'
+import { impactLines } from './impact-lines.ts'
 
 /** Describes the downtime and data loss of a run. */
 export function PlanImpact({ impact }: { impact: RunPlan['impact'] }) {
   const t = useT()
-  // “No downtime” would play down a risk to data.
-  const downtime = impact.downtime === 'none' && impact.data !== 'none' ? [] : [t(`run:downtime-${impact.downtime}`)]
-  const sentences = [...downtime, t(`run:data-${impact.data}`)]
+  const lines = impactLines(t, impact)
+  const says = impact.says && translateRunMessage(t, impact.says)
+  if (lines.length === 0) return says && <p className="text-sm text-ink-2">{says}</p>
   const isSafe = impact.data === 'none' && !impact.irreversible
-  const costs = impact.data !== 'none' || ['off', 'paused', 'for-good'].includes(impact.downtime)
   return (
     <div className="grid content-start gap-1">
-      <StatusLabel mark={isSafe ? (costs ? 'notice' : 'ok') : 'warn'} tone={isSafe ? 'plain' : 'warn'} wrap>
-        {impact.irreversible && !costs
-          ? t('run:irreversible')
-          : joinSentences(impact.data === 'none' ? sentences : sentences.toReversed())}
+      <StatusLabel mark={isSafe ? 'notice' : 'warn'} tone={isSafe ? 'plain' : 'warn'} wrap>
+        {joinSentences(lines)}
       </StatusLabel>
-      {impact.says && <p className="ps-4.75 text-sm text-ink-2">{translateRunMessage(t, impact.says)}</p>}
+      {says && <p className="ps-4.75 text-sm text-ink-2">{says}</p>}
     </div>
   )
 }

@@ -1,29 +1,20 @@
-import type { RunPlan } from '@steward/contracts'
-import { useT } from '../../messages/index.ts'
-import { CodeLines, Disclosure, sanitizeInlineName } from '../../ui/index.ts'
-import { formatPlannedText } from '../run-strings.ts'
-import { StepCall } from '../StepCall.tsx'
+import { cx, sanitizeInlineName } from '../../ui/index.ts'
 import { PlanComparison } from './BeforeAndAfter.tsx'
 import { Checks } from './Checks.tsx'
-import { includedGuestsOf } from './group-checks.ts'
+import { includedGuestsOf, isPassed } from './group-checks.ts'
 import { PlanImpact, PlanNotes } from './PlanNotes.tsx'
+import type { PlanPlace } from './WaysOut.tsx'
 
-type Props = { plan: RunPlan; showsValues?: boolean; showsComparison?: boolean }
+type Props = PlanPlace & { showsValues?: boolean; showsComparison?: boolean }
 
-/** A plan in a dialog or an open row: loss, checks and commands. Its steps are on the plan's page. */
-export function PlanSummary({ plan, showsValues = false, showsComparison = true }: Props) {
-  const t = useT()
-  const { impact, steps } = plan
-  const commands = steps.flatMap(({ act }) =>
-    act.kind === 'pve' && act.shell !== null ? [formatPlannedText(t, act.shell)] : [],
-  )
-  // Many commands would push the button off the screen.
-  const isScript = commands.length > 2
-  const values = steps.flatMap(({ change }) => change)
-  const withoutCommand = steps.filter(({ act }) => act.kind !== 'look' && (act.kind !== 'pve' || act.shell === null))
+/** What a user must read before the button: the impact, and the checks that have not passed. */
+export function PlanSummary({ showsValues = false, showsComparison = true, ...place }: Props) {
+  const { plan, isPage } = place
+  const values = plan.steps.flatMap(({ change }) => change)
+  const checks = plan.checks.filter((check) => !isPassed(check))
   return (
-    <div className="grid grid-cols-1 content-start gap-3 text-sm">
-      {(impact.data !== 'none' || impact.downtime !== 'none' || impact.says) && <PlanImpact impact={impact} />}
+    <div className={cx('grid grid-cols-1 content-start gap-3 empty:hidden', !isPage && 'text-sm')}>
+      {!plan.blocked && <PlanImpact impact={plan.impact} />}
       {showsComparison && <PlanComparison plan={plan} />}
       {showsValues && !plan.comparison && values.length > 0 && (
         <ul className="grid gap-0.5 wrap-anywhere">
@@ -35,23 +26,8 @@ export function PlanSummary({ plan, showsValues = false, showsComparison = true 
           ))}
         </ul>
       )}
-      {plan.checks.length > 0 && <Checks checks={plan.checks} {...includedGuestsOf(plan)} small />}
+      {checks.length > 0 && <Checks checks={checks} {...includedGuestsOf(plan)} small={!isPage} place={place} />}
       <PlanNotes plan={plan} />
-      <div className="-mt-2 empty:hidden">
-        {commands.length > 0 &&
-          (isScript ? (
-            <div className="pt-2">
-              <Disclosure summary={t('run:commands')}>
-                <CodeLines commands={commands} />
-              </Disclosure>
-            </div>
-          ) : (
-            <CodeLines commands={commands} />
-          ))}
-        {withoutCommand.map(({ id, act }) => (
-          <StepCall key={id} act={act} />
-        ))}
-      </div>
     </div>
   )
 }

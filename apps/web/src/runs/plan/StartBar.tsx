@@ -29,11 +29,23 @@ type Props = {
   startAt?: { from: number; until: number } | undefined
   /** In a dialog the buttons have its whole width. */
   stacked?: boolean
+  /** The caller shows `PlanDetails`, which has the override. */
+  hasDetails?: boolean
   children?: ReactNode
 }
 
 /** The confirmation to type, and one button that is named after the action. */
-export function StartBar({ plan, view, mayWait = false, label, formId, startAt, stacked = false, children }: Props) {
+export function StartBar({
+  plan,
+  view,
+  mayWait = false,
+  label,
+  formId,
+  startAt,
+  stacked = false,
+  hasDetails,
+  children,
+}: Props) {
   const { t, locale } = useLocale()
   const [typed, setTyped] = useState('')
   const [root, setRoot] = useState<RootCredentialInput>(emptyRootCredentials)
@@ -95,7 +107,7 @@ export function StartBar({ plan, view, mayWait = false, label, formId, startAt, 
             ? t('run:laterGo', { time: formatDateTime(planned.from, locale) })
             : (label ?? translateRunMessage(t, plan.title))}
         </Button>
-        {mayOverride && <Button onClick={() => view.override(mayOverride)}>{t('run:override')}</Button>}
+        {mayOverride && !hasDetails && <Button onClick={() => view.override(mayOverride)}>{t('run:override')}</Button>}
         <div className={stacked ? 'grid auto-cols-fr grid-flow-col gap-2 empty:hidden *:[span]:grid' : 'contents'}>
           {mayWait && !plan.blocked && !isOverridden && !plan.effects?.some(({ kind }) => kind === 'erases-disk') && (
             <Button
@@ -103,10 +115,10 @@ export function StartBar({ plan, view, mayWait = false, label, formId, startAt, 
               off={needsPresence(plan) ? t(plan.declares === null ? 'run:laterOff' : 'run:laterDeclares') : null}
               onClick={() => setLater(later ? null : nextNight(serverNow()))}
             >
-              {t(later ? 'run:laterNot' : 'run:later')}
+              {later ? t('run:laterNot') : translateRunMessage(t, { key: 'plan.schedule' })}
             </Button>
           )}
-          {repeated && (
+          {repeated && (later !== null || plan.blocked || needsPresence(plan)) && (
             <ButtonLink icon="calendar" {...paths.scheduleForm(cluster, repeated)}>
               {t('run:repeatedly')}
             </ButtonLink>

@@ -30,3 +30,6 @@ export function groupChecks(checks: readonly RunCheck[], able?: ReadonlySet<stri
 /** The guests that a plan changes, if it goes on without those that it cannot change. */
 export const includedGuestsOf = ({ runbook, steps }: RunPlan): { able?: ReadonlySet<string> } =>
   runbook === 'many' || runbook.startsWith('save-point') ? { able: new Set(steps.map(({ id }) => id)) } : {}
+
+/** A check that could not be made has not passed, even if it is no warning. */
+export const isPassed = ({ level, unchecked }: RunCheck): boolean => level === 'ok' && !unchecked

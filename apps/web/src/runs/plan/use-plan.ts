@@ -101,7 +101,7 @@ export function usePlan(latest: RunRequest, onStarted: (id: number) => void) {
     /** Whether the plan has changed since it was opened. */
     isOther: plan !== undefined && read !== null && plan.hash !== read,
     /** Requests the plan again with these blocking checks overridden. */
-    override(keys: string[]) {
+    override: (keys: string[]) => {
       setOverride(keys)
       setRead(null)
     },

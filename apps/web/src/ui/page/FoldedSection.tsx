@@ -14,7 +14,14 @@ type Props = {
 }
 
 /** A section that shows one line until it is opened. */
-export function FoldedSection({ label, small, action, open = false, children }: Props) {
+export function FoldedSection({
+  label,
+  small,
+  action,
+  open = false,
+  onToggle,
+  children,
+}: Props & { onToggle?: (isOpen: boolean) => void }) {
   const id = useId()
   const [state, setState] = useState({ given: open, isOpen: open })
   if (state.given !== open) setState({ given: open, isOpen: open })
@@ -27,7 +34,10 @@ export function FoldedSection({ label, small, action, open = false, children }: 
             type="button"
             aria-expanded={isOpen}
             className="flex min-h-10.5 w-full cursor-pointer items-center gap-2 py-1 text-start touch:min-h-touch"
-            onClick={() => setState({ given: open, isOpen: !isOpen })}
+            onClick={() => {
+              setState({ given: open, isOpen: !isOpen })
+              onToggle?.(!isOpen)
+            }}
           >
             <span className={cx('flex', isOpen && 'rotate-90')}>
               <Icon name="right" size={14} />

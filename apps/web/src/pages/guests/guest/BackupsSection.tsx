@@ -7,7 +7,8 @@ import { ClusterFrame, SignInLink, useClusterId } from '../../../cluster/index.t
 import { formatAge, formatClock, formatDay, formatSize } from '../../../format/index.ts'
 import { useLocale, useT } from '../../../messages/index.ts'
 import { paths } from '../../../routes/index.ts'
-import { ButtonLink, Disclosure, UntrustedText, WithRunStrings, Section, StatusLabel } from '../../../ui/index.ts'
+import { openFormDialog } from '../../../runs/index.ts'
+import { Button, Disclosure, UntrustedText, WithRunStrings, Section, StatusLabel } from '../../../ui/index.ts'
 import { SingleFilesLink } from '../../backup-files/index.ts'
 import { BackupFaultLabel, BackupMenu, KeepButton, useRestoreLinks } from '../../backups/index.ts'
 import { TestButton, TestedCell } from '../../restore-tests/index.ts'
@@ -37,9 +38,15 @@ export function BackupsSection({ guest }: { guest: GuestRow }) {
     </ul>
   )
   const action = useMayRun()('guest-backup') && guest.unknown === null && (
-    <ButtonLink size="small" icon="backup" {...paths.askRun(cluster, { runbook: 'guest-backup', vmid: guest.id })}>
+    <Button
+      size="small"
+      icon="backup"
+      onClick={() =>
+        openFormDialog(cluster, { runbook: 'guest-backup', guest, main: ['storage'] }, t('actions:backup'))
+      }
+    >
       {t('actions:backup')}
-    </ButtonLink>
+    </Button>
   )
   if (!signedIn)
     return (

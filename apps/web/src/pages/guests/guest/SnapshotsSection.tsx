@@ -1,5 +1,4 @@
 import { keptDescription, type GuestRow, type RunRequest } from '@steward/contracts'
-import { suggestSnapshotName } from '@steward/pve-format'
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
 import { pveQuery, useNow } from '../../../api/index.ts'
@@ -7,7 +6,7 @@ import { guestAuditPermission, PveQueryBoundary, useClusterId } from '../../../c
 import { formatAge, formatDateTime } from '../../../format/index.ts'
 import { useLocale, useT } from '../../../messages/index.ts'
 import { paths } from '../../../routes/index.ts'
-import { confirmRun, startOrConfirm, toPlanSearch, useOfferedRunbooks } from '../../../runs/index.ts'
+import { openFormDialog, startOrConfirm, toPlanSearch, useOfferedRunbooks } from '../../../runs/index.ts'
 import { Button, StatusIcon, UntrustedText, WithRunStrings, Section } from '../../../ui/index.ts'
 import { toSnapshotTree, type SnapshotTreeLine } from './snapshot-tree.ts'
 import { guestPathParams, useMayRun, useSnapshots } from './use-guest.ts'
@@ -22,10 +21,8 @@ export function SnapshotsSection({ guest }: { guest: GuestRow }) {
     retry: false,
   })
   const isPossible = feature.data?.data.hasFeature !== 0
-  const take = () => {
-    const input = { vmid: guest.vmid, name: suggestSnapshotName(new Date()) }
-    confirmRun(cluster, { runbook: 'guest-snapshot', input }, t('actions:snapshot'))
-  }
+  const take = () =>
+    openFormDialog(cluster, { runbook: 'guest-snapshot', guest, main: ['name'] }, t('actions:snapshot'))
   const action = useMayRun()('guest-snapshot') && isPossible && (
     <Button size="small" icon="camera" onClick={take}>
       {t('actions:snapshot')}
