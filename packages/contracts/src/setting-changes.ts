@@ -55,5 +55,9 @@ export function isOwnAccessChange({
   if (kind === 'acl')
     return changes.every(({ key, from, to }) => ownHolder.test(key) && hasOwnRoles(from) && hasOwnRoles(to))
   if (kind === 'role') return ownRole.test(subject) && changes.every(({ from }) => from === null)
+  if (kind === 'pool') return subject === restoreTestPool && addedOrRemoved(kind, changes) === 'added'
   return kind === 'user' && ownHolder.test(subject) && addedOrRemoved(kind, changes) === 'added'
 }
+
+/** The only pool in which the token of restore tests may create guests. */
+export const restoreTestPool = 'steward-restore-tests'

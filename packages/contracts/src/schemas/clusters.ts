@@ -163,7 +163,7 @@ export const clusters = {
     summary: 'List what has changed in recent days',
     access: 'token',
     params: cluster,
-    query: z.object({ days: z.coerce.number().int().min(1).max(31) }),
+    query: z.object({ days: z.coerce.number().int().min(1).max(31), each: z.literal('1').optional().describe('`1` lists each event of an object, instead of its net change.') }),
     response: (r) => r.RecentEvents,
   },
   listVersions: {
@@ -176,6 +176,7 @@ export const clusters = {
         .regex(/^(cluster|(guest|node|storage)\/[^/]{1,200})$/)
         .optional()
         .describe('Only changes that can cause a problem of `guest/101`, `node/pve1`, `storage/nas` or the `cluster`.'),
+      rule: z.string().max(100).optional().describe('Only the settings that can cause a problem of this rule.'),
       own: z
         .literal('hide')
         .optional()

@@ -41,6 +41,6 @@ export function historyHandlers({
       return readGuestUsage(await deps(request, params.cluster), cluster.api(auth), params.node, query.span ?? 'day')
     },
     listEvents: async ({ params: { cluster }, query }, { request }) =>
-      listEvents(await deps(request, cluster), query.days),
+      listEvents(await deps(request, cluster), query.days, query.each === '1'),
   }
 }

@@ -1,6 +1,6 @@
 import type { HistoryKind } from '@steward/contracts'
 import { expect, test } from 'vitest'
-import { summarizeStateChanges } from './events.ts'
+import { itemizeStateChanges, summarizeStateChanges } from './events.ts'
 
 /** The changes that are listed for an object with these states, all on one node. */
 function changesIn(kind: HistoryKind, first: string, ...states: string[]) {
@@ -81,4 +81,25 @@ test('a gap in the readings is not a change, and does not repeat an earlier rest
   expect(changeFrom(0)).toMatchObject([{ what: 'restarted', at: 200, times: 1 }])
   expect(changeFrom(1)).toMatchObject([{ what: 'state', at: 200, from: 'stopped', to: 'running' }])
   expect(changeFrom(2)).toEqual([])
+})
+
+test('itemized, each restart and each move has its own time, also for a guest that came and went', () => {
+  const steps = [
+    [100, 'stopped', 'ash'],
+    [110, 'running', 'ash'],
+    [1000, 'stopped', 'ash'],
+    [1030, 'running', 'ash'],
+    [2000, 'restarted', 'ash'],
+    [3000, 'running', 'elm'],
+    [3040, 'running', 'ash'],
+    [4000, 'unknown', 'ash'],
+    [8000, 'running', 'ash'],
+  ] as const
+  const states = steps.map(([at, state, node], index) => {
+    const [, before = null, beforeNode = null] = steps[index - 1] ?? []
+    return { subject: 1, at, state, node, before, beforeNode }
+  })
+  const guest = { kind: 'guest', subject: '101', name: 'web', since: 100, goneAt: 9000 } as const
+  expect(itemizeStateChanges(guest, states, { since: 50, arrived: 60 }).map(({ what, at }) => `${what} ${at}`)).toEqual([
+    'new 100', 'restarted 1030', 'restarted 2000', 'moved 3000', 'moved 3040', 'gone 9000'])
 })

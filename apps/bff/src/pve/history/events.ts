@@ -16,6 +16,7 @@ const arrivingSec = 600
 export async function listEvents(
   { clock, store, cluster, clusterView }: HistoryDeps,
   days: number,
+  isItemized = false,
 ): Promise<RecentEvents> {
   const now = unixSeconds(clock)
   const first = (await store.watched(cluster, 0))[0]?.at ?? now
@@ -27,9 +28,15 @@ export async function listEvents(
     [...(await store.subjects(cluster, [...moved.keys()])), ...comeAndGone].map((subject) => [subject.id, subject]),
   )
   const arrived = first + arrivingSec
+  const toEvents = isItemized ? itemizeStateChanges : summarizeStateChanges
+  const { guests } = clusterView.poller.clusterState()
+  // Earlier releases recorded the conversion to a template as a removal.
+  const isTemplate = (stored: StoredHistorySubject) =>
+    stored.kind === 'guest' && guests.get(stored.subject)?.template && belongsToCurrentObject(clusterView, stored)
   const changes = [...subjects.values()]
     .filter(sees)
-    .flatMap((subject) => summarizeStateChanges(subject, moved.get(subject.id) ?? [], { since, arrived }))
+    .map((subject) => (isTemplate(subject) ? { ...subject, goneAt: null } : subject))
+    .flatMap((subject) => toEvents(subject, moved.get(subject.id) ?? [], { since, arrived }))
     .toSorted((a, b) => b.at - a.at)
   const isNews = ({ at, endedAt }: HistoryProblem) => at < since || at >= arrived || endedAt !== null
   return {
@@ -99,6 +106,35 @@ export function summarizeStateChanges(
         })
   } else found.push({ ...about, what: 'state', at: last.at, from: first.before, to: last.state })
   return found
+}
+
+/** States that follow each other within this time are one event, such as the stop and start of a reboot. */
+const episodeSec = 600
+
+/** Each event at its own time, where `summarizeStateChanges` compares the beginning of the period with its end. */
+export const itemizeStateChanges: typeof summarizeStateChanges = (subject, states, times) => {
+  const { kind, subject: id, name } = subject
+  const created = summarizeStateChanges({ ...subject, goneAt: null }, [], times)
+  const removed = summarizeStateChanges({ ...subject, since: 0 }, [], times)
+  const events = episodesOf(states).flatMap((episode): HistoryEvent[] => {
+    const moves = episode.filter(({ before, beforeNode, node }) => before !== null && beforeNode !== node)
+    if (moves.length > 0)
+      return moves.map(({ at, beforeNode: from, node: to }) => ({ kind, id, name, what: 'moved', at, from, to, times: 1 }))
+    // The first start is part of the creation.
+    if (created.length > 0 && episode[0]?.before === null) return []
+    return summarizeStateChanges({ ...subject, since: 0, goneAt: null }, episode, times)
+  })
+  return [...created, ...events, ...removed]
+}
+
+function episodesOf(states: readonly StateChange[]): StateChange[][] {
+  const episodes: StateChange[][] = []
+  for (const state of states) {
+    const last = episodes.at(-1)?.at(-1)
+    if (last && (passing.has(last.state) || state.at - last.at < episodeSec)) episodes.at(-1)?.push(state)
+    else episodes.push([state])
+  }
+  return episodes
 }
 
 /** Removes times without readings after which the state was the same. */

@@ -161,3 +161,9 @@ test.each([
     { state },
   ])
 })
+
+test('a guest that becomes a template is not removed', () => {
+  const stopped = guest({ state: 'stopped', startedAt: null })
+  const converted = clusterState({ ...stopped, template: true })
+  expect(walk([0, clusterState(stopped)], [10, converted], [20 + goneAfterSec, converted]).slice(1)).toEqual([[], []])
+})

@@ -55,8 +55,9 @@ const ofStorage = (row: StorageRow): Now => ({
   fellWithNode: false,
 })
 
-function* rowsOf({ guests, nodes, storages }: ClusterState): Generator<Now> {
-  for (const row of guests.values()) if (!row.template) yield ofGuest(row)
+function* rowsOf({ guests, nodes, storages }: ClusterState, known: ReadonlyMap<string, TrackedObject>): Generator<Now> {
+  // Templates have no history, but a guest that has become one must not count as removed.
+  for (const row of guests.values()) if (!row.template || known.has(historyKeyOf('guest', row.id))) yield ofGuest(row)
   for (const row of nodes.values()) if (!row.ghost) yield ofNode(row)
   const shared = new Map<string, Now>()
   for (const row of storages.values()) {
@@ -80,7 +81,7 @@ export function trackObjectStates(
 ) {
   const next = new Map<string, TrackedObject>()
   const notes: ObjectChange[] = []
-  for (const row of rowsOf(clusterState)) {
+  for (const row of rowsOf(clusterState, before)) {
     const key = historyKeyOf(row.kind, row.id)
     const held = before.get(key)
     const backedUpAt = held && backupOf(held, row, now)

@@ -40,7 +40,8 @@ export const runSubjectOf = (kind: VersionKind, id: string): string =>
 /** The subjects of all runs that may change an object, also in passing. `%` stands for any text. */
 export function runSubjectsFor({ kind, subject }: Target): string[] {
   if (isFirewallKind(kind)) return [kind === 'firewall' ? 'cluster/firewall' : `${kind.split('-')[0]}/${subject}`]
-  if (kind === 'job') return ['cluster/job %', 'storage/%']
+  // Many runs write these in passing: a new template allows snippets, a new guest joins a job.
+  if (kind === 'job' || kind === 'storage' || kind === 'pool') return ['%']
   // A guest that leaves HA also leaves its rules.
   if (kind === 'ha-rule') return [runSubjectOf(kind, subject), 'guest/%']
   // Sharing a guest may add a user and a role.
@@ -53,6 +54,9 @@ export function runSubjectsFor({ kind, subject }: Target): string[] {
 const endOf = ({ path }: PveAct) => [path].flat().findLast((segment) => typeof segment === 'string') ?? ''
 const movesDisks = /\/(resize|move_disk|move_volume|template|migrate)$/
 const restoresOver = (act: PveAct) => /\/(qemu|lxc)$/.test(endOf(act)) && act.parameters['force'] !== undefined
+
+/** PVE adds a storage with the name of a new disk pool. */
+const addsStorage = (act: PveAct) => act.parameters['add_storage'] !== undefined
 
 /** PVE turns a start or stop of an HA guest into this request state. */
 function requestedBy(act: PveAct): string | null {
@@ -70,6 +74,7 @@ export function canChangeSettings(act: Act, kind: VersionKind): boolean {
   if (kind === 'guest') return /\/(config|rollback)$/.test(path) || movesDisks.test(path) || restoresOver(act)
   if (kind === 'network') return path.endsWith('/network') && act.method === 'PUT'
   if (kind === 'ha') return path.startsWith('/cluster/ha/resources') || requestedBy(act) !== null
+  if (addsStorage(act)) return kind === 'storage'
   return kind !== 'packages' && path.startsWith(findResource(kind)?.path ?? '')
 }
 
@@ -102,6 +107,7 @@ function explains(act: Act, { kind, subject }: Target, { key, from, to }: Settin
   if (kind === 'acl')
     return key.replace(/^@/, '') === (parameters['users'] ?? parameters['groups'] ?? parameters['tokens'])
   if (requestedBy(act) !== null) return key === 'state' && to === requestedBy(act)
+  if (addsStorage(act)) return parameters['name'] === subject && from === null
   const idKey = findResource(kind)?.idKey
   if (idKey && parameters[idKey] !== subject && !endOf(act).endsWith(`/${encodeURIComponent(subject)}`)) return false
   if (method !== 'PUT') return method === 'POST' ? from === null : to === null

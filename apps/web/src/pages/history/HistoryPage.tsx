@@ -1,9 +1,8 @@
-import type { RecentEvents, HistoryProblem } from '@steward/contracts'
+import type { RecentEvents } from '@steward/contracts'
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { apiQuery, toApiError, useNow } from '../../api/index.ts'
 import { ErrorNotice, useClusterId } from '../../cluster/index.ts'
 import { formatDateTime } from '../../format/index.ts'
-import { ProblemLine } from '../../history/index.ts'
 import { loadHistoryStrings, loadVersionStrings, useLocale, useT } from '../../messages/index.ts'
 import { useUrlSearch } from '../../routes/index.ts'
 import { WithLazyStrings, Loading, WithRuleStrings, WithRunStrings, Section, Segmented } from '../../ui/index.ts'
@@ -35,7 +34,7 @@ function Loaded() {
   const { search, change } = useUrlSearch()
   const period = periods.find(({ value }) => value === search.days)?.value ?? '7'
   const changes = useQuery({
-    ...apiQuery('listEvents', { params: { cluster }, query: { days: Number(period) } }),
+    ...apiQuery('listEvents', { params: { cluster }, query: { days: Number(period), each: '1' } }),
     refetchInterval: 60_000,
     placeholderData: keepPreviousData,
   })
@@ -69,37 +68,16 @@ function All({ found, days }: { found: RecentEvents; days: number }) {
       <Section label={t('history:changes')} bare>
         <WithRunStrings>
           <WithLazyStrings load={loadVersionStrings} fallback={null}>
-            <IntentList days={days} />
+            <IntentList days={days} problems={found.problems ?? []} />
           </WithLazyStrings>
         </WithRunStrings>
         {found.more > 0 && <p className="pt-2 text-sm text-ink-2">{t('history:more', { count: found.more })}</p>}
       </Section>
-      {!isSearching && found.problems !== null && found.problems.length > 0 && <Problems problems={found.problems} />}
       {!isSearching && found.storages.length > 0 && (
         <Section label={t('history:storages')}>
           <StorageGrowth storages={found.storages} />
         </Section>
       )}
     </>
-  )
-}
-
-function Problems({ problems }: { problems: readonly HistoryProblem[] }) {
-  const { t, locale } = useLocale()
-  const now = useNow()
-  return (
-    <Section label={t('history:problems')}>
-      <ul className="text-sm">
-        {problems.map((problem) => (
-          <li
-            key={`${problem.id} ${problem.at}`}
-            className="grid grid-cols-[minmax(0,1fr)_auto] gap-x-4 py-1 max-sm:grid-cols-1"
-          >
-            <ProblemLine problem={problem} />
-            <time className="text-ink-3">{formatDateTime(problem.at, locale, now)}</time>
-          </li>
-        ))}
-      </ul>
-    </Section>
   )
 }

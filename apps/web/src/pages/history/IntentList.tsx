@@ -1,24 +1,25 @@
-import type { RunRow } from '@steward/contracts'
+import type { HistoryProblem } from '@steward/contracts'
+import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
-import { useState } from 'react'
-import { useTimeDerivedValue } from '../../api/index.ts'
-import { OwnTasksNote, useClusterId } from '../../cluster/index.ts'
+import { useMemo, useState } from 'react'
+import { apiQuery, useTimeDerivedValue } from '../../api/index.ts'
+import { OwnTasksNote, useClusterId, useFindings, useGuests } from '../../cluster/index.ts'
 import { formatClock } from '../../format/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { runDisplayState, runStateAppearance, translateRunMessage, useRunsWithChildren } from '../../runs/index.ts'
-import { Button, cx, Loading, sanitizeInlineName, StatusLabel } from '../../ui/index.ts'
+import { runDisplayState, runStateAppearance, useRunsWithChildren } from '../../runs/index.ts'
+import { Button, cx, Loading, StatusIcon, StatusLabel } from '../../ui/index.ts'
 import { DaySections, useActivityFilter } from '../activity/index.ts'
-import { type EventText, useRecentEvents } from '../overview/index.ts'
-import { groupByIntent, type Intent } from './intents.ts'
+import { useRecentEvents } from '../overview/index.ts'
+import { type ActivityRow, backupRow, intentRow, problemRow } from './activity-rows.ts'
+import { backupRoundsOf } from './backup-rounds.ts'
+import { groupByIntent } from './intents.ts'
+import { isEvent, tellsOfReboot } from './past-problems.ts'
 
 const pageSize = 200
 
-/** `folded`: the texts of what the row stands for. Search finds them. */
-type Row = EventText & { at: number; user: string; run?: RunRow; detail?: string; folded: string[] }
-
-/** What happened in the last days, one row per intent. */
-export function IntentList({ days }: { days: number }) {
+/** Changes, backups, problems and reboots of the last days, newest first. */
+export function IntentList({ days, problems }: { days: number; problems: readonly HistoryProblem[] }) {
   const t = useT()
   const cluster = useClusterId()
   const runs = useRunsWithChildren()
@@ -26,36 +27,23 @@ export function IntentList({ days }: { days: number }) {
   const { events, describe, hasFailed, hasOlderVersions } = useRecentEvents(since, days)
   const matches = useActivityFilter()
   const [limit, setLimit] = useState(pageSize)
-  if (!events || runs.isLoading) return <Loading rows={6} />
+  const backups = useQuery({ ...apiQuery('readBackupHistory', { params: { cluster }, query: {} }), refetchInterval: 300_000 })
+  const rounds = useMemo(() => (backups.data ? backupRoundsOf(backups.data, runs.rows) : []), [backups.data, runs.rows])
+  const names = new Map(useGuests().rows.map(({ id, name }) => [id, name]))
+  const listed = new Set(useFindings().rows.map(({ id }) => id))
+  if (!events || runs.isLoading || backups.isPending) return <Loading rows={6} />
 
-  function toRow(intent: Intent): Row {
-    const common = { at: intent.at, user: sanitizeInlineName(intent.user ?? '', 60) }
-    if (!('run' in intent)) return { ...common, ...describe(intent), folded: [] }
-    const { run, children, effects } = intent
-    const created = effects.flatMap((event) =>
-      'change' in event && event.change.what === 'new' ? [sanitizeInlineName(event.change.name, 40)] : [],
-    )
-    const settings = effects.filter((event) => 'version' in event).map((event) => describe(event).text)
-    const text = translateRunMessage(t, run.title)
-    return {
-      ...common,
-      run,
-      text,
-      key: `run ${run.id}`,
-      link: paths.run(cluster, run.id),
-      detail: (created.length > 0 ? created.filter((name) => !text.includes(name)).toSorted() : settings).join(
-        t('comma'),
-      ),
-      folded: [
-        t(`run:state-${runDisplayState(run)}`),
-        run.subject.id,
-        ...children.map(({ title }) => translateRunMessage(t, title)),
-        ...effects.map((event) => describe(event).text),
-      ],
-    }
-  }
-  const all = groupByIntent(events, runs.rows).filter(({ at }) => at >= since)
-  const rows = all.map(toRow).filter(({ text, user, folded }) => matches([text, user, ...folded]))
+  const context = { t, cluster, names, describe }
+  const isRecent = ({ at }: { at: number }) => at >= since
+  const past = problems.filter((problem) => isRecent(problem) && isEvent(problem))
+  const all = [
+    ...past.map((problem) => problemRow(problem, listed.has(problem.id), context)),
+    ...groupByIntent(events, runs.rows)
+      .filter((intent) => isRecent(intent) && !past.some((problem) => tellsOfReboot(problem, intent)))
+      .map((intent) => intentRow(intent, context)),
+    ...rounds.filter(isRecent).map((round) => backupRow(round, context)),
+  ].toSorted((a, b) => b.at - a.at)
+  const rows = all.filter(({ thing, text, user, folded }) => matches([thing, text, user, ...folded]))
   return (
     <div className="text-sm">
       <DaySections items={rows.slice(0, limit)} timeOf={({ at }) => at}>
@@ -67,7 +55,7 @@ export function IntentList({ days }: { days: number }) {
           </ul>
         )}
       </DaySections>
-      {hasFailed || runs.error ? (
+      {hasFailed || runs.error || backups.error ? (
         <p className="text-ink-2">{t('history:incomplete')}</p>
       ) : (
         rows.length === 0 && <p className="text-ink-2">{t(all.length === 0 ? 'history:none' : 'palette:nothing')}</p>
@@ -85,20 +73,24 @@ export function IntentList({ days }: { days: number }) {
   )
 }
 
-function IntentRow({ row: { at, user, text, link, detail, run, hasFailed } }: { row: Row }) {
+function IntentRow({ row }: { row: ActivityRow }) {
+ const { at, user, thing, text, link, detail, run, hasFailed, mark = hasFailed ? 'warn' : undefined } = row
   const t = useT()
   return (
     <li className="border-b border-line last:border-b-0">
       <Link {...link} className="flex min-h-row items-baseline gap-3 py-2 hover:bg-hover">
-        <time className="w-11 flex-none text-ink-3">{formatClock(at)}</time>{' '}
-        <span className="flex min-w-0 flex-1 flex-wrap items-baseline gap-x-3">
-          <span className={cx('wrap-anywhere', hasFailed && 'font-medium')}>{text}</span>{' '}
+        <time className="w-10 flex-none text-ink-3 tabular-nums">{formatClock(at)}</time>{' '}
+<span className="w-3 flex-none">{mark && <StatusIcon name={mark} />}</span>
+<span className="grid min-w-0 flex-1 grid-cols-1 items-baseline gap-x-3 sm:grid-cols-[9rem_minmax(0,1fr)] lg:grid-cols-[12rem_minmax(0,1fr)]">
+<span className="font-medium wrap-anywhere">{thing}</span>{' '}
+<span className="flex flex-wrap items-baseline gap-x-3">
+<span className={cx('wrap-anywhere', mark === 'warn' && 'text-warn', mark === 'critical' && 'text-critical')}>{text}</span>{' '}
           {run && run.state !== 'succeeded' && (
             <StatusLabel mark={runStateAppearance(run).mark} tone={runStateAppearance(run).tone}>
               {t(`run:state-${runDisplayState(run)}`)}
             </StatusLabel>
           )}{' '}
-          {detail && <span className="truncate text-ink-3">{detail}</span>}
+          {detail && <span className="truncate text-ink-3">{detail}</span>}</span>
         </span>{' '}
         <span className="max-w-1/4 truncate text-ink-3" title={user}>
           {user.replace(/@[^@]*$/, '')}

@@ -1,5 +1,5 @@
 import type { RunRow } from '@steward/contracts'
-import type { RecentEvent } from '../overview/index.ts'
+import { haUser, type RecentEvent } from '../overview/index.ts'
 
 /** One row of Activity: a run with its children and all that they caused, or an event that no run explains. */
 export type Intent = RecentEvent | { at: number; user: string; run: RunRow; children: RunRow[]; effects: RecentEvent[] }
@@ -10,6 +10,7 @@ const removalNoticedWithinSec = 300
 
 function explains({ id, subject, title, user, token, startedAt, endedAt }: RunRow, event: RecentEvent): boolean {
   if ('version' in event) return event.version.by?.run === id
+  if (event.user === haUser) return false
   const isDuring = (marginSec: number) => event.at >= startedAt && event.at <= (endedAt ?? Infinity) + marginSec
   const isAbout = (kind: string, objectId: string) => subject.kind === kind && subject.id === objectId
   if ('task' in event) {
@@ -17,7 +18,7 @@ function explains({ id, subject, title, user, token, startedAt, endedAt }: RunRo
     // A restore test works on a copy, but with a token that nothing else uses.
     if (token?.includes('steward-') && token === `${task.user}!${task.token}`) return isDuring(0)
     return (
-      isDuring(0) && task.user === user.split('!')[0] && (isAbout('guest', task.subject) || isAbout('node', task.node))
+      isDuring(0) && event.user === user.split('!')[0] && (isAbout('guest', task.subject) || isAbout('node', task.node))
     )
   }
   const { kind, id: objectId, name, what } = event.change

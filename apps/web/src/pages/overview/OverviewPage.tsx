@@ -26,9 +26,10 @@ import { UncheckedInputs, OtherProblems } from './OtherProblems.tsx'
 import { OverviewColumn, threeColumnsClass } from './OverviewColumn.tsx'
 import { OverviewHeadline } from './OverviewHeadline.tsx'
 import { OverviewSummaries } from './OverviewSummaries.tsx'
-import { ComingUp, SinceYesterday } from './RecentEvents.tsx'
+import { ComingUp } from './RecentEvents.tsx'
 
 const Cause = lazy(async () => ({ default: (await import('./HeadlineProblemDetails.tsx')).HeadlineProblemDetails }))
+const SinceYesterday = lazy(async () => ({ default: (await import('./SinceYesterday.tsx')).SinceYesterday }))
 const MapSection = lazy(async () => ({ default: (await import('../../map/index.ts')).MapSection }))
 
 export function OverviewPage() {
@@ -110,7 +111,7 @@ function Known({
                 </Link>
               }
             >
-              <SinceYesterday now={minute} />
+              <Suspense fallback={null}><SinceYesterday now={minute} /></Suspense>
             </OverviewColumn>
             <OverviewColumn label={t('overview:comingUp')}>
               <ComingUp now={minute} />

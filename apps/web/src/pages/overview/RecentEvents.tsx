@@ -2,18 +2,18 @@ import type { ScheduleRow } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
 import { apiQuery } from '../../api/index.ts'
-import { OwnTasksNote, useClusterId, useSummary } from '../../cluster/index.ts'
+import { useClusterId, useSummary } from '../../cluster/index.ts'
 import { daysBetween, formatClock, formatDay } from '../../format/index.ts'
-import { loadHistoryStrings, loadVersionStrings, useLocale, useT } from '../../messages/index.ts'
+import { useLocale, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { translateRunMessage, useRuns } from '../../runs/index.ts'
-import { cx, sanitizeInlineName, WithLazyStrings, WithRunStrings } from '../../ui/index.ts'
-import { type EventText, useRecentEvents } from './use-recent-events.ts'
+import { cx, sanitizeInlineName, WithRunStrings } from '../../ui/index.ts'
+import type { EventText } from './use-recent-events.ts'
 
-const maxShown = 4
+export const maxShown = 4
 
 /** `at` is null for a job whose next time PVE has not given yet. */
-type Line = EventText & { at: number | null; aside: string }
+type Line = Omit<EventText, 'thing'> & { at: number | null; aside: string }
 
 /** "08:52" today, "Fri 22:22" within a week. */
 function sayTime(at: number, now: number, locale: ReturnType<typeof useLocale>['locale']): string {
@@ -23,7 +23,7 @@ function sayTime(at: number, now: number, locale: ReturnType<typeof useLocale>['
   return `${weekday}${formatClock(at)}`
 }
 
-function Lines({ lines, now, empty }: { lines: readonly Line[]; now: number; empty: string }) {
+export function Lines({ lines, now, empty }: { lines: readonly Line[]; now: number; empty: string }) {
   const { locale } = useLocale()
   if (lines.length === 0) return <p className="py-1.25 text-ink-3">{empty}</p>
   return (
@@ -48,38 +48,6 @@ function Lines({ lines, now, empty }: { lines: readonly Line[]; now: number; emp
         </li>
       ))}
     </ul>
-  )
-}
-
-/** The events since yesterday morning. */
-export const SinceYesterday = ({ now }: { now: number }) => (
-  <WithLazyStrings load={loadHistoryStrings} fallback={null}>
-    <WithLazyStrings load={loadVersionStrings} fallback={null}>
-      <RecentLines now={now} />
-    </WithLazyStrings>
-  </WithLazyStrings>
-)
-
-function RecentLines({ now }: { now: number }) {
-  const t = useT()
-  const { events, describe, hasFailed } = useRecentEvents(
-    new Date((now - 86_400) * 1000).setHours(0, 0, 0, 0) / 1000,
-    2,
-  )
-  if (!events) return null
-  const lines = events.slice(0, maxShown).map((event) => ({
-    ...describe(event),
-    at: event.at,
-    aside: sanitizeInlineName(event.user?.replace(/@[^@]*$/, '') ?? '', 30),
-  }))
-  return (
-    <>
-      <Lines lines={lines} now={now} empty={t(hasFailed ? 'facts:why-read-failed' : 'history:none')} />
-      {events.length > maxShown && (
-        <p className="text-ink-3">{t('history:more', { count: events.length - maxShown })}</p>
-      )}
-      <OwnTasksNote />
-    </>
   )
 }
 

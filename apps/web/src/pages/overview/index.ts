@@ -1,5 +1,5 @@
 export { type SummaryText, summarizeBackups, summarizeUpdates } from './summary-texts.ts'
 export { type Headline, headlineOf } from './headline.ts'
 export { formatHeadline } from './headline-text.ts'
-export type { RecentEvent } from './recent.ts'
+export { haUser, type RecentEvent } from './recent.ts'
 export { type EventText, useRecentEvents } from './use-recent-events.ts'

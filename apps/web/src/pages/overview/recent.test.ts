@@ -1,6 +1,7 @@
 import type { ObjectVersion, HistoryEvent, SettingChange, TaskRow } from '@steward/contracts'
+import { guestRow } from '@steward/contracts/testing'
 import { expect, test } from 'vitest'
-import { loadHistoryStrings, loadStartupStrings, loadVersionStrings } from '../../messages/index.ts'
+import { loadHistoryStrings, loadPageStrings, loadStartupStrings, loadVersionStrings } from '../../messages/index.ts'
 import { mergeRecentEvents, describeVersion } from './recent.ts'
 
 const version = (...changes: SettingChange[]): ObjectVersion => ({
@@ -38,15 +39,17 @@ const restarted = (at: number): HistoryEvent => ({
   times: 1,
 })
 
-test('a changed setting is said with its values, and memory in GiB', async () => {
+test('a changed setting is said in the words of its form', async () => {
   const t = await loadStartupStrings('en')
-  await Promise.all([loadHistoryStrings('en'), loadVersionStrings('en')])
+  await Promise.all([loadPageStrings('en'), loadHistoryStrings('en'), loadVersionStrings('en')])
   const memory = { key: 'memory', from: '1024', to: '2048' }
-  const say = (...changes: SettingChange[]) => describeVersion(t, version(...changes), 'paperless')
-  expect(say(memory)).toBe('paperless: memory 1 → 2 GiB')
-  expect(say({ ...memory, from: '512' })).toBe('paperless: memory 512 MiB → 2 GiB')
-  expect(say({ key: 'onboot', from: null, to: '1' })).toBe('paperless: onboot not set → 1')
-  expect(say(memory, { key: 'cores', from: '1', to: '2' })).toBe('paperless: memory, cores changed')
+  const say = (...changes: SettingChange[]) => describeVersion(t, version(...changes), guestRow(104)).replaceAll(/\s/g, ' ')
+  expect(say(memory)).toBe('Memory 1 GiB → 2 GiB')
+  expect(say({ key: 'onboot', from: null, to: '1' })).toBe('Start at boot no → yes')
+  expect(say({ key: 'cpulimit', from: null, to: '0.1' })).toMatch(/^CPU limit .*0\.1/)
+  const card = 'virtio=BC:24:11:00:00:01,bridge=vmbr0'
+  expect(say({ key: 'net0', from: card, to: `${card},link_down=1` })).toBe('Network disconnected (net0)')
+  expect(say({ key: 'net0', from: `${card},link_down=1`, to: card })).toBe('Network connected (net0)')
 })
 
 test('a reboot is listed once with its user, and consoles and older events not at all', () => {
@@ -56,10 +59,35 @@ test('a reboot is listed once with its user, and consoles and older events not a
     task('vncproxy', 3500, { state: 'failed' }),
     task('qmstop', 500),
   ]
-  const recent = mergeRecentEvents({ versions: [version()], tasks, changes: [restarted(3040), restarted(9000)] }, 1000)
+  const recent = mergeRecentEvents({ versions: [version()], tasks, guests: [], changes: [restarted(3040), restarted(9000)] }, 1000)
   expect(recent.map(({ at, user }) => [at, user])).toEqual([
     [9000, null],
     [3000, 'mia@pve'],
     [1950, 'lena@pve'],
   ])
+})
+
+const moved = (at: number, from: string, to: string): HistoryEvent => ({ ...restarted(at), what: 'moved', from, to })
+const asRoot = (type: string, at: number, node: string) => task(type, at, { user: 'root@pam', node })
+const underHa = { versions: [], guests: [guestRow(104, { ha: 'started' })] }
+
+test('HA is named for the migration that nobody asked for', () => {
+  const tasks = [task('hamigrate', 100), asRoot('qmigrate', 110, 'cedar'), asRoot('qmigrate', 150, 'alder')]
+  const changes = [moved(175, 'alder', 'cedar'), moved(135, 'cedar', 'alder')]
+  expect(mergeRecentEvents({ ...underHa, tasks, changes }, 0)).toMatchObject([
+    { user: 'HA', movedTo: 'cedar' },
+    { user: 'mia@pve', movedTo: 'alder' },
+  ])
+  expect(mergeRecentEvents({ ...underHa, guests: [guestRow(104)], tasks, changes }, 0)[0]?.user).toBe('root@pam')
+})
+
+test('the start after a failover does not hide the move', () => {
+  const sources = { ...underHa, tasks: [asRoot('qmstart', 100, 'alder')], changes: [moved(105, 'cedar', 'alder')] }
+  expect(mergeRecentEvents(sources, 0)[0]).toMatchObject({ user: 'HA', change: { to: 'alder' } })
+})
+
+test('a new storage is listed once', () => {
+  const versions = [{ ...version(), kind: 'storage' as const, subject: 'tank' }]
+  const changes: HistoryEvent[] = [{ ...restarted(1960), kind: 'storage', id: 'alder/tank', name: 'tank', what: 'new' }]
+  expect(mergeRecentEvents({ versions, changes, tasks: [], guests: [] }, 0)).toMatchObject([{ user: 'lena@pve' }])
 })

@@ -1,5 +1,5 @@
 /** The only pool in which the token of restore tests may create and remove guests. */
-export const testPool = 'steward-restore-tests'
+export { restoreTestPool as testPool } from '@steward/contracts'
 /** Far above the VMIDs that PVE suggests, so that a copy never takes one that a user is about to use. */
 export const testVmids = { first: 999_000_001, last: 999_000_099 }
 

@@ -29,6 +29,8 @@ export const guestSettings = {
   backupTo: 'Backup to {{storage}}',
   change: 'Change',
   changed: '{{label}} changed',
+  'linkCut': 'Network disconnected ({{nic}})',
+  'linkRestored': 'Network connected ({{nic}})',
   changes: 'Changes',
   undo: 'Undo',
   allVersions: 'Compare versions',

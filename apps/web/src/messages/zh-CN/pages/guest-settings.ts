@@ -31,6 +31,8 @@ export const guestSettings = translationOf<typeof english>()({
   backupTo: '备份到 {{storage}}',
   change: '更改',
   changed: '{{label}} 已更改',
+  'linkCut': '网络已断开（{{nic}}）',
+  'linkRestored': '网络已连接（{{nic}}）',
   changes: '更改',
   undo: '撤销',
   allVersions: '比较版本',
