@@ -44,6 +44,8 @@ export const ${toCamelCase(id)} = defineRule({
   id: '${id}',
   area: '${area}',
   severity: 'notice',
+  // The groups of settings whose change can cause it, from engine/setting-causes.ts.
+  causedBy: [],
   needs: ['guests'],
   // Whether it stays until a user acts; otherwise it is shown after 30 seconds.
   lasting: true,

@@ -2,6 +2,7 @@ import { apiQuery, useNow } from '../api/index.ts'
 import { useClusterId } from '../cluster/index.ts'
 import { loadVersionStrings, useT } from '../messages/index.ts'
 import { Disclosure, Entries, WithLazyStrings } from '../ui/index.ts'
+import { ChangeInWords } from './ChangeInWords.tsx'
 import { changesBefore } from './changes-before.ts'
 import { useFreshVersionsQuery } from './use-fresh.ts'
 import { VersionEntry } from './VersionEntry.tsx'
@@ -9,6 +10,8 @@ import { VersionEntry } from './VersionEntry.tsx'
 type Props = {
   /** `guest/101`, `node/pve1`, `storage/nas` or `cluster`. */
   about: string
+  /** Limits the changes to those that can cause a problem of this rule. */
+  rule?: string | undefined
   /** When the trouble began. null: unknown, so the latest changes are shown. */
   since: number | null
 }
@@ -23,15 +26,17 @@ export const PossibleCauses = (props: Props) => (
 const oneDay = 86_400
 const maxShown = 3
 
-function Found({ about, since }: Props) {
+function Found({ about, rule, since }: Props) {
   const t = useT()
   const now = useNow()
   const cluster = useClusterId()
   const { data } = useFreshVersionsQuery((fresh) =>
-    apiQuery('listVersions', { params: { cluster }, query: { about, ...fresh } }),
+    apiQuery('listVersions', { params: { cluster }, query: { about, ...(rule && { rule }), ...fresh } }),
   )
   const entries = changesBefore(data?.versions ?? [], since ?? now, oneDay).map((version) => (
-    <VersionEntry key={version.id} version={version} named={`${version.kind}/${version.subject}` !== about} limit={3} />
+    <VersionEntry key={version.id} version={version} named={`${version.kind}/${version.subject}` !== about}>
+      <ChangeInWords version={version} limit={3} />
+    </VersionEntry>
   ))
   if (entries.length === 0) return null
   return (

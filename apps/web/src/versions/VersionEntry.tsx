@@ -1,6 +1,7 @@
 import { addedOrRemoved, type ObjectVersion } from '@steward/contracts'
 import { isRawLxcKey } from '@steward/pve-format'
 import { Link } from '@tanstack/react-router'
+import type { ReactNode } from 'react'
 import { useNow } from '../api/index.ts'
 import { useClusterId } from '../cluster/index.ts'
 import { useLocale } from '../messages/index.ts'
@@ -13,10 +14,16 @@ import { useVersionedObjectLabels } from './objects.ts'
 import { RevertButton } from './RevertButton.tsx'
 
 /** `named`: the page is about another object, or about many. `limit`: lines that are shown at once. */
-type Props = { version: ObjectVersion; named: boolean; limit?: number }
+type Props = {
+  version: ObjectVersion
+  named: boolean
+  limit?: number
+  /** Replaces the changed lines. */
+  children?: ReactNode
+}
 
 /** One change of settings: who made it and when, the values before and after, and the Revert button. */
-export function VersionEntry({ version, named, limit }: Props) {
+export function VersionEntry({ version, named, limit, children }: Props) {
   const { t, locale } = useLocale()
   const cluster = useClusterId()
   const now = useNow()
@@ -66,7 +73,7 @@ export function VersionEntry({ version, named, limit }: Props) {
           </Link>
         )}
       </p>
-      <ChangedLines changes={changes} {...(limit !== undefined && { limit })} />
+      {children ?? <ChangedLines changes={changes} {...(limit !== undefined && { limit })} />}
       {kind === 'guest' && changes.some(({ key }) => isRawLxcKey(key)) && (
         <p className="text-sm wrap-anywhere text-ink-2">{t('versions:rawLines', { vmid: version.subject })}</p>
       )}

@@ -8,3 +8,4 @@ export { settingsSideBySide, shownChanges, type ShownChange } from './shown-chan
 export { VersionEntry } from './VersionEntry.tsx'
 export { useFreshVersionsQuery } from './use-fresh.ts'
 export { revertInput } from './revert-input.ts'
+export { ChangeInWords } from './ChangeInWords.tsx'

@@ -1,6 +1,7 @@
 import type { RepairBuilder } from '@steward/causes/repairs'
 import type { EffectKind, Explanation, FindingArea, GuestWithoutMetrics, RunbookId } from '@steward/contracts'
 import type { RuleInput, InputName, RuleInputs } from './rule-input.ts'
+import type { SettingGroup } from './setting-causes.ts'
 
 export type Severity = 'critical' | 'warning' | 'notice'
 /** `outage`: something does not work now. `risk`: it may fail or lose data. `advice`: it could be set up better. */
@@ -120,6 +121,8 @@ export type Rule<
   pastEvent?: 'expires' | 'until-seen'
   /** The reason why no simulated scenario can show this problem. If it is not set, a test requires such a scenario. */
   onlyInTests?: string
+  /** The settings whose change can cause the problem. "Changed before" lists only these, and offers to put them back. */
+  causedBy: readonly SettingGroup[]
   /** The guide that explains how to fix the problem by hand (`guides:<name>`). */
   fix: string
   /** The gentlest first; or the reason why only a person can repair it. `repairs.ts` has the values that they get. */

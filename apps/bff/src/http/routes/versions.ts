@@ -28,9 +28,10 @@ export function versionHandlers(deps: Deps): Pick<Handlers, 'readVersions' | 'li
   return {
     readVersions: async ({ params: { cluster, kind }, query: { id, fresh } }, { request }) =>
       versionReads.read(await askerOf(request, cluster), { kind, id, fresh: fresh === '1' }),
-    listVersions: async ({ params: { cluster }, query: { about, group, before, own, fresh } }, { request }) =>
+    listVersions: async ({ params: { cluster }, query: { about, rule, group, before, own, fresh } }, { request }) =>
       versionReads.list(await askerOf(request, cluster), {
         about,
+        rule,
         group,
         before,
         hidesOwn: own === 'hide',

@@ -154,3 +154,20 @@ test('a pool has versions with their author, and is put back after its removal',
   const { rows } = await world.root.call('listEntries', { params: { cluster, kind: 'pool' }, query: {} })
   expect(rows).toMatchObject([{ id: 'lab', note: 'Tests' }])
 })
+
+test('allowing snippets causes no problem, and taking it back names the guests that need one', async () => {
+  await byHand('PUT', '/storage/local', { content: 'iso,backup,snippets' })
+  await byHand('PUT', '/nodes/pve/qemu/211/config', { cicustom: 'vendor=local:snippets/agent.yaml', tags: 'web' })
+  const lines = linesOf(await newest('local'))
+  const causesOf = async (about: string, rule: string) =>
+    (await world.root.call('listVersions', { params, query: { about, rule, fresh: '1' } })).versions
+  expect(new Set((await causesOf('storage/local', 'storage-filling')).map(({ kind }) => kind))).toEqual(
+    new Set(['job']),
+  )
+  expect(await causesOf('storage/local-lvm', 'storage-filling')).toEqual([])
+  expect(await causesOf('cluster', 'ha-disarmed')).toEqual([])
+  expect((await causesOf('guest/211', 'guest-start-failed'))[0]?.changes).toMatchObject([{ key: 'cicustom' }])
+  expect(await keysOf('settings-put-back', { kind: 'storage', id: 'local', lines })).toEqual([
+    'put-back.guests-excluded',
+  ])
+})

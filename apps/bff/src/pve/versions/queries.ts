@@ -9,6 +9,7 @@ import {
   type VersionKind,
   type VersionList,
 } from '@steward/contracts'
+import { causingChanges, rules } from '@steward/diagnostics'
 import type { PveApi } from '@steward/pve-client'
 import { findResource, type Permission } from '@steward/runbooks'
 import type { VersionStore } from '../../data/store/tables/versions.ts'
@@ -19,7 +20,7 @@ import { belongsToCurrentObject } from '../clusters/guest-identities.ts'
 import type { ClusterView } from '../clusters/views.ts'
 import { logEntriesAfterCall, findAuthorsInClusterLog } from './attribution.ts'
 import type { VersionedObjectSelector, SettingsVersionRecorder } from './recorder.ts'
-import { settingsRelatedTo } from './related.ts'
+import { concerns, settingsRelatedTo, settingsThatCanCause } from './related.ts'
 import { withoutSpuriousChanges } from './settings.ts'
 
 type Deps = { clock: Clock; store: VersionStore; keeper: Pick<SettingsVersionRecorder, 'refresh'> }
@@ -98,6 +99,7 @@ export function createVersionQueries({ clock, store, keeper }: Deps) {
       asker: VersionViewer,
       request: ReadOptions & {
         about?: string | undefined
+        rule?: string | undefined
         group?: VersionGroup | undefined
         hidesOwn?: boolean
         before?: number | undefined
@@ -109,15 +111,27 @@ export function createVersionQueries({ clock, store, keeper }: Deps) {
       const [of, subject] = about?.split('/') ?? []
       // The settings that a hidden guest depends on would show where it is.
       if (of === 'guest' && !sees({ kind: 'guest', subject: subject ?? '' })) return { versions: [], more: false }
-      const objects = settingsRelatedTo(about, asker.clusterView.poller).filter(
-        ({ kind }) => kinds?.includes(kind) ?? true,
+      const { poller } = asker.clusterView
+      const causedBy = request.rule === undefined ? null : (rules.find(({ id }) => id === request.rule)?.causedBy ?? [])
+      const objects = (
+        causedBy ? settingsThatCanCause(causedBy, about, poller) : settingsRelatedTo(about, poller)
+      ).filter(({ kind }) => kinds?.includes(kind) ?? true)
+      if (objects.length === 0) return { versions: [], more: false }
+      // Reading every guest would add to the load of a node that is in trouble.
+      const reread = objects.filter(
+        (object) => sees(object) && !(causedBy && of !== 'guest' && object.kind === 'guest'),
       )
-      if (fresh) await keeper.refresh(asker.cluster, objects.filter(sees), about ? oneWithinSec : allWithinSec)
+      if (fresh) await keeper.refresh(asker.cluster, reread, about ? oneWithinSec : allWithinSec)
       const search = async (maxRows: number) => {
         const stored = await store.latest(asker.cluster.record.id, objects, { before, limit: maxRows })
         const seen = stored
           .filter((version) => sees(version) && belongsToCurrentObject(asker.clusterView, version))
           .flatMap(({ since: _since, ...version }): ObjectVersion[] => realChange(version.kind, version))
+          .flatMap((version) => {
+            if (!causedBy) return version
+            const changes = concerns(version, about, poller) ? causingChanges(causedBy, version) : []
+            return changes.length === 0 ? [] : { ...version, changes }
+          })
           .filter((version) => !request.hidesOwn || !isOwnAccessChange(version))
         return { seen, hasOlder: stored.length === maxRows }
       }

@@ -1,4 +1,5 @@
-import { isResourceKind, versionKinds, type VersionKind } from '@steward/contracts'
+import { isResourceKind, versionKinds, type ObjectVersion, type VersionKind } from '@steward/contracts'
+import { canKindCause, type SettingGroup } from '@steward/diagnostics'
 import { parseDisks } from '@steward/pve-format'
 import { findRunbook, hasRunEnded, outputLookupFor, type RunRecord } from '@steward/runbooks'
 import type { ClusterPoller } from '../readers/cluster-poller.ts'
@@ -45,6 +46,40 @@ export function settingsRelatedTo(about: string | undefined, poller: ClusterPoll
       : []),
     ...storages.map((subject) => ({ kind: 'storage' as const, subject })),
   ]
+}
+
+/** The related objects of each kind that can cause a problem. Where none is known, all; `concerns` narrows those. */
+export function settingsThatCanCause(
+  causedBy: readonly SettingGroup[],
+  about: string | undefined,
+  poller: ClusterPoller,
+): VersionedObjectSelector[] {
+  const related = Map.groupBy(settingsRelatedTo(about, poller), ({ kind }) => kind)
+  return versionKinds
+    .filter((kind) => canKindCause(causedBy, kind))
+    .flatMap((kind) => related.get(kind) ?? (kind.endsWith('-firewall') ? [] : all(kind)))
+}
+
+/** False for a job, rule or guest that belongs to other objects, both before and after the change. */
+export function concerns(
+  { kind, subject, settings, changes }: ObjectVersion,
+  about: string | undefined,
+  poller: ClusterPoller,
+): boolean {
+  const [of, id] = about?.split('/') ?? []
+  const mayName = (key: string) => {
+    const change = changes.find((candidate) => candidate.key === key)
+    // A job without a list of guests or a storage applies to any.
+    return (change ? [change.from, change.to] : [settings[key]]).some(
+      (line) => line?.split(/[,:]/).includes(id ?? '') ?? !change,
+    )
+  }
+  if (of === 'node') return kind !== 'guest' || poller.clusterState().guests.get(subject)?.node === id
+  if (of === 'storage') return kind !== 'job' || mayName('storage')
+  if (of !== 'guest') return kind !== 'guest' || of === undefined
+  if (kind === 'replication') return subject.startsWith(`${id}-`)
+  if (kind === 'job') return mayName('vmid') || changes.some(({ key }) => key === 'all' || key === 'pool')
+  return kind !== 'ha-rule' || mayName('resources')
 }
 
 /**

@@ -5,7 +5,7 @@ import { useClusterId } from '../../cluster/index.ts'
 import { useLocale, useT } from '../../messages/index.ts'
 import { sanitizeInlineName } from '../../ui/index.ts'
 import {
-  ChangedLines,
+  ChangeInWords,
   changesBefore,
   describeChangeTime,
   RevertButton,
@@ -14,21 +14,23 @@ import {
 } from '../../versions/index.ts'
 import { NetworkApplied } from './NetworkApplied.tsx'
 import { settingsSubjectOf } from './settings-subject.ts'
-import { unreachableNodeOf } from './use-network-change.ts'
+import { unreachableNodeOf, useNetworkChange } from './use-network-change.ts'
 
 const day = 86_400
 
-/** The changes of settings before a problem, newest first. `about` is null if its subject has no settings. */
+/** The changes of settings that can have caused a problem, newest first. `hasAny`: there is something to show. */
 export function usePrecedingChanges(row: FindingRow) {
   const cluster = useClusterId()
   const about = settingsSubjectOf(row)
   const { data, error } = useFreshVersionsQuery((fresh) =>
-    apiQuery('listVersions', { params: { cluster }, query: { about: about ?? 'cluster', ...fresh } }),
+    apiQuery('listVersions', { params: { cluster }, query: { about: about ?? 'cluster', rule: row.rule, ...fresh } }),
   )
   // A storage fills up for weeks. Other problems follow their cause within a day.
   const withinSec = row.subject.kind === 'storage' ? 30 * day : day
   const changes = about === null ? [] : changesBefore(data?.versions ?? [], row.since, withinSec)
-  return { about, changes, isRead: data !== undefined, error }
+  const applied = useNetworkChange(unreachableNodeOf(row))
+  const hasFailed = about !== null && data === undefined && error !== null
+  return { changes, hasFailed, hasAny: changes.length > 0 || applied !== undefined || hasFailed }
 }
 
 export function LatestChange({
@@ -39,18 +41,14 @@ export function LatestChange({
   preceding: ReturnType<typeof usePrecedingChanges>
 }) {
   const t = useT()
-  const { changes, isRead, error } = preceding
+  const { changes, hasFailed, hasAny } = preceding
+  if (!hasAny) return null
   const goneNode = unreachableNodeOf(row)
   return (
     <div className="border-t border-line pt-1.75 text-sm">
       {goneNode !== null && <NetworkApplied node={goneNode} />}
-      {changes[0] ? (
-        <Change version={changes[0]} />
-      ) : (
-        <p className="text-ink-3">
-          {isRead ? t('overview:noChangeSeen') : t(error ? 'facts:why-read-failed' : 'asking')}
-        </p>
-      )}
+      {changes[0] && <Change version={changes[0]} />}
+      {hasFailed && <p className="text-ink-3">{t('facts:why-read-failed')}</p>}
     </div>
   )
 }
@@ -66,7 +64,7 @@ function Change({ version }: { version: ObjectVersion }) {
         <Link {...pageOf(version)} className="link-quiet font-medium wrap-anywhere">
           {nameOf(version)}
         </Link>
-        <ChangedLines changes={version.changes} limit={2} />
+        <ChangeInWords version={version} limit={2} />
         <p className="text-xs text-ink-3">
           {version.by ? `${sanitizeInlineName(version.by.user, 60)}${t('comma')}${time}` : time}
         </p>

@@ -13,7 +13,7 @@ import {
 } from '../../cluster/index.ts'
 import { loadRuleStrings, loadVersionStrings, localeOf, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { AwaitStrings, cx, StatusIcon } from '../../ui/index.ts'
+import { AwaitStrings, StatusIcon } from '../../ui/index.ts'
 import {
   usePrecedingChanges,
   unreachableNodeOf,
@@ -42,30 +42,27 @@ export function HeadlineProblemDetails({ problem, clusterData }: { problem: Prob
 function Columns({ row, clusterData }: { row: FindingRow; clusterData: ClusterData }) {
   const t = useT()
   const preceding = usePrecedingChanges(row)
-  const { about, changes } = preceding
-  const [latest] = changes
   const { quorum } = clusterData.cluster
   const goneNode = unreachableNodeOf(row)
   const showsVotes = (row.area === 'quorum' || goneNode !== null) && quorum.votes.length > 0
   return (
     <div className={threeColumnsClass}>
       <Effects row={row} clusterData={clusterData} />
-      {about !== null && (
-        <div className={cx('min-w-0', !latest && goneNode === null && 'max-md:hidden')}>
-          <OverviewColumn label={t('versions:changedBefore')}>
-            <LatestChange row={row} preceding={preceding} />
-          </OverviewColumn>
-        </div>
-      )}
-      <div className="min-w-0 max-md:hidden">
+      <div className="min-w-0 empty:hidden max-md:hidden">
         {showsVotes ? (
           <OverviewColumn label={t('overview:vote')}>
             <VotesDiagram quorum={quorum} />
           </OverviewColumn>
         ) : (
-          <CauseChart row={row} clusterData={clusterData} changes={changes} />
+          <CauseChart row={row} clusterData={clusterData} changes={preceding.changes} />
         )}
       </div>
+      {/* Last, so that nothing moves when it arrives. */}
+      {preceding.hasAny && (
+        <OverviewColumn label={t('versions:changedBefore')}>
+          <LatestChange row={row} preceding={preceding} />
+        </OverviewColumn>
+      )}
     </div>
   )
 }

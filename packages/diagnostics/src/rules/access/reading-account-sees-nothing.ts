@@ -7,6 +7,7 @@ export const readingAccountSeesNothing = defineRule({
   id: 'reading-account-sees-nothing',
   area: 'access',
   severity: 'warning',
+  causedBy: ['access'],
   needs: ['nodes', 'guests', 'storages'],
   lasting: false,
   fix: 'grant-reading',

@@ -12,6 +12,7 @@ export const readingAccountTasksBlind = defineRule({
   id: 'reading-account-tasks-blind',
   area: 'access',
   severity: 'warning',
+  causedBy: ['access'],
   needs: ['nodes', 'tasks'],
   confirmSec: 60,
   fix: 'grant-reading',

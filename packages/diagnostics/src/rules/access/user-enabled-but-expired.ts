@@ -6,6 +6,7 @@ export const userEnabledButExpired = defineRule({
   id: 'user-enabled-but-expired',
   area: 'access',
   severity: 'notice',
+  causedBy: ['access'],
   offIn: ['home'],
   needs: ['users'],
   fix: 'clean-users',

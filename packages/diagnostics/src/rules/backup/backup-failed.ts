@@ -17,6 +17,7 @@ export const backupFailed = defineRule({
   id: 'backup-failed',
   area: 'backup',
   severity: 'warning',
+  causedBy: ['backup-jobs', 'storage-access', 'guest-disks'],
   effects: {
     optOut: { from: 'dependents', reason: 'a backup that broke off says nothing about the other guests of its node' },
   },

@@ -8,6 +8,7 @@ export const backupJobDisabled = defineRule({
   id: 'backup-job-disabled',
   area: 'backup',
   severity: 'notice',
+  causedBy: ['backup-jobs'],
   needs: ['backupJobs'],
   fix: 'mend-backup-job',
   repairs: [

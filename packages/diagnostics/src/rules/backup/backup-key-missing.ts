@@ -12,6 +12,7 @@ export const backupKeyMissing = defineRule({
   id: 'backup-key-missing',
   area: 'backup',
   severity: 'warning',
+  causedBy: ['storage-access'],
   needs: ['storages', 'newestBackups'],
   lasting: true,
   onlyInTests: 'backups are hidden from the token that reads the simulated worlds',

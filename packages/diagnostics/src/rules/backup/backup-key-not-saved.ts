@@ -10,6 +10,7 @@ export const backupKeyNotSaved = defineRule({
   id: 'backup-key-not-saved',
   area: 'backup',
   severity: 'warning',
+  causedBy: [],
   needs: ['storageConfig'],
   lasting: true,
   fix: 'save-backup-key',

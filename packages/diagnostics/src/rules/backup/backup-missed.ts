@@ -11,6 +11,7 @@ export const backupMissed = defineRule({
   id: 'backup-missed',
   area: 'backup',
   severity: 'warning',
+  causedBy: ['backup-jobs', 'storage-access'],
   needs: ['guests', 'backupResults'],
   wants: ['backupJobs'],
   onlyInTests: 'a job has to be watched from before its time until after it',

@@ -8,6 +8,7 @@ export const backupRetentionMissing = defineRule({
   id: 'backup-retention-missing',
   area: 'backup',
   severity: 'notice',
+  causedBy: ['storage-usage'],
   needs: ['backupJobs', 'storageConfig'],
   fix: 'limit-backups',
   repairs: [editJob, showJobs],

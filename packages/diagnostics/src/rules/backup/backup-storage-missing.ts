@@ -8,6 +8,7 @@ export const backupStorageMissing = defineRule({
   id: 'backup-storage-missing',
   area: 'backup',
   severity: 'critical',
+  causedBy: ['backup-jobs', 'storage-access'],
   needs: ['backupJobs', 'storageConfig'],
   wants: ['tasks'],
   fix: 'mend-backup-job',

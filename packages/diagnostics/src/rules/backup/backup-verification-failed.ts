@@ -13,6 +13,7 @@ export const backupVerificationFailed = defineRule({
   id: 'backup-verification-failed',
   area: 'backup',
   severity: 'warning',
+  causedBy: [],
   effects: { warns: ['relies-on-backup'], scope: 'storage' },
   needs: ['storages', 'brokenBackups'],
   wants: ['guests'],

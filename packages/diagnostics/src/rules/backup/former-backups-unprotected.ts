@@ -11,6 +11,7 @@ export const formerBackupsUnprotected = defineRule({
   id: 'former-backups-unprotected',
   area: 'backup',
   severity: 'warning',
+  causedBy: [],
   effects: {
     optOut: { from: 'all', reason: 'the backups belong to an earlier guest, and plans that would prune them say so' },
   },

@@ -23,6 +23,7 @@ export const guestBackupOld = defineRule({
   id: 'guest-backup-old',
   area: 'backup',
   severity: 'warning',
+  causedBy: ['backup-jobs', 'storage-access'],
   effects: {
     warns: ['deletes-disks'],
     optOut: { from: 'all', reason: 'the guest works, and the age of its backup only matters when data is deleted' },

@@ -10,6 +10,7 @@ export const guestLostInRestore = defineRule({
   id: 'guest-lost-in-restore',
   area: 'backup',
   severity: 'critical',
+  causedBy: [],
   needs: ['removedGuests'],
   settings: {},
   atOnce: true,

@@ -9,6 +9,7 @@ export const guestNotRestored = defineRule({
   id: 'guest-not-restored',
   area: 'backup',
   severity: 'critical',
+  causedBy: [],
   needs: ['removedGuests'],
   settings: {},
   atOnce: true,

@@ -8,6 +8,7 @@ export const restoreTestFailed = defineRule({
   id: 'restore-test-failed',
   area: 'backup',
   severity: 'warning',
+  causedBy: [],
   needs: ['guests', 'restoreTests'],
   settings: {},
   atOnce: true,

@@ -8,6 +8,7 @@ export const certificateExpired = defineRule({
   id: 'certificate-expired',
   area: 'certificate',
   severity: 'critical',
+  causedBy: [],
   effects: { optOut: { from: 'dependents', reason: 'guests and storages do not use the certificate' } },
   needs: ['nodes', 'nodeCertificates'],
   fix: 'renew-certificate',

@@ -19,6 +19,7 @@ export const certificateExpiring = defineRule({
   id: 'certificate-expiring',
   area: 'certificate',
   severity: 'notice',
+  causedBy: [],
   effects: { optOut: { from: 'dependents', reason: 'guests and storages do not use the certificate' } },
   needs: ['nodes', 'nodeCertificates'],
   settings: {

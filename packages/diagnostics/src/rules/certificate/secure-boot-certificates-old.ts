@@ -14,6 +14,7 @@ export const secureBootCertificatesOld = defineRule({
   id: 'secure-boot-certificates-old',
   area: 'certificate',
   severity: 'notice',
+  causedBy: [],
   needs: ['guests', 'guestConfigs'],
   fix: 'enroll-certificates',
   repairs: [plan(['Update certificates', '更新证书'], 'guest-secure-boot-certificates', ({ vmid }) => ({ vmid }))],

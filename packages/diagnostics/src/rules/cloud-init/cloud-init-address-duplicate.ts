@@ -9,6 +9,7 @@ export const cloudInitAddressDuplicate = defineRule({
   id: 'cloud-init-address-duplicate',
   area: 'cloud-init',
   severity: 'warning',
+  causedBy: ['guest-network'],
   effects: { warns: ['starts-guest'] },
   needs: ['guests', 'guestConfigs'],
   fix: 'mend-cloud-init-network',

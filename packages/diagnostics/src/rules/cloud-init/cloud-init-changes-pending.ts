@@ -14,6 +14,7 @@ export const cloudInitChangesPending = defineRule({
   id: 'cloud-init-changes-pending',
   area: 'cloud-init',
   severity: 'notice',
+  causedBy: ['cloud-init', 'guest-network', 'guest-name'],
   needs: ['guests', 'guestConfigs', 'cloudInit'],
   fix: 'regenerate-cloud-init',
   repairs: [plan(['Regenerate', '重新生成'], 'guest-cloudinit', ({ vmid }) => ({ vmid }))],

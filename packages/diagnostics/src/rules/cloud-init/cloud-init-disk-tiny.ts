@@ -16,6 +16,7 @@ export const cloudInitDiskTiny = defineRule({
   id: 'cloud-init-disk-tiny',
   area: 'cloud-init',
   severity: 'warning',
+  causedBy: ['guest-disks'],
   needs: ['guests', 'guestConfigs'],
   impact: 'advice',
   fix: 'grow-cloud-disk',

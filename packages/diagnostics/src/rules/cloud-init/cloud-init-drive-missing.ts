@@ -25,6 +25,7 @@ export const cloudInitDriveMissing = defineRule({
   id: 'cloud-init-drive-missing',
   area: 'cloud-init',
   severity: 'notice',
+  causedBy: ['guest-disks', 'cloud-init'],
   needs: ['guests', 'guestConfigs'],
   fix: 'move-cloud-init-drive',
   repairs: [

@@ -9,6 +9,7 @@ export const cloudInitGatewayMissing = defineRule({
   id: 'cloud-init-gateway-missing',
   area: 'cloud-init',
   severity: 'warning',
+  causedBy: ['guest-network'],
   needs: ['guests', 'guestConfigs'],
   impact: 'advice',
   fix: 'mend-cloud-init-network',

@@ -13,6 +13,7 @@ export const cloudInitGatewayOutside = defineRule({
   id: 'cloud-init-gateway-outside',
   area: 'cloud-init',
   severity: 'warning',
+  causedBy: ['guest-network'],
   needs: ['guests', 'guestConfigs'],
   impact: 'advice',
   fix: 'mend-cloud-init-network',

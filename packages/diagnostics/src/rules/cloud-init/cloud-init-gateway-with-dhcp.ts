@@ -20,6 +20,7 @@ export const cloudInitGatewayWithDhcp = defineRule({
   id: 'cloud-init-gateway-with-dhcp',
   area: 'cloud-init',
   severity: 'warning',
+  causedBy: ['guest-network'],
   needs: ['guests', 'guestConfigs'],
   impact: 'advice',
   templates: 'too',

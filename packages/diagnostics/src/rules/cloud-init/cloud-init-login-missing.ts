@@ -10,6 +10,7 @@ export const cloudInitLoginMissing = defineRule({
   id: 'cloud-init-login-missing',
   area: 'cloud-init',
   severity: 'warning',
+  causedBy: ['cloud-init'],
   needs: ['guests', 'guestConfigs'],
   impact: 'advice',
   fix: 'set-cloud-init-login',

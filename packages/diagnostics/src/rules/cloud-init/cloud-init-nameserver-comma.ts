@@ -10,6 +10,7 @@ export const cloudInitNameserverComma = defineRule({
   id: 'cloud-init-nameserver-comma',
   area: 'cloud-init',
   severity: 'warning',
+  causedBy: ['guest-network'],
   needs: ['guests', 'guestConfigs'],
   impact: 'advice',
   templates: 'too',

@@ -13,6 +13,7 @@ export const cloudInitNicUnconfigured = defineRule({
   id: 'cloud-init-nic-unconfigured',
   area: 'cloud-init',
   severity: 'warning',
+  causedBy: ['guest-network'],
   needs: ['guests', 'guestConfigs'],
   impact: 'advice',
   templates: 'too',

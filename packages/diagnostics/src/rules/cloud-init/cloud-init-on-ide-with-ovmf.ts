@@ -8,6 +8,7 @@ export const cloudInitOnIdeWithOvmf = defineRule({
   id: 'cloud-init-on-ide-with-ovmf',
   area: 'cloud-init',
   severity: 'warning',
+  causedBy: ['guest-boot', 'guest-disks'],
   needs: ['guests', 'guestConfigs'],
   impact: 'advice',
   templates: 'too',

@@ -8,6 +8,7 @@ export const cloudInitSerialMissing = defineRule({
   id: 'cloud-init-serial-missing',
   area: 'cloud-init',
   severity: 'notice',
+  causedBy: ['guest-devices'],
   needs: ['guests', 'guestConfigs'],
   templates: 'too',
   fix: 'add-serial-console',

@@ -11,6 +11,7 @@ export const cloudInitSnippetLocal = defineRule({
   id: 'cloud-init-snippet-local',
   area: 'cloud-init',
   severity: 'notice',
+  causedBy: ['cloud-init'],
   needs: ['guests', 'guestConfigs', 'nodes', 'storages'],
   fix: 'share-snippets',
   repairs: { manual: 'PVE has no call that copies a snippet' },

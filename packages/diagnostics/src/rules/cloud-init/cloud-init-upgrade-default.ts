@@ -10,6 +10,7 @@ export const cloudInitUpgradeDefault = defineRule({
   id: 'cloud-init-upgrade-default',
   area: 'cloud-init',
   severity: 'notice',
+  causedBy: ['cloud-init'],
   offIn: ['home'],
   needs: ['guests', 'guestConfigs'],
   fix: 'choose-cloud-init-upgrades',

@@ -9,6 +9,7 @@ export const templateAgentOff = defineRule({
   id: 'template-agent-off',
   area: 'cloud-init',
   severity: 'notice',
+  causedBy: ['guest-agent'],
   needs: ['guests', 'guestConfigs'],
   templates: 'only',
   fix: 'install-agent-in-clones',

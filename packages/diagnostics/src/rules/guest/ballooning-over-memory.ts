@@ -17,6 +17,7 @@ export const ballooningOverMemory = defineRule({
   id: 'ballooning-over-memory',
   area: 'guest',
   severity: 'notice',
+  causedBy: ['guest-memory'],
   needs: ['guests', 'guestConfigs'],
   templates: 'too',
   fix: 'size-guest',

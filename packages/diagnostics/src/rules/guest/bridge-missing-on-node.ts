@@ -19,6 +19,7 @@ export const bridgeMissingOnNode = defineRule({
   id: 'bridge-missing-on-node',
   area: 'guest',
   severity: 'warning',
+  causedBy: ['guest-network', 'network'],
   effects: { warns: ['starts-guest'] },
   needs: ['guests', 'guestConfigs', 'nodeNetwork'],
   fix: 'mend-guest-network',

@@ -17,6 +17,7 @@ export const cloneUnlikeTemplate = defineRule({
   id: 'clone-unlike-template',
   area: 'guest',
   severity: 'notice',
+  causedBy: ['guest-config'],
   needs: ['guests', 'guestConfigs'],
   onlyInTests: 'clones are made with the hardware of their template',
   fix: 'make-like-template',

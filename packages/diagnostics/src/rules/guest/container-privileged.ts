@@ -10,6 +10,7 @@ export const containerPrivileged = defineRule({
   id: 'container-privileged',
   area: 'guest',
   severity: 'notice',
+  causedBy: [],
   needs: ['guests', 'guestConfigs'],
   fix: 'make-container-unprivileged',
   repairs: { manual: 'only the user knows whether its programs work without privileges' },

@@ -13,6 +13,7 @@ export const cpuHostInMixedCluster = defineRule({
   id: 'cpu-host-in-mixed-cluster',
   area: 'guest',
   severity: 'warning',
+  causedBy: ['guest-cpu'],
   needs: ['guests', 'guestConfigs', 'nodes'],
   impact: 'advice',
   templates: 'too',

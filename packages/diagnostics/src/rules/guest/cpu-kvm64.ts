@@ -20,6 +20,7 @@ export const cpuKvm64 = defineRule({
   id: 'cpu-kvm64',
   area: 'guest',
   severity: 'notice',
+  causedBy: ['guest-cpu'],
   needs: ['guests', 'guestConfigs'],
   templates: 'too',
   fix: 'choose-cpu-type',

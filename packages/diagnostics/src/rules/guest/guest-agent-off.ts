@@ -15,6 +15,7 @@ export const guestAgentOff = defineRule({
   id: 'guest-agent-off',
   area: 'guest',
   severity: 'notice',
+  causedBy: ['guest-agent'],
   needs: ['guests', 'guestConfigs'],
   // The problem ends as soon as the guest stops.
   atOnce: true,

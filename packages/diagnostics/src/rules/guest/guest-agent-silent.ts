@@ -33,6 +33,7 @@ export const guestAgentSilent = defineRule({
   id: 'guest-agent-silent',
   area: 'guest',
   severity: 'warning',
+  causedBy: ['guest-agent'],
   needs: ['guests', 'guestConfigs', 'agents', 'tasks'],
   impact: 'advice',
   fix: 'install-guest-agent',

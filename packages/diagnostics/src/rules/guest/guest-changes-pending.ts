@@ -22,6 +22,7 @@ export const guestChangesPending = defineRule({
   id: 'guest-changes-pending',
   area: 'guest',
   severity: 'notice',
+  causedBy: ['guest-config'],
   needs: ['guests', 'guestConfigs'],
   fix: 'apply-pending-changes',
   repairs: [rebootGuest],

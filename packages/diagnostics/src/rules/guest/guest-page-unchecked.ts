@@ -8,6 +8,7 @@ export const guestPageUnchecked = defineRule({
   id: 'guest-page-unchecked',
   area: 'guest',
   severity: 'notice',
+  causedBy: [],
   needs: ['guests'],
   lasting: true,
   onlyInTests: 'a user has to confirm the web page first',

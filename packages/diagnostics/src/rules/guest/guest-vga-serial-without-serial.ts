@@ -15,6 +15,7 @@ export const guestVgaSerialWithoutSerial = defineRule({
   id: 'guest-vga-serial-without-serial',
   area: 'guest',
   severity: 'warning',
+  causedBy: ['guest-devices'],
   needs: ['guests', 'guestConfigs'],
   impact: 'advice',
   templates: 'too',

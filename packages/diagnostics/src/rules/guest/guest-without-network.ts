@@ -14,6 +14,7 @@ export const guestWithoutNetwork = defineRule({
   id: 'guest-without-network',
   area: 'guest',
   severity: 'notice',
+  causedBy: ['guest-network'],
   needs: ['guests', 'guestConfigs'],
   fix: 'mend-guest-network',
   repairs: [editHardware],

@@ -37,6 +37,7 @@ export const macDuplicate = defineRule({
   id: 'mac-duplicate',
   area: 'guest',
   severity: 'warning',
+  causedBy: ['guest-network'],
   effects: { warns: ['starts-guest'] },
   needs: ['guests', 'guestConfigs'],
   fix: 'give-own-mac',

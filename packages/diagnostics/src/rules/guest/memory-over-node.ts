@@ -16,6 +16,7 @@ export const memoryOverNode = defineRule({
   id: 'memory-over-node',
   area: 'guest',
   severity: 'warning',
+  causedBy: ['guest-memory'],
   effects: { warns: ['starts-guest'] },
   needs: ['guests', 'guestConfigs', 'nodes'],
   fix: 'size-guest',

@@ -8,6 +8,7 @@ export const nameWithDot = defineRule({
   id: 'name-with-dot',
   area: 'guest',
   severity: 'notice',
+  causedBy: ['guest-name'],
   needs: ['guests', 'guestConfigs'],
   fix: 'rename-guest',
   repairs: [editOptions],

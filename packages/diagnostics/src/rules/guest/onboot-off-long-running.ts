@@ -14,6 +14,7 @@ export const onbootOffLongRunning = defineRule({
   id: 'onboot-off-long-running',
   area: 'guest',
   severity: 'notice',
+  causedBy: ['guest-autostart'],
   needs: ['guests', 'guestConfigs'],
   settings: { running: { unit: 'days', home: 7, production: 7, min: 1, max: 365 } },
   // The problem ends as soon as the guest stops.

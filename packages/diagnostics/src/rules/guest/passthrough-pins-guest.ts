@@ -15,6 +15,7 @@ export const passthroughPinsGuest = defineRule({
   id: 'passthrough-pins-guest',
   area: 'guest',
   severity: 'notice',
+  causedBy: ['guest-devices'],
   needs: ['guests', 'guestConfigs', 'nodes'],
   fix: 'map-devices',
   repairs: [editHardware],

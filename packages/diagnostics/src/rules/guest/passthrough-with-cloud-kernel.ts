@@ -21,6 +21,7 @@ export const passthroughWithCloudKernel = defineRule({
   id: 'passthrough-with-cloud-kernel',
   area: 'guest',
   severity: 'notice',
+  causedBy: ['guest-devices'],
   needs: ['guests', 'guestConfigs', 'agents'],
   lasting: true,
   fix: 'install-full-kernel',

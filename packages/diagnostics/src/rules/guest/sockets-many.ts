@@ -15,6 +15,7 @@ export const socketsMany = defineRule({
   id: 'sockets-many',
   area: 'guest',
   severity: 'notice',
+  causedBy: ['guest-cpu'],
   needs: ['guests', 'guestConfigs'],
   templates: 'too',
   fix: 'size-guest',

@@ -15,6 +15,7 @@ export const vcpusOverNode = defineRule({
   id: 'vcpus-over-node',
   area: 'guest',
   severity: 'warning',
+  causedBy: ['guest-cpu'],
   effects: { warns: ['starts-guest'] },
   needs: ['guests', 'guestConfigs', 'nodes'],
   fix: 'size-guest',

@@ -25,6 +25,7 @@ export const vlanTagOnUnawareBridge = defineRule({
   id: 'vlan-tag-on-unaware-bridge',
   area: 'guest',
   severity: 'warning',
+  causedBy: ['guest-network', 'network'],
   effects: { warns: ['starts-guest'] },
   needs: ['guests', 'guestConfigs', 'nodeNetwork'],
   wants: ['vnets'],

@@ -12,6 +12,7 @@ export const windows11WithoutTpm = defineRule({
   id: 'windows11-without-tpm',
   area: 'guest',
   severity: 'notice',
+  causedBy: ['guest-boot', 'guest-disks'],
   needs: ['guests', 'guestConfigs'],
   fix: 'add-firmware-disks',
   repairs: [

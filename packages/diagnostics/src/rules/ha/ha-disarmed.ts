@@ -12,6 +12,7 @@ export const haDisarmed = defineRule({
   id: 'ha-disarmed',
   area: 'ha',
   severity: 'warning',
+  causedBy: [],
   effects: { warns: ['stops-node'], scope: 'cluster' },
   needs: ['ha'],
   // HA is disarmed on purpose for maintenance, so this is only a problem once it seems forgotten.

@@ -13,6 +13,7 @@ export const haGuestOnLocalStorage = defineRule({
   id: 'ha-guest-on-local-storage',
   area: 'ha',
   severity: 'warning',
+  causedBy: ['ha', 'guest-disks', 'storage-access', 'replication'],
   needs: ['ha', 'guests', 'guestConfigs', 'storages', 'nodeReplication'],
   lasting: true,
   fix: 'share-ha-disks',

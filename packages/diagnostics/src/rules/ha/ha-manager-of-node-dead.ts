@@ -9,6 +9,7 @@ export const haManagerOfNodeDead = defineRule({
   id: 'ha-manager-of-node-dead',
   area: 'ha',
   severity: 'warning',
+  causedBy: [],
   effects: { warns: ['stops-node'], scope: 'cluster' },
   needs: ['ha', 'nodes'],
   confirmSec: 60,

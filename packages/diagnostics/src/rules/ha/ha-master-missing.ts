@@ -8,6 +8,7 @@ export const haMasterMissing = defineRule({
   id: 'ha-master-missing',
   area: 'ha',
   severity: 'critical',
+  causedBy: [],
   effects: { warns: ['stops-node'], scope: 'cluster' },
   needs: ['ha'],
   confirmSec: 180,

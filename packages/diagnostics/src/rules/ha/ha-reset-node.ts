@@ -11,6 +11,7 @@ export const haResetNode = defineRule({
   id: 'ha-reset-node',
   area: 'ha',
   severity: 'warning',
+  causedBy: ['corosync', 'network', 'firewall'],
   effects: { optOut: { from: 'dependents', reason: 'the reset is over, and its guests need to be started' } },
   needs: ['observed'],
   atOnce: true,

@@ -8,6 +8,7 @@ export const haServiceError = defineRule({
   id: 'ha-service-error',
   area: 'ha',
   severity: 'critical',
+  causedBy: ['ha', 'guest-start', 'storage-access'],
   effects: { warns: ['starts-guest', 'rolls-back-snapshot'] },
   needs: ['ha'],
   lasting: true,

@@ -9,6 +9,7 @@ export const containerMountedLong = defineRule({
   id: 'container-mounted-long',
   area: 'lock',
   severity: 'notice',
+  causedBy: [],
   needs: ['guests', 'nodes', 'tasks', 'observed'],
   settings: { after: { unit: 'hours', home: 12, production: 4, min: 1, max: 168 } },
   fix: 'unmount-mounted',

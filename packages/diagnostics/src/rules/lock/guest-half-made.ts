@@ -12,6 +12,7 @@ export const guestHalfMade = defineRule({
   id: 'guest-half-made',
   area: 'lock',
   severity: 'warning',
+  causedBy: [],
   needs: ['guests', 'nodes', 'tasks', 'observed'],
   settings: { after: { unit: 'minutes', home: 10, production: 10, min: 2, max: 1440 } },
   lasting: true,

@@ -9,6 +9,7 @@ export const guestHibernatedLong = defineRule({
   id: 'guest-hibernated-long',
   area: 'lock',
   severity: 'notice',
+  causedBy: [],
   needs: ['guests', 'nodes', 'tasks', 'observed'],
   settings: { after: { unit: 'days', home: 14, production: 7, min: 1, max: 365 } },
   fix: 'resume-hibernated-guest',

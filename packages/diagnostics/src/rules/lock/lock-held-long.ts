@@ -13,6 +13,7 @@ export const lockHeldLong = defineRule({
   id: 'lock-held-long',
   area: 'lock',
   severity: 'notice',
+  causedBy: [],
   needs: ['guests', 'nodes', 'tasks', 'observed'],
   settings: { after: { unit: 'hours', home: 6, production: 4, min: 1, max: 168 } },
   fix: 'ask-why-stuck',

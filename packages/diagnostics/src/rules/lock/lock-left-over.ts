@@ -15,6 +15,7 @@ export const lockLeftOver = defineRule({
   id: 'lock-left-over',
   area: 'lock',
   severity: 'warning',
+  causedBy: [],
   needs: ['guests', 'nodes', 'tasks', 'observed'],
   settings: { after: { unit: 'minutes', home: 3, production: 5, min: 2, max: 1440 } },
   lasting: true,

@@ -9,6 +9,7 @@ export const lockOwnerUnseen = defineRule({
   id: 'lock-owner-unseen',
   area: 'lock',
   severity: 'notice',
+  causedBy: [],
   needs: ['guests', 'nodes', 'tasks', 'observed'],
   settings: { after: { unit: 'minutes', home: 30, production: 30, min: 2, max: 1440 } },
   fix: 'ask-why-stuck',

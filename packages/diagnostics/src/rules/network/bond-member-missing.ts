@@ -14,6 +14,7 @@ export const bondMemberMissing = defineRule({
   id: 'bond-member-missing',
   area: 'network',
   severity: 'warning',
+  causedBy: ['network'],
   needs: ['nodes', 'nodeNetwork'],
   lasting: false,
   fix: 'repair-ports',

@@ -14,6 +14,7 @@ export const bridgePortMissing = defineRule({
   id: 'bridge-port-missing',
   area: 'network',
   severity: 'warning',
+  causedBy: ['network'],
   needs: ['nodes', 'nodeNetwork'],
   fix: 'repair-ports',
   repairs: [editInterface],

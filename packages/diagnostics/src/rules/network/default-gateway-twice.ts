@@ -8,6 +8,7 @@ export const defaultGatewayTwice = defineRule({
   id: 'default-gateway-twice',
   area: 'network',
   severity: 'warning',
+  causedBy: ['network'],
   effects: { optOut: { from: 'dependents', reason: 'it only affects how the node itself is reached' } },
   needs: ['nodes', 'nodeNetwork'],
   fix: 'one-gateway',

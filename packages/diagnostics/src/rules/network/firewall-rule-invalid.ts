@@ -9,6 +9,7 @@ export const firewallRuleInvalid = defineRule({
   id: 'firewall-rule-invalid',
   area: 'network',
   severity: 'warning',
+  causedBy: ['firewall'],
   effects: { optOut: { from: 'all', reason: 'a skipped rule does not affect any change' } },
   needs: ['firewall', 'nodeFirewalls', 'guestFirewalls', 'guests'],
   fix: 'fix-firewall-rule',

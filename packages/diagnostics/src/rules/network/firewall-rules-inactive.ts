@@ -9,6 +9,7 @@ export const firewallRulesInactive = defineRule({
   id: 'firewall-rules-inactive',
   area: 'network',
   severity: 'warning',
+  causedBy: ['firewall'],
   effects: { optOut: { from: 'all', reason: 'the plans of the firewall check its switches themselves' } },
   needs: ['firewall', 'nodeFirewalls', 'guestFirewalls', 'guests'],
   wants: ['guestConfigs'],

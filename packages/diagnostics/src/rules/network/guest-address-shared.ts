@@ -14,6 +14,7 @@ export const guestAddressShared = defineRule({
   id: 'guest-address-shared',
   area: 'network',
   severity: 'warning',
+  causedBy: ['guest-network'],
   needs: ['guests', 'guestConfigs'],
   // A lease may have moved between the readings of two guests.
   confirmSec: 300,

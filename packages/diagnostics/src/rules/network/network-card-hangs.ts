@@ -8,6 +8,7 @@ export const networkCardHangs = defineRule({
   ...journalRule,
   id: 'network-card-hangs',
   area: 'network',
+  causedBy: ['network', 'packages'],
   needs: ['nodeJournals'],
   repairs: [showJournal],
   alsoRepairedBy: ['network-offloading-off'],

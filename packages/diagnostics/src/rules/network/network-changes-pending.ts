@@ -7,6 +7,7 @@ export const networkChangesPending = defineRule({
   id: 'network-changes-pending',
   area: 'network',
   severity: 'notice',
+  causedBy: [],
   needs: ['nodes', 'nodeNetwork'],
   // Someone may still be editing the settings.
   confirmSec: 900,

@@ -13,6 +13,7 @@ export const nodeAddressForeign = defineRule({
   id: 'node-address-foreign',
   area: 'network',
   severity: 'warning',
+  causedBy: ['network'],
   needs: ['nodes', 'clusterNodes', 'nodeNetwork'],
   // While an address is being changed, the three inputs are read at different times.
   confirmSec: 30,

@@ -9,6 +9,7 @@ export const nodeMissingFromHosts = defineRule({
   id: 'node-missing-from-hosts',
   area: 'network',
   severity: 'warning',
+  causedBy: ['network'],
   effects: { optOut: { from: 'dependents', reason: 'a running node is not affected' } },
   needs: ['nodes', 'nodeHosts'],
   lasting: true,

@@ -10,6 +10,7 @@ export const wirelessInBridge = defineRule({
   id: 'wireless-in-bridge',
   area: 'network',
   severity: 'warning',
+  causedBy: ['network'],
   needs: ['nodes', 'nodeNetwork'],
   fix: 'replace-wireless',
   repairs: [editInterface],

@@ -7,6 +7,7 @@ export const guestDisksLost = defineRule({
   id: 'guest-disks-lost',
   area: 'node',
   severity: 'warning',
+  causedBy: [],
   effects: { optOut: { from: 'all', reason: 'changes to the guest are how it gets new disks' } },
   needs: ['installations'],
   atOnce: true,

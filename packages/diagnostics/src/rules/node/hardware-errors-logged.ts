@@ -6,6 +6,7 @@ export const hardwareErrorsLogged = defineRule({
   ...journalRule,
   id: 'hardware-errors-logged',
   area: 'node',
+  causedBy: [],
   needs: ['nodeJournals'],
   repairs: { manual: 'the hardware has to be tested or replaced' },
   check: ({ nodeJournals }) =>

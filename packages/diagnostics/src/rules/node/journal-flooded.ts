@@ -8,6 +8,7 @@ export const journalFlooded = defineRule({
   id: 'journal-flooded',
   area: 'node',
   severity: 'notice',
+  causedBy: [],
   needs: ['nodeJournals'],
   onlyInTests: 'the simulator keeps too few lines',
   fix: 'read-journal',

@@ -19,6 +19,7 @@ export const nodeApiSilent = defineRule({
   id: 'node-api-silent',
   area: 'node',
   severity: 'warning',
+  causedBy: ['network', 'firewall', 'packages'],
   needs: ['quorum', 'nodes', 'observed'],
   atOnce: true,
   // An update restarts pveproxy, which takes a few seconds.

@@ -7,6 +7,7 @@ export const nodeCoresOvercommitted = defineRule({
   id: 'node-cores-overcommitted',
   area: 'node',
   severity: 'notice',
+  causedBy: ['guest-cpu'],
   // At home, guests are idle most of the day, so a high ratio is fine.
   offIn: ['home'],
   needs: ['nodes', 'guests'],

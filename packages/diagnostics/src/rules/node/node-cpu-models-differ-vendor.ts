@@ -7,6 +7,7 @@ export const nodeCpuModelsDifferVendor = defineRule({
   id: 'node-cpu-models-differ-vendor',
   area: 'node',
   severity: 'notice',
+  causedBy: [],
   needs: ['nodes'],
   lasting: true,
   fix: 'plan-migration',

@@ -7,6 +7,7 @@ export const nodeGhost = defineRule({
   id: 'node-ghost',
   area: 'node',
   severity: 'warning',
+  causedBy: [],
   needs: ['nodes', 'guests'],
   confirmSec: 5,
   fix: 'clean-ghost-node',

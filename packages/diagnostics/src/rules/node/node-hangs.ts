@@ -12,6 +12,7 @@ export const nodeHangs = defineRule({
   id: 'node-hangs',
   area: 'node',
   severity: 'critical',
+  causedBy: ['network', 'firewall', 'packages'],
   needs: ['quorum', 'nodes', 'guests', 'storages'],
   wants: ['installations'],
   atOnce: true,

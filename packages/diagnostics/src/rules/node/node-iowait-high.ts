@@ -8,6 +8,7 @@ export const nodeIowaitHigh = defineRule({
   id: 'node-iowait-high',
   area: 'node',
   severity: 'warning',
+  causedBy: [],
   needs: ['nodeUsage'],
   settings: { high: { unit: 'percent', home: 30, production: 20, min: 5, max: 100 } },
   // Backups and scrubs keep disks busy, so only a sustained value is a problem.

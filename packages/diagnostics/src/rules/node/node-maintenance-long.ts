@@ -8,6 +8,7 @@ export const nodeMaintenanceLong = defineRule({
   id: 'node-maintenance-long',
   area: 'node',
   severity: 'notice',
+  causedBy: [],
   needs: ['nodes'],
   confirmSec: 24 * 3600,
   fix: 'end-maintenance',

@@ -23,6 +23,7 @@ export const nodeOffline = defineRule({
   id: 'node-offline',
   area: 'node',
   severity: 'warning',
+  causedBy: ['corosync', 'network', 'firewall'],
   needs: ['nodes', 'guests', 'storages', 'tasks'],
   wants: ['quorum', 'guestConfigs', 'storedDisks', 'networkChange'],
   atOnce: true,

@@ -22,6 +22,7 @@ export const nodeReset = defineRule({
   ...journalRule,
   id: 'node-reset',
   area: 'node',
+  causedBy: ['packages'],
   effects: { optOut: { from: 'all', reason: 'the reset is over, and its guests need to be started' } },
   needs: ['nodeJournals', 'guests'],
   wants: ['observed'],

@@ -10,6 +10,7 @@ export const nodeServiceDown = defineRule({
   id: 'node-service-down',
   area: 'node',
   severity: 'warning',
+  causedBy: ['packages'],
   needs: ['nodes', 'nodeServices'],
   wants: ['tasks'],
   // While a node boots, a single reading may show any service as stopped.

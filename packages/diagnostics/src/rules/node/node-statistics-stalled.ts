@@ -20,6 +20,7 @@ export const nodeStatisticsStalled = defineRule({
   id: 'node-statistics-stalled',
   area: 'node',
   severity: 'warning',
+  causedBy: [],
   effects: {
     optOut: { from: 'dependents', reason: 'only statistics are missing, and a dead storage is a problem of its own' },
   },

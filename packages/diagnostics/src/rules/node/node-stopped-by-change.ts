@@ -12,6 +12,7 @@ export const nodeStoppedByChange = defineRule({
   id: 'node-stopped-by-change',
   area: 'node',
   severity: 'warning',
+  causedBy: [],
   needs: ['stoppingNodes', 'nodes', 'guests', 'storages'],
   atOnce: true,
   onlyInTests: 'it is about a shutdown that is under way',

@@ -9,6 +9,7 @@ export const nodeSwapHeavy = defineRule({
   id: 'node-swap-heavy',
   area: 'node',
   severity: 'warning',
+  causedBy: ['guest-memory'],
   needs: ['nodeUsage'],
   settings: {
     swap: { unit: 'percent', home: 60, production: 50, min: 10, max: 100 },

@@ -11,6 +11,7 @@ export const removedNodeRunning = defineRule({
   id: 'removed-node-running',
   area: 'node',
   severity: 'critical',
+  causedBy: [],
   needs: ['strangers'],
   atOnce: true,
   fix: 'switch-off-removed-node',

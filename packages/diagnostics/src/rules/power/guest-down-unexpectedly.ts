@@ -22,6 +22,7 @@ export const guestDownUnexpectedly = defineRule({
   id: 'guest-down-unexpectedly',
   area: 'power',
   severity: 'warning',
+  causedBy: ['guest-autostart', 'guest-memory'],
   needs: ['guests', 'guestConfigs', 'nodes', 'tasks', 'observed'],
   // During a restart, the guest is off for a few seconds after the task has ended.
   confirmSec: 120,

@@ -8,6 +8,7 @@ export const guestInternalError = defineRule({
   id: 'guest-internal-error',
   area: 'power',
   severity: 'critical',
+  causedBy: ['guest-start', 'packages'],
   needs: ['guests'],
   atOnce: true,
   impact: 'outage',

@@ -11,6 +11,7 @@ export const guestIoError = defineRule({
   id: 'guest-io-error',
   area: 'power',
   severity: 'critical',
+  causedBy: ['guest-disks', 'storage-access'],
   effects: { warns: ['takes-snapshot'] },
   needs: ['guests'],
   atOnce: true,

@@ -12,6 +12,7 @@ export const guestLostWithNode = defineRule({
   id: 'guest-lost-with-node',
   area: 'power',
   severity: 'warning',
+  causedBy: ['guest-autostart'],
   needs: ['guests', 'guestConfigs'],
   atOnce: true,
   impact: 'outage',

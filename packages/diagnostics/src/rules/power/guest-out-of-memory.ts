@@ -15,6 +15,7 @@ export const guestOutOfMemory = defineRule({
   ...journalRule,
   id: 'guest-out-of-memory',
   area: 'power',
+  causedBy: ['guest-memory'],
   effects: { optOut: { from: 'all', reason: 'plans check the free memory themselves' } },
   needs: ['nodeJournals', 'guests'],
   wants: ['observed'],

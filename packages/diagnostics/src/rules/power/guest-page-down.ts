@@ -11,6 +11,7 @@ export const guestPageDown = defineRule({
   id: 'guest-page-down',
   area: 'power',
   severity: 'warning',
+  causedBy: ['guest-network', 'guest-memory', 'guest-cpu', 'network', 'firewall'],
   needs: ['guests'],
   wants: ['firewall', ...firewallInputs],
   // Three failed checks have confirmed it.

@@ -8,6 +8,7 @@ export const guestPanicked = defineRule({
   id: 'guest-panicked',
   area: 'power',
   severity: 'critical',
+  causedBy: ['guest-start', 'packages'],
   needs: ['guests'],
   atOnce: true,
   impact: 'outage',

@@ -11,6 +11,7 @@ export const guestPaused = defineRule({
   id: 'guest-paused',
   area: 'power',
   severity: 'warning',
+  causedBy: [],
   needs: ['guests'],
   confirmSec: 900,
   fix: 'resume-or-stop',

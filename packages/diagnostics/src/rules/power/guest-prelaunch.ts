@@ -8,6 +8,7 @@ export const guestPrelaunch = defineRule({
   id: 'guest-prelaunch',
   area: 'power',
   severity: 'warning',
+  causedBy: [],
   needs: ['guests'],
   confirmSec: 600,
   fix: 'resume-or-stop',

@@ -13,6 +13,7 @@ export const guestRestartsOften = defineRule({
   id: 'guest-restarts-often',
   area: 'power',
   severity: 'warning',
+  causedBy: ['guest-start', 'packages'],
   needs: ['tasks', 'guests'],
   settings: {
     starts: { unit: 'count', home: 4, production: 3, min: 2, max: 50 },

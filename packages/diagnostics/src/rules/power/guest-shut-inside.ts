@@ -8,6 +8,7 @@ export const guestShutInside = defineRule({
   id: 'guest-shut-inside',
   area: 'power',
   severity: 'warning',
+  causedBy: [],
   needs: ['guests'],
   confirmSec: 300,
   impact: 'outage',

@@ -33,6 +33,7 @@ export const guestStartFailed = defineRule({
   id: 'guest-start-failed',
   area: 'power',
   severity: 'warning',
+  causedBy: ['guest-start', 'storage-access', 'network', 'packages'],
   needs: ['tasks', 'guests'],
   wants: knowledgeInputs,
   settings: { within: { unit: 'hours', home: 72, production: 72, min: 1, max: 720 } },

@@ -16,6 +16,7 @@ export const shutdownStuck = defineRule({
   id: 'shutdown-stuck',
   area: 'power',
   severity: 'warning',
+  causedBy: ['guest-agent'],
   needs: ['tasks', 'guests'],
   settings: {
     patience: { unit: 'seconds', home: shutdownHangAfterSec, production: shutdownHangAfterSec, min: 15, max: 3600 },

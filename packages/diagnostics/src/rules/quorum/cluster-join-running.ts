@@ -7,6 +7,7 @@ export const clusterJoinRunning = defineRule({
   id: 'cluster-join-running',
   area: 'quorum',
   severity: 'notice',
+  causedBy: [],
   needs: ['tasks'],
   confirmSec: 0,
   fix: 'wait-for-join',

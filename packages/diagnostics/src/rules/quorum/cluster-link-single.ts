@@ -8,6 +8,7 @@ export const clusterLinkSingle = defineRule({
   id: 'cluster-link-single',
   area: 'quorum',
   severity: 'notice',
+  causedBy: ['corosync'],
   // Most homes have only one network.
   offIn: ['home'],
   needs: ['clusterNodes'],

@@ -14,6 +14,7 @@ export const clusterLinksShareCard = defineRule({
   id: 'cluster-links-share-card',
   area: 'quorum',
   severity: 'notice',
+  causedBy: ['corosync', 'network'],
   needs: ['clusterNodes', 'nodes', 'nodeNetwork'],
   fix: 'separate-corosync-links',
   repairs: [repairQuorum],

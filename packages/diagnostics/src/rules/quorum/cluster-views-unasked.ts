@@ -7,6 +7,7 @@ export const clusterViewsUnasked = defineRule({
   id: 'cluster-views-unasked',
   area: 'quorum',
   severity: 'notice',
+  causedBy: [],
   needs: ['quorum'],
   confirmSec: 300,
   fix: 'add-addresses',

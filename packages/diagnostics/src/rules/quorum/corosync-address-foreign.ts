@@ -13,6 +13,7 @@ export const corosyncAddressForeign = defineRule({
   id: 'corosync-address-foreign',
   area: 'quorum',
   severity: 'critical',
+  causedBy: ['corosync', 'network'],
   needs: ['quorum', 'clusterNodes', 'nodeNetwork'],
   atOnce: true,
   confirmSec: 3,

@@ -9,6 +9,7 @@ export const corosyncLinkFlapping = defineRule({
   ...journalRule,
   id: 'corosync-link-flapping',
   area: 'quorum',
+  causedBy: ['corosync', 'network', 'firewall'],
   needs: ['nodeJournals'],
   repairs: [repairQuorum],
   check: ({ nodeJournals }) =>

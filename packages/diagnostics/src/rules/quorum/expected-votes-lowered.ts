@@ -7,6 +7,7 @@ export const expectedVotesLowered = defineRule({
   id: 'expected-votes-lowered',
   area: 'quorum',
   severity: 'warning',
+  causedBy: [],
   effects: { warns: ['stops-node'], scope: 'cluster' },
   needs: ['quorum'],
   // The votes are already debounced: they only change after two readings.

@@ -10,6 +10,7 @@ export const qdeviceDisconnected = defineRule({
   id: 'qdevice-disconnected',
   area: 'quorum',
   severity: 'warning',
+  causedBy: ['corosync', 'network', 'firewall'],
   effects: { warns: ['stops-node', 'risks-vote'], scope: 'cluster' },
   needs: ['quorum'],
   confirmSec: 60,

@@ -10,6 +10,7 @@ export const qdeviceWithOddNodes = defineRule({
   id: 'qdevice-with-odd-nodes',
   area: 'quorum',
   severity: 'warning',
+  causedBy: ['corosync'],
   needs: ['quorum'],
   fix: 'remove-qdevice',
   repairs: [plan(['Remove QDevice', '移除 QDevice'], 'qdevice-remove', () => ({})), repairQuorum],

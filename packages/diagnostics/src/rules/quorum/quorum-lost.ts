@@ -14,6 +14,7 @@ export const quorumLost = defineRule({
   id: 'quorum-lost',
   area: 'quorum',
   severity: 'critical',
+  causedBy: ['corosync', 'network', 'firewall'],
   effects: { warns: ['stops-node'], scope: 'cluster' },
   needs: ['quorum'],
   wants: ['ha', 'guests'],

@@ -17,6 +17,7 @@ export const quorumSplit = defineRule({
   id: 'quorum-split',
   area: 'quorum',
   severity: 'critical',
+  causedBy: ['corosync', 'network', 'firewall'],
   effects: { warns: ['stops-node'], scope: 'cluster' },
   needs: ['quorum'],
   wants: ['observed', 'guests', 'nodes', 'nodeServices'],

@@ -7,6 +7,7 @@ export const quorumStatusStale = defineRule({
   id: 'quorum-status-stale',
   area: 'quorum',
   severity: 'notice',
+  causedBy: [],
   needs: ['quorum'],
   confirmSec: 60,
   fix: 'refresh-status',

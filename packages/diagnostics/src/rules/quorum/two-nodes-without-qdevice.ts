@@ -6,6 +6,7 @@ export const twoNodesWithoutQdevice = defineRule({
   id: 'two-nodes-without-qdevice',
   area: 'quorum',
   severity: 'warning',
+  causedBy: ['corosync'],
   effects: { warns: ['stops-node', 'risks-vote'], scope: 'cluster' },
   needs: ['quorum'],
   // The QDevice is read less often than the nodes.

@@ -11,6 +11,7 @@ export const votesFragile = defineRule({
   id: 'votes-fragile',
   area: 'quorum',
   severity: 'warning',
+  causedBy: ['corosync'],
   effects: { warns: ['stops-node', 'risks-vote'], scope: 'cluster' },
   needs: ['quorum'],
   confirmSec: 60,

@@ -7,6 +7,7 @@ export const votesUneven = defineRule({
   id: 'votes-uneven',
   area: 'quorum',
   severity: 'notice',
+  causedBy: ['corosync'],
   needs: ['quorum'],
   fix: 'even-out-votes',
   repairs: [repairQuorum],

@@ -7,6 +7,7 @@ export const replicationDisabled = defineRule({
   id: 'replication-disabled',
   area: 'replication',
   severity: 'notice',
+  causedBy: ['replication'],
   needs: ['nodes', 'nodeReplication'],
   confirmSec: 3600,
   fix: 'repair-replication',

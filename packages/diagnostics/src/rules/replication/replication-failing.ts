@@ -9,6 +9,7 @@ export const replicationFailing = defineRule({
   id: 'replication-failing',
   area: 'replication',
   severity: 'warning',
+  causedBy: ['replication', 'storage-access', 'network'],
   needs: ['nodes', 'nodeReplication'],
   wants: knowledgeInputs,
   // A single attempt may fail while the other node restarts.

@@ -11,6 +11,7 @@ export const replicationOverdue = defineRule({
   id: 'replication-overdue',
   area: 'replication',
   severity: 'warning',
+  causedBy: ['replication'],
   needs: ['nodes', 'nodeReplication'],
   settings: { late: { unit: 'minutes', home: 120, production: 60, min: 10, max: 2880 } },
   fix: 'repair-replication',

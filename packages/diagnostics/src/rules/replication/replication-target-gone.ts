@@ -8,6 +8,7 @@ export const replicationTargetGone = defineRule({
   id: 'replication-target-gone',
   area: 'replication',
   severity: 'warning',
+  causedBy: ['replication'],
   needs: ['nodes', 'nodeReplication'],
   confirmSec: 120,
   fix: 'remove-replication',

@@ -11,6 +11,7 @@ export const repositoryEnterpriseWithoutSubscription = defineRule({
   id: 'repository-enterprise-without-subscription',
   area: 'repository',
   severity: 'warning',
+  causedBy: [],
   effects: {
     warns: ['installs-packages'],
     optOut: { from: 'all', reason: 'only the installation of packages uses their sources' },

@@ -7,6 +7,7 @@ export const repositoryFileBroken = defineRule({
   id: 'repository-file-broken',
   area: 'repository',
   severity: 'warning',
+  causedBy: [],
   effects: {
     warns: ['installs-packages'],
     optOut: { from: 'all', reason: 'only the installation of packages uses their sources' },

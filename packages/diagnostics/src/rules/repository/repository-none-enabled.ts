@@ -9,6 +9,7 @@ export const repositoryNoneEnabled = defineRule({
   id: 'repository-none-enabled',
   area: 'repository',
   severity: 'warning',
+  causedBy: [],
   effects: {
     warns: ['installs-packages'],
     optOut: { from: 'all', reason: 'only the installation of packages uses their sources' },

@@ -11,6 +11,7 @@ export const repositorySuitesMixed = defineRule({
   id: 'repository-suites-mixed',
   area: 'repository',
   severity: 'warning',
+  causedBy: [],
   effects: {
     blocks: ['installs-packages'],
     optOut: { from: 'dependents', reason: 'guests and storages do not use the package sources' },

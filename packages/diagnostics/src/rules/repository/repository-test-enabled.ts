@@ -9,6 +9,7 @@ export const repositoryTestEnabled = defineRule({
   id: 'repository-test-enabled',
   area: 'repository',
   severity: 'notice',
+  causedBy: [],
   effects: { optOut: { from: 'dependents', reason: 'guests and storages do not use the package sources' } },
   needs: ['nodes', 'nodeRepositories'],
   fix: 'set-repositories',

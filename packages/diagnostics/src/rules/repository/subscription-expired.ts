@@ -8,6 +8,7 @@ export const subscriptionExpired = defineRule({
   id: 'subscription-expired',
   area: 'repository',
   severity: 'warning',
+  causedBy: [],
   effects: {
     warns: ['installs-packages'],
     optOut: { from: 'all', reason: 'only the installation of packages uses their sources' },

@@ -10,6 +10,7 @@ export const boardDeviceLocked = defineRule({
   id: 'board-device-locked',
   area: 'steward',
   severity: 'warning',
+  causedBy: [],
   needs: ['lockedDevices'],
   settings: {},
   atOnce: true,

@@ -10,6 +10,7 @@ export const boardPageDown = defineRule({
   id: 'board-page-down',
   area: 'steward',
   severity: 'warning',
+  causedBy: [],
   needs: ['tilePages'],
   atOnce: true,
   onlyInTests: 'a simulated world has no household boards',

@@ -7,6 +7,7 @@ export const browserNotificationsExpired = defineRule({
   id: 'browser-notifications-expired',
   area: 'steward',
   severity: 'warning',
+  causedBy: [],
   needs: ['failingTargets'],
   settings: {},
   atOnce: true,

@@ -10,6 +10,7 @@ export const nodeSettingsNotSaved = defineRule({
   id: 'node-settings-not-saved',
   area: 'steward',
   severity: 'warning',
+  causedBy: [],
   effects: { optOut: { from: 'all', reason: 'no change depends on new saved settings' } },
   needs: ['installations', 'nodes'],
   onlyInTests: 'a simulated world has no saved settings',

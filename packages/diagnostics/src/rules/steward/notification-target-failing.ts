@@ -7,6 +7,7 @@ export const notificationTargetFailing = defineRule({
   id: 'notification-target-failing',
   area: 'steward',
   severity: 'warning',
+  causedBy: [],
   needs: ['failingTargets'],
   // A single attempt may fail while a service restarts.
   settings: { failures: { unit: 'count', home: 3, production: 2, min: 1, max: 50 } },

@@ -9,6 +9,7 @@ export const plannedChangeStopped = defineRule({
   id: 'planned-change-stopped',
   area: 'steward',
   severity: 'warning',
+  causedBy: [],
   needs: ['plannedChanges'],
   settings: {},
   atOnce: true,

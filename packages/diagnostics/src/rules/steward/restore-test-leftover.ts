@@ -7,6 +7,7 @@ export const restoreTestLeftover = defineRule({
   id: 'restore-test-leftover',
   area: 'steward',
   severity: 'warning',
+  causedBy: [],
   needs: ['restoreTests'],
   settings: {},
   // The list of guests shows a copy for a while after its test has removed it.

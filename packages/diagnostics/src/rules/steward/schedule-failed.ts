@@ -7,6 +7,7 @@ export const scheduleFailed = defineRule({
   id: 'schedule-failed',
   area: 'steward',
   severity: 'warning',
+  causedBy: [],
   needs: ['schedules'],
   settings: {},
   atOnce: true,

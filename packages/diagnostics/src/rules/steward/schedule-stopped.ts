@@ -7,6 +7,7 @@ export const scheduleStopped = defineRule({
   id: 'schedule-stopped',
   area: 'steward',
   severity: 'warning',
+  causedBy: [],
   needs: ['schedules'],
   settings: {},
   atOnce: true,

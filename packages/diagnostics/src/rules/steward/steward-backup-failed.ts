@@ -9,6 +9,7 @@ export const stewardBackupFailed = defineRule({
   id: 'steward-backup-failed',
   area: 'steward',
   severity: 'warning',
+  causedBy: [],
   needs: ['ownData'],
   atOnce: true,
   onlyInTests: 'a simulated world has no backups of Steward',

@@ -7,6 +7,7 @@ export const stewardBackupOnNode = defineRule({
   id: 'steward-backup-on-node',
   area: 'steward',
   severity: 'warning',
+  causedBy: [],
   needs: ['settingsCopy'],
   atOnce: true,
   onlyInTests: 'Steward does not run on a simulated node',

@@ -7,6 +7,7 @@ export const stewardDataRolledBack = defineRule({
   id: 'steward-data-rolled-back',
   area: 'steward',
   severity: 'notice',
+  causedBy: [],
   needs: ['ownData'],
   atOnce: true,
   onlyInTests: 'a simulated world cannot roll back Steward',

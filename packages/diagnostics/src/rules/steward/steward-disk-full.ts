@@ -6,6 +6,7 @@ export const stewardDiskFull = defineRule({
   id: 'steward-disk-full',
   area: 'steward',
   severity: 'critical',
+  causedBy: [],
   needs: ['ownData'],
   atOnce: true,
   onlyInTests: 'the disk is not part of a simulated world',

@@ -9,6 +9,7 @@ export const stewardOverLimit = defineRule({
   id: 'steward-over-limit',
   area: 'steward',
   severity: 'warning',
+  causedBy: [],
   needs: ['overload'],
   atOnce: true,
   onlyInTests: 'it needs more than 20,000 guests, or a small heap',

@@ -9,6 +9,7 @@ export const stewardReleaseNewer = defineRule({
   id: 'steward-release-newer',
   area: 'steward',
   severity: 'notice',
+  causedBy: [],
   needs: ['newerVersions'],
   atOnce: true,
   onlyInTests: 'nobody asks for releases until it is switched on',

@@ -9,6 +9,7 @@ export const bootMirrorIncomplete = defineRule({
   id: 'boot-mirror-incomplete',
   area: 'storage',
   severity: 'warning',
+  causedBy: [],
   effects: { optOut: { from: 'dependents', reason: 'it only matters when the node boots' } },
   needs: ['nodes', 'nodeLayout'],
   fix: 'make-bootable',

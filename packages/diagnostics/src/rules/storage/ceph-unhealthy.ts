@@ -10,6 +10,7 @@ export const cephUnhealthy = defineRule({
   id: 'ceph-unhealthy',
   area: 'storage',
   severity: 'warning',
+  causedBy: ['network', 'firewall'],
   effects: { blocksIfCritical: ['stops-node'], scope: 'cluster' },
   needs: ['ceph'],
   atOnce: true,

@@ -7,6 +7,7 @@ export const diskErrorsLogged = defineRule({
   ...journalRule,
   id: 'disk-errors-logged',
   area: 'storage',
+  causedBy: [],
   needs: ['nodeJournals'],
   repairs: [showDisks],
   check: ({ nodeJournals }) =>

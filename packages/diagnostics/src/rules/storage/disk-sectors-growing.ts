@@ -9,6 +9,7 @@ export const diskSectorsGrowing = defineRule({
   id: 'disk-sectors-growing',
   area: 'storage',
   severity: 'warning',
+  causedBy: [],
   effects: { optOut: { from: 'dependents', reason: 'the disk still works, and moving data off it is the repair' } },
   needs: ['nodes', 'nodeDisks', 'observed'],
   lasting: true,

@@ -9,6 +9,7 @@ export const nfsServerSilent = defineRule({
   ...journalRule,
   id: 'nfs-server-silent',
   area: 'storage',
+  causedBy: ['network', 'firewall'],
   needs: ['nodeJournals'],
   repairs: { manual: 'the fault is on the server or in the network' },
   check: ({ nodeJournals }, { passed }) =>

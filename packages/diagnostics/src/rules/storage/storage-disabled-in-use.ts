@@ -10,6 +10,7 @@ export const storageDisabledInUse = defineRule({
   id: 'storage-disabled-in-use',
   area: 'storage',
   severity: 'warning',
+  causedBy: ['storage-access'],
   effects: { warns: ['starts-guest'], scope: 'storage' },
   needs: ['storageConfig', 'guests', 'guestConfigs'],
   wants: ['storages'],

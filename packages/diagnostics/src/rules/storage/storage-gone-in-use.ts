@@ -12,6 +12,7 @@ export const storageGoneInUse = defineRule({
   id: 'storage-gone-in-use',
   area: 'storage',
   severity: 'warning',
+  causedBy: ['storage-access'],
   effects: { warns: ['starts-guest'] },
   needs: ['guests', 'guestConfigs', 'goneStorages'],
   fix: 'leave-storage',

@@ -26,6 +26,7 @@ export const storageLateAtBoot = defineRule({
   id: 'storage-late-at-boot',
   area: 'storage',
   severity: 'warning',
+  causedBy: ['storage-access'],
   effects: { optOut: { from: 'all', reason: 'the storage works now, and the guests need to be started' } },
   needs: ['nodes', 'tasks', 'guests', 'storages'],
   lasting: true,

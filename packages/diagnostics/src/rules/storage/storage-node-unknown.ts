@@ -8,6 +8,7 @@ export const storageNodeUnknown = defineRule({
   id: 'storage-node-unknown',
   area: 'storage',
   severity: 'notice',
+  causedBy: ['storage-access'],
   needs: ['storageConfig', 'nodes'],
   fix: 'mend-storage-nodes',
   repairs: [

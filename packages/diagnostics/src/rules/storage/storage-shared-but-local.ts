@@ -10,6 +10,7 @@ export const storageSharedButLocal = defineRule({
   id: 'storage-shared-but-local',
   area: 'storage',
   severity: 'warning',
+  causedBy: ['storage-access'],
   needs: ['storageConfig', 'nodes'],
   fix: 'unshare-storage',
   repairs: { manual: 'only the user knows whether the nodes should mount the same share there' },

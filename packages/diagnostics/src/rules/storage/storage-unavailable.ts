@@ -31,6 +31,7 @@ export const storageUnavailable = defineRule({
   id: 'storage-unavailable',
   area: 'storage',
   severity: 'warning',
+  causedBy: ['storage-access', 'network'],
   effects: { warns: ['starts-guest', 'takes-space', 'relies-on-backup', 'deletes-disks'], scope: 'storage' },
   needs: ['storages', 'nodes', 'guests', 'guestConfigs'],
   wants: [...knowledgeInputs, 'pvestatd', 'backupJobs', 'tasks'],

@@ -11,6 +11,7 @@ export const thinPoolDataFilling = defineRule({
   id: 'thin-pool-data-filling',
   area: 'storage',
   severity: 'warning',
+  causedBy: [],
   effects: { blocksIfCritical: ['takes-space'], scope: 'storage' },
   needs: ['nodes', 'storages', 'nodeThinPools'],
   wants: ['storageConfig'],

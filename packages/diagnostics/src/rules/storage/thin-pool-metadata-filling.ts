@@ -14,6 +14,7 @@ export const thinPoolMetadataFilling = defineRule({
   id: 'thin-pool-metadata-filling',
   area: 'storage',
   severity: 'warning',
+  causedBy: [],
   effects: { blocksIfCritical: ['takes-space'], scope: 'storage' },
   needs: ['nodes', 'storages', 'nodeThinPools'],
   wants: ['storageConfig'],

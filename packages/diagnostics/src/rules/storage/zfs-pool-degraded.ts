@@ -10,6 +10,7 @@ export const zfsPoolDegraded = defineRule({
   id: 'zfs-pool-degraded',
   area: 'storage',
   severity: 'critical',
+  causedBy: [],
   effects: { warns: ['stops-node'] },
   needs: ['nodes', 'nodeZfs'],
   fix: 'repair-zfs',

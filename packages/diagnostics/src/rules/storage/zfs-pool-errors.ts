@@ -12,6 +12,7 @@ export const zfsPoolErrors = defineRule({
   id: 'zfs-pool-errors',
   area: 'storage',
   severity: 'warning',
+  causedBy: [],
   effects: { warns: ['stops-node'] },
   needs: ['nodes', 'nodeZfs'],
   fix: 'repair-zfs-errors',

@@ -13,6 +13,7 @@ export const zfsPoolFilling = defineRule({
   id: 'zfs-pool-filling',
   area: 'storage',
   severity: 'warning',
+  causedBy: [],
   effects: { warns: ['takes-space'], scope: 'storage' },
   needs: ['nodes', 'nodeZfs'],
   wants: ['storages', 'storageConfig'],

@@ -7,6 +7,7 @@ export const zfsPoolFragmented = defineRule({
   id: 'zfs-pool-fragmented',
   area: 'storage',
   severity: 'notice',
+  causedBy: [],
   needs: ['nodes', 'nodeZfs'],
   settings: { fragmented: { unit: 'percent', home: 60, production: 50, min: 20, max: 100 } },
   fix: 'free-zfs',

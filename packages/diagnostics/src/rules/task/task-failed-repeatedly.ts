@@ -13,6 +13,7 @@ export const taskFailedRepeatedly = defineRule({
   id: 'task-failed-repeatedly',
   area: 'task',
   severity: 'warning',
+  causedBy: [],
   needs: ['tasks'],
   wants: [...knowledgeInputs, 'guests'],
   settings: {

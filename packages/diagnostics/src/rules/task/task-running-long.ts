@@ -8,6 +8,7 @@ export const taskRunningLong = defineRule({
   id: 'task-running-long',
   area: 'task',
   severity: 'notice',
+  causedBy: [],
   needs: ['tasks'],
   settings: { hours: { unit: 'hours', home: 6, production: 6, min: 1, max: 168 } },
   lasting: false,

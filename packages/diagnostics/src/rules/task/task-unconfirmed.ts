@@ -8,6 +8,7 @@ export const taskUnconfirmed = defineRule({
   id: 'task-unconfirmed',
   area: 'task',
   severity: 'notice',
+  causedBy: [],
   needs: ['tasks'],
   confirmSec: 60,
   atOnce: true,

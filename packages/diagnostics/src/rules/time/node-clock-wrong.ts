@@ -10,6 +10,7 @@ export const nodeClockWrong = defineRule({
   id: 'node-clock-wrong',
   area: 'time',
   severity: 'warning',
+  causedBy: [],
   effects: { optOut: { from: 'dependents', reason: 'no change to a guest or storage fails because of it' } },
   needs: ['nodes', 'nodeTime'],
   settings: { wrong: { unit: 'seconds', home: 60, production: 60, min: 10, max: 3600 } },

@@ -8,6 +8,7 @@ export const nodeTimezonesDiffer = defineRule({
   id: 'node-timezones-differ',
   area: 'time',
   severity: 'notice',
+  causedBy: [],
   offIn: ['home'],
   needs: ['nodes', 'nodeTime'],
   lasting: true,

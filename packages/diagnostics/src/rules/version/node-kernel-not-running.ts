@@ -8,6 +8,7 @@ export const nodeKernelNotRunning = defineRule({
   id: 'node-kernel-not-running',
   area: 'version',
   severity: 'notice',
+  causedBy: ['packages'],
   needs: ['nodes', 'nodePackages'],
   confirmSec: 3600,
   fix: 'reboot-into-kernel',

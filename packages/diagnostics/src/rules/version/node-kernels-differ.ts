@@ -8,6 +8,7 @@ export const nodeKernelsDiffer = defineRule({
   id: 'node-kernels-differ',
   area: 'version',
   severity: 'notice',
+  causedBy: ['packages'],
   needs: ['nodes'],
   confirmSec: 3600,
   fix: 'update-nodes',

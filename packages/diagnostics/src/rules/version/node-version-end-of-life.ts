@@ -9,6 +9,7 @@ export const nodeVersionEndOfLife = defineRule({
   id: 'node-version-end-of-life',
   area: 'version',
   severity: 'warning',
+  causedBy: [],
   effects: { optOut: { from: 'dependents', reason: 'an old release works as before' } },
   needs: ['nodes'],
   settings: { ahead: { unit: 'days', home: 60, production: 180, min: 0, max: 730 } },

@@ -12,6 +12,7 @@ export const nodeVersionsDiffer = defineRule({
   id: 'node-versions-differ',
   area: 'version',
   severity: 'notice',
+  causedBy: ['packages'],
   needs: ['nodes'],
   confirmSec: 3600,
   fix: 'update-nodes',

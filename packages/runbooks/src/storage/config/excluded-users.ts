@@ -1,5 +1,6 @@
 import { isPveTrue, type StoredSettings } from '@steward/pve-format'
 import { dependentStoragesOf } from '@steward/verdicts'
+import { snippetVolumes } from '../../cloud-init/snippet.ts'
 import type { PveReader } from '../../pve-reader.ts'
 import { readStorageConfigs } from './resource.ts'
 import { findJobsWritingTo } from './users.ts'
@@ -22,6 +23,17 @@ const isOn = (settings: StoredSettings, node: string): boolean =>
 const serves = (settings: StoredSettings, content: string, node: string): boolean =>
   isOn(settings, node) && (settings['content']?.split(',').includes(content) ?? true)
 
+/** PVE reads the hook script and the files of cloud-init at every start. */
+async function needsSnippetOn(
+  storages: readonly string[],
+  guest: Parameters<PveReader['guest']['config']>[0],
+  pve: PveReader,
+): Promise<boolean> {
+  if (storages.length === 0) return false
+  const { cicustom, hookscript = '' } = (await pve.guest.config(guest)).values
+  return [hookscript, ...snippetVolumes(cicustom)].some((volid) => storages.some((id) => volid.startsWith(`${id}:`)))
+}
+
 export async function findExcludedStorageUsers(
   storage: string,
   { now, former }: { now: StoredSettings; former: StoredSettings },
@@ -38,7 +50,7 @@ export async function findExcludedStorageUsers(
     ...dependentsLostOn(node),
   ]
   const losesVolumes = (node: string) =>
-    ['images', 'rootdir', 'iso'].some((content) => lostOn(node, content).length > 0)
+    ['images', 'rootdir', 'iso', 'snippets'].some((content) => lostOn(node, content).length > 0)
   const mayReplicate = now['type'] === 'zfspool' && nodes.some(({ name }) => losesVolumes(name))
   const replicationJobs = mayReplicate ? await pve.get('/cluster/replication') : []
 
@@ -54,7 +66,7 @@ export async function findExcludedStorageUsers(
         volid.includes(':iso/') ? 'iso' : guest.kind === 'lxc' ? 'rootdir' : 'images'
       const losesDiskOn = (place: string) =>
         disks.some(({ volid }) => lostOn(place, contentOf(volid)).some((id) => volid.startsWith(`${id}:`)))
-      if (losesDiskOn(node)) guests.push(guest.name)
+      if (losesDiskOn(node) || (await needsSnippetOn(lostOn(node, 'snippets'), guest, pve))) guests.push(guest.name)
       replications.push(...own.filter(({ target }) => losesDiskOn(node) || losesDiskOn(target)).map(({ id }) => id))
     }
   }

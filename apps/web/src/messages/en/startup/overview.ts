@@ -182,7 +182,6 @@ export const overview = {
   moreGuests_other: '{{count}} more guests',
   particulars: 'What was found',
   guestsCutOff: 'Stopped or cut off: {{names}}',
-  noChangeSeen: 'Steward has seen no related change of settings',
   chartCpu: 'CPU usage of {{node}}',
   chartIo: 'IO delay of {{node}}',
   chartRoot: 'Root disk of {{node}}',

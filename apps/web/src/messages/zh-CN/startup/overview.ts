@@ -157,7 +157,6 @@ export const overview = translationOf<typeof english>()({
   moreGuests_other: '另有 {{count}} 台客户机',
   particulars: '检查结果',
   guestsCutOff: '已停止或失联：{{names}}',
-  noChangeSeen: 'Steward 未发现相关的设置更改',
   chartCpu: '{{node}} 的 CPU 利用率',
   chartIo: '{{node}} 的 IO 延迟',
   chartRoot: '{{node}} 的根磁盘',

@@ -35,7 +35,7 @@ import { FindingEvidence } from '../evidence/FindingEvidence.tsx'
 import { LatestChange, usePrecedingChanges } from '../LatestChange.tsx'
 import { MarkSeenButton } from '../MarkSeenButton.tsx'
 import { OtherWays } from './OtherWays.tsx'
-import { PrecedingBoot } from './PrecedingBoot.tsx'
+import { PrecedingBoot, usePrecedingBoot } from './PrecedingBoot.tsx'
 import { ProblemAge } from '../ProblemAge.tsx'
 import { ProblemFixButton } from '../ProblemFixButton.tsx'
 import { ProblemMenu } from '../ProblemMenu.tsx'
@@ -120,6 +120,7 @@ const objectOf = ({ subject: { kind, id } }: FindingRow): string =>
 function CauseColumns({ row, explanation: { cause, ruledOut, source }, all }: Props) {
   const t = useT()
   const named = useWithGuestNames()
+  const boot = usePrecedingBoot(row)
   const preceding = usePrecedingChanges(row)
   const [first, ...others] = row.repairs ?? []
   const request = first?.kind === 'plan' ? uncheckedRequest(first) : null
@@ -141,9 +142,9 @@ function CauseColumns({ row, explanation: { cause, ruledOut, source }, all }: Pr
   }
   return (
     <ResultColumns>
-      {preceding.about !== null && (
+      {(preceding.hasAny || boot) && (
         <Section bare label={t('versions:changedBefore')}>
-          <PrecedingBoot row={row} />
+          {boot && <PrecedingBoot {...boot} />}
           <LatestChange row={row} preceding={preceding} />
         </Section>
       )}

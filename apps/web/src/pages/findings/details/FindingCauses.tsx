@@ -14,7 +14,7 @@ export function FindingCauses({ row }: { row: FindingRow }) {
   const applied = useNetworkChange(unreachableNodeOf(row))
   return (
     <>
-      {about !== null && !applied && <PrecedingChanges about={about} since={row.since} />}
+      {about !== null && !applied && <PrecedingChanges about={about} rule={row.rule} since={row.since} />}
       {lacksSpace.test(row.rule) && typeof storage === 'string' && <SavePointsOnStorage storage={storage} />}
     </>
   )

@@ -51,6 +51,7 @@ function Answer({ reply, guest }: { reply: StuckReply; guest: GuestRow }) {
   const { t, locale } = useLocale()
   const tasks = useTasks().rows
   const params = withFormattedDuration(reply.params, locale)
+  const failingSince = startsFailingSince(tasks, guest.id)
   const holds = reply.verdict !== 'not-stuck'
   return (
     <div className="grid content-start gap-4">
@@ -60,7 +61,11 @@ function Answer({ reply, guest }: { reply: StuckReply; guest: GuestRow }) {
         </h3>
         <p className="text-sm text-ink-2">{translateStuckString(t, `more-${reply.verdict}`, params)}</p>
       </div>
-      <PrecedingChanges about={`guest/${guest.id}`} since={startsFailingSince(tasks, guest.id)} />
+      <PrecedingChanges
+        about={`guest/${guest.id}`}
+        since={failingSince}
+        rule={failingSince === null ? undefined : 'guest-start-failed'}
+      />
       <StuckChain stations={reply.stations} />
       {reply.missing.length > 0 && (
         <p className="text-sm text-ink-2">

@@ -16,6 +16,7 @@ export const bootOrderDeviceMissing = defineRule({
   id: 'boot-order-device-missing',
   area: 'guest',
   severity: 'notice',
+  causedBy: ['guest-boot', 'guest-disks'],
   effects: { warns: ['starts-guest'] },
   needs: ['guests', 'guestConfigs'],
   templates: 'too',

@@ -18,6 +18,7 @@ export const bootOrderWithoutDisk = defineRule({
   id: 'boot-order-without-disk',
   area: 'guest',
   severity: 'notice',
+  causedBy: ['guest-boot', 'guest-disks'],
   needs: ['guests', 'guestConfigs'],
   templates: 'too',
   fix: 'mend-boot-order',

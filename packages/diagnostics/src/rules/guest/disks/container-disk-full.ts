@@ -14,6 +14,7 @@ export const containerDiskFull = defineRule({
   id: 'container-disk-full',
   area: 'guest',
   severity: 'warning',
+  causedBy: [],
   needs: ['guestUsage'],
   wants: ['guestConfigs'],
   settings: {

@@ -16,6 +16,7 @@ export const diskDiscardMissing = defineRule({
   id: 'disk-discard-missing',
   area: 'guest',
   severity: 'notice',
+  causedBy: ['guest-disks'],
   needs: ['guests', 'guestConfigs', 'storages'],
   templates: 'too',
   fix: 'adjust-disk-options',

@@ -23,6 +23,7 @@ export const diskExcludedFromBackup = defineRule({
   id: 'disk-excluded-from-backup',
   area: 'guest',
   severity: 'notice',
+  causedBy: ['guest-disks'],
   needs: ['guests', 'guestConfigs'],
   fix: 'sort-out-disks',
   repairs: [fixSettings],

@@ -23,6 +23,7 @@ export const diskIothreadIneffective = defineRule({
   id: 'disk-iothread-ineffective',
   area: 'guest',
   severity: 'notice',
+  causedBy: ['guest-disks'],
   needs: ['guests', 'guestConfigs'],
   templates: 'too',
   fix: 'adjust-disk-options',

@@ -19,6 +19,7 @@ export const diskOnIde = defineRule({
   id: 'disk-on-ide',
   area: 'guest',
   severity: 'notice',
+  causedBy: ['guest-disks'],
   needs: ['guests', 'guestConfigs'],
   fix: 'adjust-disk-options',
   repairs: [editHardware],

@@ -19,6 +19,7 @@ export const diskUnused = defineRule({
   id: 'disk-unused',
   area: 'guest',
   severity: 'notice',
+  causedBy: ['guest-disks'],
   needs: ['guests', 'guestConfigs'],
   fix: 'sort-out-disks',
   repairs: [editHardware],

@@ -13,6 +13,7 @@ export const efiDiskMissing = defineRule({
   id: 'efi-disk-missing',
   area: 'guest',
   severity: 'warning',
+  causedBy: ['guest-boot', 'guest-disks'],
   needs: ['guests', 'guestConfigs'],
   impact: 'advice',
   fix: 'add-firmware-disks',

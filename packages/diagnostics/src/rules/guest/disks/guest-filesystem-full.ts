@@ -25,6 +25,7 @@ export const guestFilesystemFull = defineRule({
   id: 'guest-filesystem-full',
   area: 'guest',
   severity: 'warning',
+  causedBy: [],
   needs: ['guests', 'agents'],
   settings: {
     filling: { unit: 'percent', home: 90, production: 85, min: minPercent, max: 99 },

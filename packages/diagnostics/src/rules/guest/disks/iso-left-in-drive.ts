@@ -18,6 +18,7 @@ export const isoLeftInDrive = defineRule({
   id: 'iso-left-in-drive',
   area: 'guest',
   severity: 'notice',
+  causedBy: ['guest-disks'],
   needs: ['guests', 'guestConfigs', 'nodes', 'storages'],
   templates: 'too',
   fix: 'eject-iso',

@@ -18,6 +18,7 @@ export const linkedClonePinned = defineRule({
   id: 'linked-clone-pinned',
   area: 'guest',
   severity: 'notice',
+  causedBy: [],
   needs: ['guests', 'guestConfigs', 'nodes', 'storages'],
   fix: 'detach-linked-clone',
   repairs: [moveDisk],

@@ -16,6 +16,7 @@ export const scsiControllerLsi = defineRule({
   id: 'scsi-controller-lsi',
   area: 'guest',
   severity: 'notice',
+  causedBy: ['guest-disks'],
   needs: ['guests', 'guestConfigs'],
   templates: 'too',
   fix: 'adjust-disk-options',

@@ -11,6 +11,7 @@ export const snapshotOld = defineRule({
   id: 'snapshot-old',
   area: 'guest',
   severity: 'notice',
+  causedBy: [],
   needs: ['guests', 'snapshots'],
   settings: { age: { unit: 'days', home: 30, production: 30, min: 1, max: 3650 } },
   fix: 'tidy-snapshots',

@@ -19,6 +19,7 @@ export const snapshotUnfinished = defineRule({
   id: 'snapshot-unfinished',
   area: 'guest',
   severity: 'warning',
+  causedBy: [],
   effects: { warns: ['takes-snapshot', 'rolls-back-snapshot'] },
   needs: ['guests', 'snapshots', 'tasks'],
   wants: knowledgeInputs,

@@ -8,6 +8,7 @@ export const snapshotWithMemory = defineRule({
   id: 'snapshot-with-memory',
   area: 'guest',
   severity: 'notice',
+  causedBy: [],
   offIn: ['home'],
   needs: ['guests', 'snapshots'],
   fix: 'tidy-snapshots',

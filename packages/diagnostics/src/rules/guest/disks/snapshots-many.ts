@@ -9,6 +9,7 @@ export const snapshotsMany = defineRule({
   id: 'snapshots-many',
   area: 'guest',
   severity: 'notice',
+  causedBy: [],
   needs: ['guests', 'snapshots'],
   settings: { most: { unit: 'count', home: 5, production: 5, min: 1, max: 500 } },
   fix: 'tidy-snapshots',

@@ -10,6 +10,7 @@ export const guestSecurityFixesWaiting = defineRule({
   id: 'guest-security-fixes-waiting',
   area: 'guest',
   severity: 'warning',
+  causedBy: [],
   effects: { optOut: { from: 'all', reason: 'waiting updates make no change fail or do harm' } },
   needs: ['guests', 'guestUpdates'],
   settings: { age: { unit: 'days', home: 14, production: 8, min: 1, max: 365 } },

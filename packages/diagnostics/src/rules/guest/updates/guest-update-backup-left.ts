@@ -8,6 +8,7 @@ export const guestUpdateBackupLeft = defineRule({
   id: 'guest-update-backup-left',
   area: 'guest',
   severity: 'notice',
+  causedBy: [],
   needs: ['guests', 'guestUpdates'],
   settings: {},
   lasting: true,

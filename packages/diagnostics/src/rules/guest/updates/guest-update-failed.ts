@@ -10,6 +10,7 @@ export const guestUpdateFailed = defineRule({
   id: 'guest-update-failed',
   area: 'guest',
   severity: 'warning',
+  causedBy: [],
   needs: ['guests', 'guestUpdates'],
   settings: {},
   atOnce: true,
