@@ -58,7 +58,14 @@ export {
 export { decodeBytes } from './decode-bytes.ts'
 export { getOwnProperty } from './own-property.ts'
 export { parseBootStatus, parseDiskLinks, parseMounts, type BootStatus, type Mount } from './node/disk-report.ts'
-export { parseZfsScan, parseZfsVdevs, type ZfsMember, type ZfsScan, type ZfsVdev } from './node/zfs-status.ts'
+export {
+  parseZfsScan,
+  formerPathIn,
+  parseZfsVdevs,
+  type ZfsMember,
+  type ZfsScan,
+  type ZfsVdev,
+} from './node/zfs-status.ts'
 export { diskMaySpinDown } from './node-disks.ts'
 export type { BackupMarks } from './backup-marks.ts'
 export { guestIdentitySettings, isSameGuest, configuredGuestName } from './guest/identity.ts'

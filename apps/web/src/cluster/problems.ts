@@ -78,7 +78,8 @@ const namedUpTo = 3
 
 /** "web, db, mail and 4 more". `count`: how many there are, if `names` is only the beginning. */
 export function formatNameList(t: T, names: readonly string[], count: number = names.length): string {
-  const shown = names.slice(0, namedUpTo).map((name) => sanitizeInlineName(name, 40))
+  // "and 1 more" is as long as the name that it stands for.
+  const shown = names.slice(0, count === namedUpTo + 1 ? count : namedUpTo).map((name) => sanitizeInlineName(name, 40))
   const params = { names: shown.join(localeOf(t) === 'zh-CN' ? '、' : ', '), count: count - shown.length }
   return params.count > 0 ? t('findings:namesMore', params) : params.names
 }

@@ -130,8 +130,11 @@ export type ZfsPoolStatus = ZfsPool & {
   errors?: string | undefined
   /** Its last scrub or resilver, as a sentence. */
   scan?: string | undefined
-  /** The pool's devices. `errors` is the sum of a device's read, write and checksum errors. */
-  devices?: readonly { name: string; state: string; errors: number }[] | undefined
+  /**
+   * The pool's devices. `errors` is the sum of a device's read, write and checksum errors. ZFS names a missing
+   * disk by a number; `formerPath` is where it was.
+   */
+  devices?: readonly { name: string; formerPath?: string | undefined; state: string; errors: number }[] | undefined
 }
 /** A line of a journal, without host and process ID. `text` is untrusted. */
 export type JournalMessage = { at: number; program: string; text: string }

@@ -183,7 +183,7 @@ export function checkRunState(facts: StuckInputs): StuckCheckResult {
     state: held ? 'cause' : 'fine',
     say: held ? 'odd' : status === 'running' ? 'running' : 'stopped',
     params,
-    evidence: `qmpstatus=${qmpstatus ?? 'absent'}`,
+    ...(guest.kind === 'qemu' && { evidence: `qmpstatus=${qmpstatus ?? 'absent'}` }),
     readAt: current.readAt,
   })
 }

@@ -25,12 +25,14 @@ export type ZfsVdev = {
   slots: ZfsMember[][]
 }
 
+export const formerPathIn = (msg: string): string | undefined => /\bwas (\/\S+)/.exec(msg)?.[1]
+
 function membersOf({ name, state = '', msg = '', read = 0, write = 0, cksum = 0, children = [] }: Row): ZfsMember[] {
   // ZFS only marks the new disk once it has written to it.
   if (name.startsWith('replacing-'))
     return children.flatMap(membersOf).map((member, index) => ({ ...member, isResilvering: index > 0 }))
   if (children.length > 0) return children.flatMap(membersOf)
-  const path = /\bwas (\/\S+)/.exec(msg)?.[1] ?? name
+  const path = formerPathIn(msg) ?? name
   return [{ name, path, state, hasErrors: read + write + cksum > 0, isResilvering: msg.includes('resilver') }]
 }
 

@@ -2,9 +2,11 @@ import type { FindingRow } from '@steward/contracts'
 import { useNow } from '../../api/index.ts'
 import { useRuns } from '../../runs/index.ts'
 
+const unreachableRules = new Set(['node-offline', 'node-hangs', 'node-api-down', 'node-api-silent'])
+
 /** The node of a problem that a change of its network may have caused; null for other problems. */
-export const unreachableNodeOf = ({ subject, severity, rule, resolvedAt }: FindingRow): string | null =>
-  subject.kind === 'node' && (severity === 'critical' || rule === 'node-offline') && resolvedAt === null
+export const unreachableNodeOf = ({ subject, rule, resolvedAt }: FindingRow): string | null =>
+  subject.kind === 'node' && unreachableRules.has(rule) && resolvedAt === null
     ? (subject.id.split('/')[0] ?? null)
     : null
 

@@ -71,6 +71,7 @@ function Disks({ guest, node }: { guest: LostGuest; node: string }) {
   const { template, ha, local, targets } = guest
   if (template) return <StatusListItem mark="off">{t('node:lostTemplate')}</StatusListItem>
   if (ha === 'error') return <StatusListItem mark="stop">{t('node:lostHaError')}</StatusListItem>
+  if (ha === 'fence') return <StatusListItem mark="busy">{t('node:lostHaWillRestart')}</StatusListItem>
   if (ha !== null && isHaManaged(ha))
     return <StatusListItem mark="busy">{t('node:lostByHa', { state: ha })}</StatusListItem>
   if (local === null) return <StatusListItem mark="unknown">{t('node:lostDisksUnknown')}</StatusListItem>

@@ -25,6 +25,7 @@ import { CauseChart } from './CauseChart.tsx'
 import { OverviewColumn, threeColumnsClass } from './OverviewColumn.tsx'
 
 const maxEffects = 3
+const idleHaRules = new Set(['ha-disarmed', 'ha-master-missing'])
 
 /** Below the headline: what the problem has caused, what was changed before it, and the chart that shows it. */
 export function HeadlineProblemDetails({ problem, clusterData }: { problem: Problem; clusterData: ClusterData }) {
@@ -72,13 +73,27 @@ function Effects({ row, clusterData }: { row: FindingRow; clusterData: ClusterDa
   const t = useT()
   const cluster = useClusterId()
   const named = useWithGuestNames()
-  const effects = useFindings()
-    .rows.filter(({ under, state, severity }) => under === row.id && state !== 'resolved' && severity !== 'notice')
+  const { rows } = useFindings()
+  const effects = rows
+    .filter(({ under, state, severity }) => under === row.id && state !== 'resolved' && severity !== 'notice')
     .toSorted(compareFindingsByRank)
   const node = unreachableNodeOf(row)
   const lost = clusterData.guests.filter(
     (guest) => guest.node === node && guest.unknown !== null && guest.rawState === 'running',
   )
+  // HA does nothing without quorum, or while it is disarmed.
+  const canHaAct =
+    clusterData.cluster.quorum.state === 'quorate' &&
+    !rows.some(({ rule, resolvedAt }) => resolvedAt === null && idleHaRules.has(rule))
+  const recovered =
+    row.rule === 'node-offline' && row.params['context'] !== 'back' && canHaAct
+      ? lost.filter(({ ha }) => ha === 'started' || ha === 'fence')
+      : []
+  const namesOf = (guests: typeof lost) =>
+    formatNameList(
+      t,
+      guests.map(({ name, id }) => name ?? id),
+    )
   const shown = effects.slice(0, maxEffects - Math.min(1, lost.length)).map(named)
   const detail =
     row.explanation?.cause?.remedy[localeOf(t)] ?? translateRuleString(t, row.rule, 'detail', named(row).params)
@@ -108,12 +123,10 @@ function Effects({ row, clusterData }: { row: FindingRow; clusterData: ClusterDa
           <li className={item}>
             <StatusIcon name="unknown" />
             <span className="wrap-anywhere">
-              {t('overview:guestsCutOff', {
-                names: formatNameList(
-                  t,
-                  lost.map(({ name, id }) => name ?? id),
-                ),
-              })}
+              {t('overview:guestsCutOff', { names: namesOf(lost) })}
+              {recovered.length > 0 && (
+                <span className="block font-medium">{t('overview:haWillRestart', { names: namesOf(recovered) })}</span>
+              )}
               <span className="block text-xs text-ink-3 max-md:hidden">{detail}</span>
             </span>
           </li>

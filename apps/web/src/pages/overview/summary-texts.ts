@@ -27,9 +27,8 @@ export function summarizeBackups(t: T, tally: BackupTally, now: number): Summary
       ? t('overview:backupsNever')
       : t('overview:backupsNewest', { age: formatAge(now - newestAt, localeOf(t)) })
   if (succeeded === 0) return { value: t(hasJobs ? 'overview:backupsNone' : 'overview:backupsNoJob'), note: newest }
-  return older > 0
-    ? { value: t('overview:backupsCount', { count: succeeded }), note: t('overview:backupsOlder', { count: older }) }
-    : { value: t('overview:backupsAll', { count: succeeded }), note: newest }
+  // A guest that is new, or in a weekly job, has missed nothing. A missed backup is a problem of its own.
+  return { value: t(older > 0 ? 'overview:backupsCount' : 'overview:backupsAll', { count: succeeded }), note: newest }
 }
 
 export function summarizeUpdates(

@@ -1,5 +1,5 @@
 import type { ClusterStatus } from '@steward/contracts'
-import { StaleNote, useFindings, useNodes, VotesDiagram, unknownReasonLabel } from '../../cluster/index.ts'
+import { StaleNote, useFindings, useGuests, useNodes, VotesDiagram, unknownReasonLabel } from '../../cluster/index.ts'
 import { formatClock, formatDateTime } from '../../format/index.ts'
 import { localeOf, useT } from '../../messages/index.ts'
 import { Badge, HeadlineClauses, Crumbs, StatusIcon, sanitizeInlineName, PageHead } from '../../ui/index.ts'
@@ -75,8 +75,9 @@ export function QuorumHead({ clusterStatus }: { clusterStatus: ClusterStatus }) 
 function LostLead({ online }: { online: readonly string[] }) {
   const t = useT()
   const params = useQuorumLoss()?.params
+  const hasRunning = useGuests().rows.some(({ node, state }) => online.includes(node) && state === 'running')
   if (params?.['context'] === 'ha') return t('quorum:leadReset', { names: sanitizeInlineName(String(params['nodes'])) })
-  return t('quorum:leadOffline', { names: joinNames(t, online) })
+  return hasRunning ? t('quorum:leadOffline', { names: joinNames(t, online) }) : t('overview:quorumLostText')
 }
 
 const useQuorumLoss = () =>

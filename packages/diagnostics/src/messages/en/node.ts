@@ -2,23 +2,16 @@
 export const node = {
   'node-offline.title': 'Node is offline',
   'node-offline.says': '{{node}} is offline',
-  'node-offline.detail':
-    '{{node}} has {{guests}} guests, of which {{wanted}} ran before. Can start on another node (disks on shared storage): {{movable}}',
-  'node-offline.detail_one':
-    '{{node}} has {{guests, plural}} guest, of which {{wanted}} ran before. Can start on another node (disks on shared storage): {{movable}}',
+  'node-offline.detail': 'Can start on another node (disks on shared storage): {{movable}}',
   'node-offline.detail_empty': 'There are no guests on {{node}} that could run',
-  'node-offline.detail_none':
-    '{{node}} has {{guests}} guests, of which {{wanted}} ran before. None can start on another node: their disks are on {{node}}.',
-  'node-offline.detail_none_one':
-    '{{node}} has {{guests, plural}} guest, of which {{wanted}} ran before. None can start on another node: their disks are on {{node}}.',
+  'node-offline.detail_none': 'No guest can start on another node: their disks are on {{node}}',
   'node-offline.detail_unread':
-    '{{node}} has {{guests}} guests, of which {{wanted}} ran before. Where their disks are is unknown: Steward has not reached the node since its own start.',
-  'node-offline.detail_unread_one':
-    '{{node}} has {{guests, plural}} guest, of which {{wanted}} ran before. Where their disks are is unknown: Steward has not reached the node since its own start.',
+    'Where the disks of its guests are is unknown: Steward has not reached {{node}} since its own start',
   'node-offline.detail_changed':
     '{{node}} stopped responding right after the network change R-{{run}}. Its guests may still be running.',
-  'node-offline.cost': 'Guests on this node are stopped or cut off, and the cluster tolerates one failure less',
-  'node-offline.says_back': '{{node}} is back, but not all of its guests are seen running yet',
+  'node-offline.cost': 'Guests on this node are stopped or cut off',
+  'node-offline.cost_empty': 'Its vote is missing from the cluster',
+  'node-offline.says_back': '{{node}} is back; waiting for its guests',
   'node-offline.detail_back': 'Not seen running since {{node}} went offline: {{names}}',
   'node-offline.cost_back': 'If they were stopped, they are unavailable until PVE has started them',
   'node-statistics-stalled.title': 'pvestatd not updating',
@@ -66,7 +59,7 @@ export const node = {
   'node-hangs.says': '{{node}} is not responding',
   'node-hangs.detail':
     'The cluster has lost {{node}}, and it does not answer. If it is still on, either the whole node hangs, or only {{service}}; then its guests keep running.',
-  'node-hangs.cost': 'The node’s guests may not respond, and the cluster tolerates one failure less',
+  'node-hangs.cost': 'The node’s guests may not respond',
   'removed-node-running.title': 'Removed node is running',
   'removed-node-running.says': '{{node}} was removed but is running again',
   'removed-node-running.detail': '{{node}} still has its old cluster configuration. Shut it down or reinstall it.',

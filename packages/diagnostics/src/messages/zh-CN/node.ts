@@ -4,16 +4,14 @@ import type { node as english } from '../en/node.ts'
 export const node = translationOf<typeof english>()({
   'node-offline.title': '节点离线',
   'node-offline.says': '{{node}} 离线',
-  'node-offline.detail':
-    '{{node}} 上有 {{guests}} 台客户机，其中 {{wanted}} 台原本在运行。可在其他节点启动（磁盘在共享存储上）：{{movable}}',
+  'node-offline.detail': '可在其他节点启动（磁盘在共享存储上）：{{movable}}',
   'node-offline.detail_empty': '{{node}} 上没有可运行的客户机',
-  'node-offline.detail_none':
-    '{{node}} 上有 {{guests}} 台客户机，其中 {{wanted}} 台原本在运行。磁盘都在 {{node}} 上，无法在其他节点启动。',
-  'node-offline.detail_unread':
-    '{{node}} 上有 {{guests}} 台客户机，其中 {{wanted}} 台原本在运行。Steward 启动后尚未能读取其磁盘信息。',
+  'node-offline.detail_none': '客户机的磁盘都在 {{node}} 上，无法在其他节点启动',
+  'node-offline.detail_unread': 'Steward 启动后尚未能读取 {{node}} 上客户机的磁盘信息',
   'node-offline.detail_changed': '{{node}} 在网络变更 R-{{run}} 之后随即失去响应，其上的客户机可能仍在运行。',
-  'node-offline.cost': '该节点上的客户机已停止或无法连接，集群可承受的故障少一次',
-  'node-offline.says_back': '{{node}} 已恢复，但仍有客户机未确认在运行',
+  'node-offline.cost': '该节点上的客户机已停止或无法连接',
+  'node-offline.cost_empty': '集群缺少该节点的一票',
+  'node-offline.says_back': '{{node}} 已恢复，正在等待其客户机',
   'node-offline.detail_back': '自 {{node}} 离线后尚未确认在运行：{{names}}',
   'node-offline.cost_back': '如果这些客户机已停止，则在 PVE 启动它们之前不可用',
   'node-statistics-stalled.title': 'pvestatd 停止更新',
@@ -54,7 +52,7 @@ export const node = translationOf<typeof english>()({
   'node-hangs.says': '{{node}} 无响应',
   'node-hangs.detail':
     '集群已失去 {{node}}。它没有任何应答。如果它仍在开机状态，可能是整个节点卡死，也可能只是 {{service}} 卡住，此时客户机继续运行。',
-  'node-hangs.cost': '该节点上的客户机可能已停顿，集群可承受的故障也减少一个',
+  'node-hangs.cost': '该节点上的客户机可能已停顿',
   'removed-node-running.title': '已移除的节点仍在运行',
   'removed-node-running.says': '{{node}} 已移除，但又在运行',
   'removed-node-running.detail': '{{node}} 仍保留旧的集群配置。请关机或重装。',

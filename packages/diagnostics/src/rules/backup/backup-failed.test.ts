@@ -45,3 +45,12 @@ test.each([
     { params: { because }, explanation: { repairs: [{ runbook }] } },
   ])
 })
+
+test('a storage that was removed is not offered for repair', () => {
+  const line =
+    "unable to activate storage 'usb' - directory is expected to be a mount point but is not mounted: '/mnt/usb'"
+  const inputs = backupInputs([{ task: { ...failedTask, line, storage: 'usb' } }])
+  expect(findingsOf(backupFailed, { ...inputs, storageConfig: testReading([]) })).toMatchObject([
+    { explanation: { repairs: [{ runbook: 'guest-backup' }] } },
+  ])
+})

@@ -2,7 +2,7 @@ import { backUpNow, buildRepairs, showTaskLog } from '@steward/causes/repairs'
 import type { Explanation, GuestWithoutMetrics } from '@steward/contracts'
 import { defineRule, subjectKey, type RuleMatch } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
-import type { FailedBackupTask } from '../../engine/rule-input.ts'
+import { type FailedBackupTask, isMissingInput, type RuleInputs } from '../../engine/rule-input.ts'
 import { jobById, jobParams, jobSubject } from '../../helpers/backup-jobs.ts'
 import { explainFailure } from '../../helpers/explanations.ts'
 import { guestParams, guestSubject } from '../../helpers/guests.ts'
@@ -51,7 +51,10 @@ export const backupFailed = defineRule({
       })
       return {
         params: { node, error: error ?? '–', about: error ?? '–', ...params },
-        explanation: withCurrentLock(explanation, rows.get(String(vmid))),
+        explanation: withCurrentLock(
+          withoutRemovedStorage(explanation, { storage, vmid }, inputs),
+          rows.get(String(vmid)),
+        ),
         evidence: [evidenceFrom(backupResults, upid, error)],
       }
     }
@@ -91,4 +94,15 @@ function withCurrentLock(explanation: Explanation, guest: GuestWithoutMetrics | 
   if (cause?.id !== 'guest-locked' || !guest || guest.unknown !== null || guest.lock !== null) return explanation
   const repairs = buildRepairs([backUpNow], { vmid: guest.vmid, values: {} })
   return { ...explanation, cause: { ...cause, isGone: true }, repairs }
+}
+
+/** The guest still lacks its backup, but a storage that was removed cannot be repaired. */
+function withoutRemovedStorage(
+  explanation: Explanation,
+  { storage, vmid }: { storage: FailedBackupTask['storage']; vmid: number | undefined },
+  { storageConfig }: Pick<RuleInputs, 'storageConfig'>,
+): Explanation {
+  if (!storage || isMissingInput(storageConfig) || storageConfig.value.some((row) => row.storage === storage))
+    return explanation
+  return { ...explanation, repairs: buildRepairs([backUpNow], { vmid, values: {} }) }
 }

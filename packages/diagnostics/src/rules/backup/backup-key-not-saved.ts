@@ -10,6 +10,7 @@ export const backupKeyNotSaved = defineRule({
   id: 'backup-key-not-saved',
   area: 'backup',
   severity: 'warning',
+  impact: 'advice',
   causedBy: [],
   needs: ['storageConfig'],
   lasting: true,

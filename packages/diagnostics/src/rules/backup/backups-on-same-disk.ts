@@ -12,6 +12,7 @@ export const backupsOnSameDisk = defineRule({
   id: 'backups-on-same-disk',
   area: 'backup',
   severity: 'warning',
+  impact: 'advice',
   causedBy: ['backup-jobs', 'storage-access'],
   effects: { optOut: { from: 'all', reason: 'the backups protect against everything that a change can do' } },
   needs: ['nodes', 'guests', 'guestConfigs', 'storageConfig', 'backupJobs', 'newestBackups', 'nodeLayout'],

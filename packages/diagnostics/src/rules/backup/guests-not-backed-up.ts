@@ -11,6 +11,7 @@ export const guestsNotBackedUp = defineRule({
   id: 'guests-not-backed-up',
   area: 'backup',
   severity: 'warning',
+  impact: 'advice',
   causedBy: ['backup-jobs'],
   effects: { optOut: { from: 'all', reason: 'a plan that can lose data checks the backup of its own guest' } },
   needs: ['backupJobs', 'notBackedUp', 'guests'],

@@ -9,6 +9,7 @@ export const haWithTwoNodes = defineRule({
   id: 'ha-with-two-nodes',
   area: 'ha',
   severity: 'warning',
+  impact: 'advice',
   causedBy: ['ha'],
   effects: { warns: ['stops-node', 'risks-vote'], scope: 'cluster' },
   needs: ['ha', 'quorum'],

@@ -1,6 +1,9 @@
 import { expect, test } from 'vitest'
-import { node, paramsOf, subjectsOf } from '../../testing/inputs.ts'
+import { groupByCause } from '../../engine/run-rules.ts'
+import { backupInputs } from '../../testing/backups.ts'
+import { findingsOf, node, paramsOf, subjectsOf } from '../../testing/inputs.ts'
 import { lockInputs, runningBackupTask } from '../../testing/locks.ts'
+import { backupFailed } from '../backup/backup-failed.ts'
 import { lockLeftOver } from './lock-left-over.ts'
 
 test('accepts guests without a lock, and locks that last on purpose', () => {
@@ -64,4 +67,14 @@ test('ignores nodes that are offline or hide the tasks of other users', () => {
   expect(subjectsOf(lockLeftOver, lockInputs('backup', 9999, [], [node('alder', { unknown: 'no-right' })]))).toEqual([])
   expect(subjectsOf(lockLeftOver, lockInputs('backup', 9999, [], [node('alder', { state: 'offline' })]))).toEqual([])
   expect(subjectsOf(lockLeftOver, lockInputs('backup', 9999, [], []))).toEqual([])
+})
+
+test('the backup that has left a lock is no problem of its own', () => {
+  const found = [
+    ...findingsOf(backupFailed, backupInputs([{}])),
+    ...findingsOf(lockLeftOver, lockInputs('backup', 999)),
+  ]
+  expect(groupByCause(found)).toMatchObject([
+    { cause: { rule: 'lock-left-over' }, folded: [{ rule: 'backup-failed' }] },
+  ])
 })

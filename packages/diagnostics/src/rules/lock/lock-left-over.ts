@@ -1,5 +1,5 @@
 import { unlockGuest } from '@steward/causes/repairs'
-import { defineRule } from '../../engine/define-rule.ts'
+import { defineRule, subjectKey } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { guestParams, guestSubject } from '../../helpers/guests.ts'
 import { lockOwners } from '../../helpers/lock-owners.ts'
@@ -38,6 +38,8 @@ export const lockLeftOver = defineRule({
           ],
           // The same interrupted snapshot task leaves both the lock and an unfinished snapshot.
           explains: [guestSubject(guest, 'snapshots')],
+          // The backup that broke off has left this lock, and no other can succeed until it is gone.
+          ...(lock.word === 'backup' && { includes: [`backup-failed:${subjectKey(guestSubject(guest))}`] }),
         },
       ]
     }),

@@ -7,6 +7,7 @@ export const nodeAddressByDhcp = defineRule({
   id: 'node-address-by-dhcp',
   area: 'network',
   severity: 'warning',
+  impact: 'advice',
   causedBy: ['network'],
   effects: { optOut: { from: 'dependents', reason: 'it only affects how the node itself is reached' } },
   needs: ['nodes', 'nodeNetwork'],

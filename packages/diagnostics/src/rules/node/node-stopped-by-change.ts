@@ -1,4 +1,4 @@
-import { openChange } from '@steward/causes/repairs'
+import { openChange, repairNode } from '@steward/causes/repairs'
 import { expectedAbsenceSec, nodeVerdict } from '@steward/verdicts'
 import { defineRule, type RuleMatch } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
@@ -17,7 +17,7 @@ export const nodeStoppedByChange = defineRule({
   atOnce: true,
   onlyInTests: 'it is about a shutdown that is under way',
   fix: 'wait-for-node',
-  repairs: [openChange],
+  repairs: [openChange, repairNode],
   alsoRepairedBy: ['node-wake', 'cluster-wake', 'node-remove'],
   check: ({ stoppingNodes, nodes, guests, storages }, { passed }) =>
     nodes.value.flatMap((row): RuleMatch[] => {

@@ -10,6 +10,7 @@ export const evenVotesWithoutQdevice = defineRule({
   id: 'even-votes-without-qdevice',
   area: 'quorum',
   severity: 'notice',
+  impact: 'advice',
   causedBy: ['corosync'],
   needs: ['quorum'],
   confirmSec: 300,

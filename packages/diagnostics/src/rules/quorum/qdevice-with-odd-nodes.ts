@@ -10,6 +10,7 @@ export const qdeviceWithOddNodes = defineRule({
   id: 'qdevice-with-odd-nodes',
   area: 'quorum',
   severity: 'warning',
+  impact: 'advice',
   causedBy: ['corosync'],
   needs: ['quorum'],
   fix: 'remove-qdevice',

@@ -6,6 +6,7 @@ export const twoNodesWithoutQdevice = defineRule({
   id: 'two-nodes-without-qdevice',
   area: 'quorum',
   severity: 'warning',
+  impact: 'advice',
   causedBy: ['corosync'],
   effects: { warns: ['stops-node', 'risks-vote'], scope: 'cluster' },
   needs: ['quorum'],

@@ -11,6 +11,7 @@ export const repositoryEnterpriseWithoutSubscription = defineRule({
   id: 'repository-enterprise-without-subscription',
   area: 'repository',
   severity: 'warning',
+  impact: 'advice',
   causedBy: [],
   effects: {
     warns: ['installs-packages'],

@@ -7,6 +7,7 @@ export const stewardBackupOnNode = defineRule({
   id: 'steward-backup-on-node',
   area: 'steward',
   severity: 'warning',
+  impact: 'advice',
   causedBy: [],
   needs: ['settingsCopy'],
   atOnce: true,

@@ -40,3 +40,9 @@ test('names the failed disk, and no idle spare', () => {
     disks: 'sdb1',
   })
 })
+
+test('names a missing disk by model and serial number, and repairs it by its number', () => {
+  const devices = [{ name: '1936', formerPath: '/dev/disk/by-id/ata-WD40_WX12-part1', state: 'UNAVAIL', errors: 0 }]
+  const params = paramsOf(zfsPoolDegraded, zfsPoolInputs([{ name: 'tank', health: 'DEGRADED', devices }]))
+  expect(params).toMatchObject({ disks: 'WD40_WX12', member: '1936' })
+})

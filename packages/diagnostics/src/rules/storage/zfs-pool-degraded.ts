@@ -6,6 +6,9 @@ import { joinSorted } from '../../helpers/numbers.ts'
 
 const bad = new Set(['DEGRADED', 'FAULTED', 'UNAVAIL', 'SUSPENDED', 'REMOVED', 'OFFLINE'])
 
+/** A path by ID has the model and serial number that are printed on the disk. */
+const diskNameOf = (path: string) => path.replaceAll(/^.*\/((ata|nvme|scsi|usb)-)?|-part\d+$/g, '')
+
 export const zfsPoolDegraded = defineRule({
   id: 'zfs-pool-degraded',
   area: 'storage',
@@ -31,7 +34,7 @@ export const zfsPoolDegraded = defineRule({
               ...(failed.length > 0 && {
                 context: 'disks',
                 member: failed[0]?.name ?? '',
-                disks: joinSorted(failed.map(({ name }) => name.replace(/^.*\//, ''))),
+                disks: joinSorted(failed.map(({ name, formerPath = name }) => diskNameOf(formerPath))),
               }),
             },
             evidence: [

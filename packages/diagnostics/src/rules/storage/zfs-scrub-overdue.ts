@@ -9,6 +9,7 @@ export const zfsScrubOverdue = defineRule({
   id: 'zfs-scrub-overdue',
   area: 'storage',
   severity: 'warning',
+  impact: 'advice',
   causedBy: [],
   effects: { optOut: { from: 'all', reason: 'the pool works, and no change makes its data less safe' } },
   needs: ['nodes', 'nodeZfs', 'observed'],

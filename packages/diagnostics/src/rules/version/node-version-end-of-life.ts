@@ -9,6 +9,7 @@ export const nodeVersionEndOfLife = defineRule({
   id: 'node-version-end-of-life',
   area: 'version',
   severity: 'warning',
+  impact: 'advice',
   causedBy: [],
   effects: { optOut: { from: 'dependents', reason: 'an old release works as before' } },
   needs: ['nodes'],

@@ -1,5 +1,6 @@
 import type { ZfsPoolStatus } from '@steward/diagnostics'
 import { PveError, type CallReply } from '@steward/pve-client'
+import { formerPathIn } from '@steward/pve-format'
 import type { RoundContext } from '../scheduler/round.ts'
 
 type Vdev = NonNullable<CallReply<'nodeZfsPool'>['children']>[number]
@@ -32,9 +33,12 @@ export async function readZfs(node: string, { api, signal }: RoundContext): Prom
 const devicesIn = ({
   name,
   state = '',
+  msg = '',
   read = 0,
   write = 0,
   cksum = 0,
   children = [],
 }: Vdev): NonNullable<ZfsPoolStatus['devices']> =>
-  children.length > 0 ? children.flatMap(devicesIn) : [{ name, state, errors: read + write + cksum }]
+  children.length > 0
+    ? children.flatMap(devicesIn)
+    : [{ name, formerPath: formerPathIn(msg), state, errors: read + write + cksum }]

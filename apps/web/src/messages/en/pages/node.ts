@@ -61,7 +61,7 @@ export const node = {
   lostHaClear: 'Clear HA error',
   lostHaWaits: 'Not yet: HA starts nothing on a node in maintenance mode, and no other node is left.',
   lostEndMaintenance: 'End maintenance mode of {{node}}',
-  lostHaWhy: 'About 2 minutes after the failure, when the node is fenced',
+  lostHaWhy: 'About three minutes after the failure, once the node is fenced',
   lostRemove: 'If {{node}} is gone for good',
   lostRemoveWhy:
     'Start or restore its guests first. Jobs, storages and HA rules that name {{node}} are put right, then it is removed.',
@@ -83,7 +83,8 @@ export const node = {
   lostGuests_other: '{{count}} guests affected',
   lostUnread: 'Backups on {{storages}} could not be listed',
   lostTemplate: 'Template',
-  lostByHa: 'Restarted by HA (HA state: {{state}})',
+  lostByHa: 'Managed by HA (HA state: {{state}})',
+  lostHaWillRestart: 'HA will restart it',
   lostDisksUnknown: 'Disks not known yet, they are checked before the start',
   lostReplica: 'Replica on {{node}}, {{age}} old',
   lostReplicaUnknown: 'Replica on {{node}}, age unknown',

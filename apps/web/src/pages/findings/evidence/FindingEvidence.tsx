@@ -2,14 +2,19 @@ import type { FindingRow } from '@steward/contracts'
 import { useState } from 'react'
 import { useNow } from '../../../api/index.ts'
 import { useCluster } from '../../../cluster/index.ts'
-import { formatClock } from '../../../format/index.ts'
+import { formatClock, formatDateTime } from '../../../format/index.ts'
 import { evidenceInChinese, loadHelpStrings, useLocale } from '../../../messages/index.ts'
 import { Button, CheckField, KeyValues, UntrustedText, saveAs } from '../../../ui/index.ts'
 import { evidenceAsJson, evidenceAsText } from './evidence-export.ts'
 
+/** Evidence is text, so a time is known by its name. The export keeps the Unix seconds. */
+const isTime = (what: string, value: string) =>
+  /\b(since|at|started|time|expire|notafter)$/.test(what) && /^\d{10}(\.\d+)?$/.test(value)
+
 /** The exact values and calls that a finding is based on, with an export for a forum post. */
 export function FindingEvidence({ row }: { row: FindingRow }) {
   const { t, locale } = useLocale()
+  const now = useNow()
   return (
     <div>
       <p className="text-sm font-medium">{t('findings:evidence')}</p>
@@ -19,7 +24,11 @@ export function FindingEvidence({ row }: { row: FindingRow }) {
             label: locale === 'zh-CN' ? evidenceInChinese(what) : what,
             value: (
               <>
-                <UntrustedText text={value} max={300} mono />
+                <UntrustedText
+                  text={isTime(what, value) ? formatDateTime(Number(value), locale, now) : value}
+                  max={300}
+                  mono
+                />
                 <span className="block text-xs text-ink-3">
                   <code>{call}</code> {readAt !== null && formatClock(readAt, true)}
                 </span>

@@ -132,8 +132,7 @@ function Forecast({ reply: { forecast } }: { reply: StuckReply }) {
   const t = useT()
   return (
     <p className="text-sm">
-      <b className="font-medium">{translateStuckString(t, 'forecast')}</b>{' '}
-      {translateStuckString(t, `will-${forecast.will}`)}{' '}
+      <b className="font-medium">{translateStuckString(t, `will-${forecast.will}`)}</b>{' '}
       <span className="text-ink-2">
         {translateStuckString(t, `why-${forecast.why}`, forecast.params)}
         {forecast.waitsSec !== null && ` ${translateStuckString(t, 'waits', { seconds: forecast.waitsSec })}`}

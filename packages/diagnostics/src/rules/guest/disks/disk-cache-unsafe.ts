@@ -14,6 +14,7 @@ export const diskCacheUnsafe = defineRule({
   id: 'disk-cache-unsafe',
   area: 'guest',
   severity: 'warning',
+  impact: 'advice',
   causedBy: ['guest-disks'],
   needs: ['guests', 'guestConfigs'],
   templates: 'too',
