@@ -27,3 +27,9 @@ export async function navigate(page: Page, path: string): Promise<void> {
     await waitFor(target, () => !isNotFound())
   }, path)
 }
+
+/** Breaks something in the demo's lab. */
+export async function tryFailure(page: Page, name: string): Promise<void> {
+  await page.getByRole('button', { name: 'Try a failure' }).click()
+  await page.getByRole('button', { name }).click()
+}

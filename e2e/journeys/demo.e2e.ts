@@ -1,3 +1,4 @@
+import { tryFailure } from '../navigate.ts'
 import { expect, test } from '../world.ts'
 
 test.use({ withPast: true, withBackgroundActivity: true })
@@ -11,25 +12,26 @@ test('a visitor enters with one press, breaks four things and repairs each', asy
   await page.getByRole('button', { name: 'Enter the demo' }).click()
   await expect(headline).toHaveText('No problems', soon)
 
-  await page.getByRole('button', { name: 'Fill a storage' }).click()
+  await tryFailure(page, 'Fill a storage')
   await expect(headline).toHaveText(/nas is 9\d.% full/, soon)
   await page.getByRole('link', { name: 'Free up space' }).first().click()
   await page.getByRole('checkbox', { name: /^Delete old-laptop.raw/ }).check()
   await page.getByRole('link', { name: 'Show plan' }).click()
   await page.getByLabel('Type nas to confirm').fill('nas')
-  await page.getByRole('button', { name: /^Bring nas below 80/ }).click()
+  await page.getByRole('button', { name: 'Delete old-laptop.raw' }).click()
   await expect(headline).toHaveText(/^nas is below 80.% again$/, soon)
   await toOverview()
   await expect(headline).toHaveText('No problems', soon)
 
-  await page.getByRole('button', { name: 'Hang a shutdown' }).click()
+  await tryFailure(page, 'Hang a shutdown')
   await expect(headline).toContainText('minecraft', soon)
   await page.getByRole('button', { name: 'Force stop' }).first().click()
   await page.getByRole('dialog').getByRole('button', { name: 'Force stop minecraft' }).click()
   await expect(headline).toHaveText('No problems', soon)
 
-  await page.getByRole('button', { name: 'Unplug a node' }).click()
+  await tryFailure(page, 'Unplug a node')
   await expect(headline).toContainText('cedar is offline', soon)
+  await expect(page.getByText(/^HA will restart .*nextcloud/)).toBeVisible()
   await page.getByRole('link', { name: 'What to do' }).first().click()
   await page.getByRole('button', { name: 'Start by Wake-on-LAN' }).click()
   await page
@@ -45,7 +47,7 @@ test('a visitor enters with one press, breaks four things and repairs each', asy
   await expect(headline).toHaveText('No problems', soon)
 
   await expect(page.getByRole('region', { name: 'Coming up' })).toContainText('for updates', soon)
-  await page.getByRole('button', { name: 'Install a bad update' }).click()
+  await tryFailure(page, 'Install a bad update')
   await expect(page.getByText('was rolled back and works again').first()).toBeVisible(soon)
   await toOverview()
   await expect(headline).toHaveText('No problems', soon)

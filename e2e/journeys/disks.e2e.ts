@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test'
+import { tryFailure } from '../navigate.ts'
 import { headline, pressCounter, runCommand } from '../locators.ts'
 import { accessibilityViolations, fitsViewportWidth } from '../page-checks.ts'
 import { expect, phone, test } from '../world.ts'
@@ -51,7 +52,7 @@ test.describe('the demo', () => {
 
   test('leads from a failed disk to a whole mirror', async ({ page, signIn }) => {
     await signIn(page)
-    await page.getByRole('button', { name: 'Fail a disk' }).click()
+    await tryFailure(page, 'Fail a disk')
     await expect(headline(page)).toHaveText('ZFS pool media on cedar is DEGRADED', soon)
     await page.getByRole('link', { name: 'Replace disk' }).first().click()
     await expect(diskRow(page, 'sda')).toContainText('Files in /media', soon)

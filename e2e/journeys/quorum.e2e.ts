@@ -14,7 +14,8 @@ test('a healthy cluster shows who votes, and is no longer shown as healthy once 
   const votes = page.getByRole('table', { name: 'Votes' })
   for (const node of ['alder', 'birch', 'cedar'])
     await expect(votes.getByRole('row', { name: node })).toContainText('on failure: 2 of 3 votes, quorate')
-  await expect(page.getByText('No QDevice needed')).toBeVisible()
+  await expect(page.getByRole('region', { name: /^QDevice/ })).toHaveCount(0)
+  await expect(page.getByText('corosync-cfgtool -s')).toBeHidden()
   await expect(page.getByText('pvecm qdevice setup')).toHaveCount(0)
 
   await expect(page.getByRole('img', { name: 'Status: OK' })).toBeVisible()

@@ -1,3 +1,4 @@
+import { tryFailure } from '../navigate.ts'
 import { headline, pressCounter, runCommand } from '../locators.ts'
 import { accessibilityViolations } from '../page-checks.ts'
 import { expect, test } from '../world.ts'
@@ -13,7 +14,7 @@ test('the demo leads from a dead boot disk to running guests within ten presses'
 }) => {
   const presses = pressCounter()
   await signIn(page)
-  await page.getByRole('button', { name: 'The boot disk died' }).click()
+  await tryFailure(page, 'The boot disk died')
   await expect(headline(page)).toContainText('cedar was reinstalled', soon)
   // HA takes two of the four guests to other nodes.
   const guestsOnCedar = async () =>

@@ -4,7 +4,9 @@ import { expect, test } from '../world.ts'
 
 test('a save point is created and rolled back with one press each', async ({ page, openSignedIn, simulator }) => {
   await openSignedIn(page, '/c/home-lab/guests?tag=network')
-  await page.getByRole('link', { name: 'Create save point', exact: true }).click()
+  await page.getByRole('checkbox', { name: 'Select all shown' }).check()
+  await page.getByRole('group', { name: 'Actions' }).getByRole('button', { name: /^More/ }).click()
+  await page.getByRole('menuitem', { name: 'Create save point' }).click()
   await page.getByLabel('Name', { exact: true }).fill('before the new router')
   // All guests that the list showed are selected. Templates are not offered.
   await expect(page.getByRole('checkbox', { name: /^pihole/ })).toBeChecked()

@@ -34,3 +34,9 @@ export const imageCatalog: readonly CloudImage[] = [
 ]
 
 export const findImage = (id: string): CloudImage | null => imageCatalog.find((image) => image.id === id) ?? null
+
+/** Whether `storedImageName` has named this file: an image's ID, then a build number or the start of a checksum. */
+export const isStoredImageName = (name: string): boolean =>
+  imageCatalog.some(
+    ({ id }) => name.startsWith(`${id}-`) && /^(\d{8}[\d._-]*|[\da-f]{12})\.qcow2$/.test(name.slice(id.length + 1)),
+  )

@@ -1,4 +1,4 @@
-export { imageCatalog, findImage } from './catalog.ts'
+export { imageCatalog, findImage, isStoredImageName } from './catalog.ts'
 export { findChecksum, parseChecksum, type Checksum } from './checksums.ts'
 export { cpuLevel } from './cpu.ts'
 export {

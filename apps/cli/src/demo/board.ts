@@ -20,11 +20,7 @@ const tiles: readonly Tile[] = [
       'zh-CN': ['灯光和暖气', '墙上的开关仍然可以用'],
     },
   ],
-  [
-    103,
-    'film',
-    { en: ['Films', 'Restart it here, then open the app again'], 'zh-CN': ['电影', '在这里重启，然后重新打开应用'] },
-  ],
+  [103, 'film', { en: ['Films', 'Open the app again once it is back'], 'zh-CN': ['电影', '恢复后请重新打开应用'] }],
   [
     108,
     'photo',
@@ -37,8 +33,8 @@ const tiles: readonly Tile[] = [
     105,
     'files',
     {
-      en: ['Files', 'Restart it here. If that fails, call Lena.'],
-      'zh-CN': ['文件', '在这里重启。还不行就给 Lena 打电话。'],
+      en: ['Files', 'Call Lena if it does not come back'],
+      'zh-CN': ['文件', '一直不恢复就给 Lena 打电话'],
     },
   ],
   [110, 'games', { en: ['Minecraft', 'Start it here, after homework'], 'zh-CN': ['我的世界', '做完作业后在这里启动'] }],

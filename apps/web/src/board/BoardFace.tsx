@@ -94,6 +94,9 @@ function Tile({ tile, photo, strings, locale, onOpen }: TileProps) {
   const says = pressed?.state === 'running' ? strings.doing[pressed.action] : strings[state]
   const isSince = hasTrouble && !pressed && since !== null
   const isHelped = state !== 'works' && help !== ''
+  const backupDays = backupAt === null ? null : daysAgo(new Date(backupAt * 1000))
+  // Nobody fears for the data of the internet or the heating, so only a late copy is news there.
+  const showsBackup = backupDays !== null && (backupDays > 1 || (picture !== 'internet' && picture !== 'heating'))
   return (
     <li className="board-tile" data-state={state}>
       <div className="board-tile-text">
@@ -110,8 +113,9 @@ function Tile({ tile, photo, strings, locale, onOpen }: TileProps) {
         <div className="board-tile-notes">
           {pressed?.state === 'failed' && <p>{strings.failed[pressed.action]}</p>}
           {isSince && <p>{strings.since(formatBoardTime(since, locale))}</p>}
+          {tile.isOutOfReach && <p>{strings.outOfReach}</p>}
           {isHelped && <p className="board-two-lines">{help}</p>}
-          {!isHelped && backupAt !== null && <p>{strings.backup(daysAgo(new Date(backupAt * 1000)))}</p>}
+          {!isHelped && showsBackup && <p>{strings.backup(backupDays)}</p>}
         </div>
       </div>
       {onOpen && actions.length > 0 && (

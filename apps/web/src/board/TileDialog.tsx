@@ -36,8 +36,8 @@ export function TileDialog({ tile, strings, locale, press, onClose }: Props) {
       {tile.help !== '' && (
         <p className="board-muted">{tile.state === 'works' ? strings.ifBroken(tile.help) : tile.help}</p>
       )}
-      <p className="board-error" role="status">
-        {outcome}
+      <p className={isBusy ? 'board-muted' : 'board-error'} role="status">
+        {isBusy ? strings.sending : outcome}
       </p>
       {chosen === null ? (
         tile.actions.map((action) => (

@@ -1,4 +1,5 @@
 import { forceStopOfferSec, type GuestRow, type TaskRow } from '@steward/contracts'
+import { guestVerdict } from '@steward/verdicts'
 import { useTimeDerivedValue } from '../api/index.ts'
 import { type T, useT } from '../messages/index.ts'
 import { useFindingsBySubject } from './findings-by-subject.ts'
@@ -52,7 +53,14 @@ export function stateDuringShutdown(
       ),
       since,
     }
-  if (!task) return { ...display, since: guest.startedAt }
+  if (!task) return { ...display, since: stateStartOf(guest) }
   const word = t(task.type.endsWith('reboot') ? 'facts:guestRebooting' : 'facts:guestShuttingDown')
   return { ...display, mark: 'busy', word, since }
+}
+
+/** The uptime is not the age of a fault. */
+function stateStartOf(guest: GuestRow): number | null {
+  const { reason } = guestVerdict(guest)
+  if (reason === 'web-page') return guest.pageCheck?.since ?? null
+  return reason === 'frozen' || reason === 'storage' || reason === 'update' ? null : guest.startedAt
 }

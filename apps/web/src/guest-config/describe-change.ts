@@ -17,9 +17,9 @@ export function describeConfigChange(changes: readonly SettingChange[], source: 
   const [before, after] = [rowsWith('from'), rowsWith('to')]
   const none = t('guestSettings:none')
   const said = changes.map((change) => {
-const { key } = change
-const link = linkChangeOf(change)
-if (link) return t(`guestSettings:${link}`, { nic: key })
+    const { key } = change
+    const link = linkChangeOf(change)
+    if (link) return t(`guestSettings:${link}`, { nic: key })
     const id = [...after, ...before].find(({ keys }) => keys.includes(key))?.id
     const [was, is] = [before, after].map((rows) => rows.find((row) => row.id === id))
     const label = (is ?? was)?.label ?? (key === 'description' ? t('guest:notes') : key)

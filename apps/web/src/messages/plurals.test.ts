@@ -29,7 +29,6 @@ const several = new Set([
   'quorum:lowered',
   'quorum:qdevice-addEven',
   'quorum:qdevice-removeWhy',
-  'quorum:qdevice-not-neededWhy',
   'quorum:versionsSome',
   'rules:qdevice-with-odd-nodes.detail',
   'rules:sockets-many.says',

@@ -7,7 +7,7 @@ import { FormError } from '../cluster/index.ts'
 import { useT } from '../messages/index.ts'
 import { paths } from '../routes/index.ts'
 import { newIdempotencyKey, toPlanSearch } from '../runs/index.ts'
-import { Button, cx, StatusIcon } from '../ui/index.ts'
+import { Button, buttonClass, cx, Icon, Popover, popoverItemClass, StatusIcon } from '../ui/index.ts'
 import { DemoBoardLink } from './DemoBoardLink.tsx'
 import { scenarioLabel } from './scenario-names.ts'
 
@@ -48,6 +48,14 @@ export function DemoControls({ demo, onDone }: Props) {
     // Nothing of the old world may be requested again or still be shown.
     location.assign(router.buildLocation(paths.overview(cluster)).publicHref)
   })
+  const isBusy = cause.busy || breakUpdate.busy
+  const failures = [
+    ...demoTroubles.map((trouble) => ({
+      label: t(`shell:trouble-${trouble}`),
+      run: () => !isBusy && cause.run(trouble),
+    })),
+    { label: t('shell:demoBadUpdate'), run: () => !isBusy && breakUpdate.run() },
+  ]
   return (
     <>
       <aside
@@ -60,19 +68,9 @@ export function DemoControls({ demo, onDone }: Props) {
       >
         <p className={cx('me-1 text-ink-2', onDone && 'basis-full')}>
           <b className="me-1 font-medium text-ink">{t('shell:demo')}</b>{' '}
-          {t(demo.hasTroubles ? 'shell:demoTry' : 'shell:demoSimulated')}
+          {t(demo.hasTroubles && onDone ? 'shell:demoTry' : 'shell:demoSimulated')}
         </p>
-        {demo.hasTroubles &&
-          demoTroubles.map((trouble) => (
-            <Button key={trouble} size="small" onClick={() => !cause.busy && cause.run(trouble)}>
-              {t(`shell:trouble-${trouble}`)}
-            </Button>
-          ))}
-        {demo.hasTroubles && (
-          <Button size="small" busy={breakUpdate.busy} onClick={() => breakUpdate.run()}>
-            {t('shell:demoBadUpdate')}
-          </Button>
-        )}
+        {demo.hasTroubles && <Failures failures={failures} isInMenu={onDone !== undefined} />}
         <select
           className="h-6.5 w-40 max-w-full cursor-pointer rounded-md px-1 text-xs text-ink-2 hover:bg-hover touch:h-touch"
           aria-label={t('shell:fireDrill')}
@@ -89,7 +87,7 @@ export function DemoControls({ demo, onDone }: Props) {
             </option>
           ))}
         </select>
-        {choose.busy && <StatusIcon name="busy" />}
+        {(choose.busy || isBusy) && <StatusIcon name="busy" />}
         <FormError error={cause.error ?? breakUpdate.error ?? choose.error} />
         {demo.hasTroubles && <DemoBoardLink />}
       </aside>
@@ -105,6 +103,44 @@ export function DemoControls({ demo, onDone }: Props) {
           document.body,
         )}
     </>
+  )
+}
+
+function Failures({ failures, isInMenu }: { failures: { label: string; run: () => void }[]; isInMenu: boolean }) {
+  const t = useT()
+  if (isInMenu)
+    return failures.map(({ label, run }) => (
+      <Button key={label} size="small" onClick={run}>
+        {label}
+      </Button>
+    ))
+  return (
+    <Popover
+      side="start"
+      className={buttonClass({ size: 'small' })}
+      trigger={
+        <>
+          {t('shell:demoOpen')}
+          <Icon name="down" size={12} />
+        </>
+      }
+    >
+      {(close) =>
+        failures.map(({ label, run }) => (
+          <button
+            key={label}
+            type="button"
+            className={popoverItemClass}
+            onClick={() => {
+              close()
+              run()
+            }}
+          >
+            {label}
+          </button>
+        ))
+      }
+    </Popover>
   )
 }
 

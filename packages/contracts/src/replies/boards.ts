@@ -88,6 +88,10 @@ export const TileView = BoardTile.pick({ id: true, name: true, picture: true, he
       .number()
       .nullable()
       .describe('When this state began (Unix seconds); null if that was before Steward first saw it.'),
+    isOutOfReach: z
+      .literal(true)
+      .exactOptional()
+      .describe('Present if it is broken, and cannot be started or restarted as usual.'),
     backupAt: z
       .number()
       .nullable()

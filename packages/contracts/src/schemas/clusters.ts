@@ -163,7 +163,10 @@ export const clusters = {
     summary: 'List what has changed in recent days',
     access: 'token',
     params: cluster,
-    query: z.object({ days: z.coerce.number().int().min(1).max(31), each: z.literal('1').optional().describe('`1` lists each event of an object, instead of its net change.') }),
+    query: z.object({
+      days: z.coerce.number().int().min(1).max(31),
+      each: z.literal('1').optional().describe('`1` lists each event of an object, instead of its net change.'),
+    }),
     response: (r) => r.RecentEvents,
   },
   listVersions: {

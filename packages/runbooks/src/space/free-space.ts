@@ -63,9 +63,17 @@ export const freeSpace = defineRunbook<Input, Readings>({
     storage === undefined ? { kind: 'node', id: node } : { kind: 'storage', id: storage },
   read,
   stored: upgradeWithDefaults(4, { isPool: false, fullMetadataOf: null, blockedBackup: null, blockedJobs: [] }),
-  title({ node, storage }, { usage, chosen }) {
+  title({ node, storage }, readings) {
+    const { usage, chosen } = readings
     const ending = usage && goalOf(usage, chosen).endsSafe ? '-safe' : ''
     const limit = percent(safeShare)
+    // The title is also the button, which must not hide a deletion behind its goal.
+    if (storage !== undefined && ending !== '' && losesData(readings)) {
+      const file = chosen.length === 1 ? chosen[0]?.title.params?.['file'] : undefined
+      return typeof file === 'string'
+        ? say('space.title-delete-file', { storage, limit, file })
+        : say('space.title-delete', { storage, limit })
+    }
     return storage === undefined
       ? say(`space.title-root${ending}`, { node, limit })
       : say(`space.title${ending}`, { storage, limit })

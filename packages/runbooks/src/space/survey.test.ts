@@ -295,3 +295,11 @@ test.each<[string, Situation, number[]]>([
   const report = await reportSpace(pve, { node: 'alder', storage: 'fast' }, grownInside)
   expect(report?.growth.map(({ bytes }) => bytes / gib)).toEqual(expected)
 })
+
+test('an image that Steward has downloaded is no only copy, unlike one with a similar name', async () => {
+  const images = holding(
+    volume('nas:import/debian-13-20261026-2843.qcow2', 2),
+    volume('nas:import/debian-13-mine.qcow2', 1),
+  )
+  expect(await proposed('nas', images)).toEqual(['image 2', 'image 1 only-copy'])
+})

@@ -96,7 +96,24 @@ export function createBoardViews({ clock, seen, pages, backups, isStopping, down
           const backupAt = tileBackupTimeOf(tile, backups)
           const changedAt = sinceOf(id, state)
           const begunAt = (state === 'broken' ? tileOutageStartOf(tile, question) : null) ?? changedAt
-          return { id, name: tile.name, picture, help, state, since: begunAt, backupAt, actions, pressed }
+          const isOutOfReach =
+            mayAct &&
+            state === 'broken' &&
+            !pressed &&
+            actions.length === 0 &&
+            tile.actions.some((action) => action !== 'shutdown')
+          return {
+            id,
+            name: tile.name,
+            picture,
+            help,
+            state,
+            since: begunAt,
+            backupAt,
+            actions,
+            pressed,
+            ...(isOutOfReach && { isOutOfReach }),
+          }
         }),
       ),
     }

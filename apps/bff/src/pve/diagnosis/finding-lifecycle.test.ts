@@ -6,6 +6,7 @@ const rule = {
   id: 'test-rule',
   area: 'node',
   severity: 'warning',
+  causedBy: [],
   needs: [],
   confirmSec: 60,
   fix: 'guide',

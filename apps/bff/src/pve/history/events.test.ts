@@ -100,6 +100,7 @@ test('itemized, each restart and each move has its own time, also for a guest th
     return { subject: 1, at, state, node, before, beforeNode }
   })
   const guest = { kind: 'guest', subject: '101', name: 'web', since: 100, goneAt: 9000 } as const
-  expect(itemizeStateChanges(guest, states, { since: 50, arrived: 60 }).map(({ what, at }) => `${what} ${at}`)).toEqual([
-    'new 100', 'restarted 1030', 'restarted 2000', 'moved 3000', 'moved 3040', 'gone 9000'])
+  expect(itemizeStateChanges(guest, states, { since: 50, arrived: 60 }).map(({ what, at }) => `${what} ${at}`)).toEqual(
+    ['new 100', 'restarted 1030', 'restarted 2000', 'moved 3000', 'moved 3040', 'gone 9000'],
+  )
 })

@@ -119,7 +119,16 @@ export const itemizeStateChanges: typeof summarizeStateChanges = (subject, state
   const events = episodesOf(states).flatMap((episode): HistoryEvent[] => {
     const moves = episode.filter(({ before, beforeNode, node }) => before !== null && beforeNode !== node)
     if (moves.length > 0)
-      return moves.map(({ at, beforeNode: from, node: to }) => ({ kind, id, name, what: 'moved', at, from, to, times: 1 }))
+      return moves.map(({ at, beforeNode: from, node: to }) => ({
+        kind,
+        id,
+        name,
+        what: 'moved',
+        at,
+        from,
+        to,
+        times: 1,
+      }))
     // The first start is part of the creation.
     if (created.length > 0 && episode[0]?.before === null) return []
     return summarizeStateChanges({ ...subject, since: 0, goneAt: null }, episode, times)

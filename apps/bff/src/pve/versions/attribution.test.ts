@@ -90,9 +90,15 @@ test('a pending setting that was removed with revert has its author', () => {
 })
 
 test('the storage of a new disk pool has the author of the pool', () => {
-  const act = { kind: 'pve', method: 'POST', path: '/nodes/pve/disks/zfs', parameters: { name: 'tank', add_storage: '1' } }
+  const act = {
+    kind: 'pve',
+    method: 'POST',
+    path: '/nodes/pve/disks/zfs',
+    parameters: { name: 'tank', add_storage: '1' },
+  }
   const runs = JSON.parse(JSON.stringify([{ id: 10, steps: [{ intent: { act, at: 1100, user: 'lena@pve' } }] }]))
   const added = { ...change(), changes: [{ key: 'type', from: null, to: 'zfspool' }] }
-  const runOf = (subject: string) => attributeChange({ kind: 'storage', subject }, added, { tasks: [], runs, last: null })?.run
+  const runOf = (subject: string) =>
+    attributeChange({ kind: 'storage', subject }, added, { tasks: [], runs, last: null })?.run
   expect([runOf('tank'), runOf('nas')]).toEqual([10, undefined])
 })

@@ -223,9 +223,6 @@ export const quorum = {
   'qdevice-remove': 'QDevice reduces fault tolerance',
   'qdevice-removeWhy':
     'With {{count}} nodes the QDevice has {{votes}} votes. If it fails, hardly any node can fail. PVE does not support this for odd numbers of nodes.',
-  'qdevice-not-needed': 'No QDevice needed',
-  'qdevice-not-neededWhy': '{{count}} nodes cannot split into equal halves. A QDevice would reduce fault tolerance.',
-  'qdevice-not-neededOne': 'The cluster has only one node',
   'qdevice-unknown': 'QDevice status unknown',
   qdeviceSetup: 'Set up QDevice',
   qdeviceTakeOut: 'Remove QDevice',
@@ -251,6 +248,7 @@ export const quorum = {
   linkAdd: 'Add link {{number}}',
   linkBad: 'Enter an IP address or host name without spaces',
   linksLook: 'PVE does not report the link status. Check on a node:',
+  linksDetails: 'Details',
   link: 'Link {{number}}',
   configVersion: 'Config version',
   encrypted: 'Encryption',

@@ -180,9 +180,6 @@ export const quorum = translationOf<typeof english>()({
   'qdevice-remove': 'QDevice 降低了容错能力',
   'qdevice-removeWhy':
     '{{count}} 个节点时，QDevice 占 {{votes}} 票。QDevice 故障后，几乎不能再有节点故障。PVE 不支持节点数为奇数时使用 QDevice。',
-  'qdevice-not-needed': '不需要 QDevice',
-  'qdevice-not-neededWhy': '{{count}} 个节点不会对半分裂，QDevice 反而会降低容错能力。',
-  'qdevice-not-neededOne': '集群只有一个节点',
   'qdevice-unknown': 'QDevice 状态未知',
   qdeviceSetup: '设置 QDevice',
   qdeviceTakeOut: '移除 QDevice',
@@ -207,6 +204,7 @@ export const quorum = translationOf<typeof english>()({
   linkAdd: '添加链路 {{number}}',
   linkBad: '请输入不含空格的 IP 地址或主机名',
   linksLook: 'PVE 不提供链路状态，请在节点上检查：',
+  linksDetails: '详情',
   link: '链路 {{number}}',
   configVersion: '配置版本',
   encrypted: '加密',

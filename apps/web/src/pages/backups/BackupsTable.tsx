@@ -5,6 +5,7 @@ import { useTimeDerivedValue } from '../../api/index.ts'
 import { ClusterFrame, useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { DataTable, EmptyState, loadVirtualBody } from '../../ui/index.ts'
+import { canBeVerified } from './backup-cells.tsx'
 import { backupColumns, type OpenCell } from './backup-columns.tsx'
 import type { BackupGroup, BackupRow } from './backup-rows.ts'
 import { GroupHead } from './jobs/GroupHead.tsx'
@@ -58,7 +59,9 @@ function Table({ history, groups }: { history: BackupHistory; groups: readonly B
     <>
       <DataTable
         label={t('shell:tab-jobs')}
-        columns={backupColumns({ t, cluster, nights, jobs: history.jobs ?? [], open, onOpen: setOpen })}
+        columns={backupColumns({ t, cluster, nights, jobs: history.jobs ?? [], open, onOpen: setOpen }).filter(
+          ({ id }) => id !== 'verified' || rows.some(({ newest }) => newest && canBeVerified(newest)),
+        )}
         rows={rows}
         keyOf={({ key }) => key}
         groups={groups.map(({ key }) => key)}

@@ -45,19 +45,20 @@ export function LastGood({ row: { guest, goodAt, failure } }: { row: BackupRow }
 }
 
 /** Only a Backup Server verifies backups; its volumes are named `backup/vm/…` or `backup/ct/…`. */
-export function Verified({ backup: { verified, volid } }: { backup: GuestBackup }) {
+export const canBeVerified = ({ volid }: GuestBackup): boolean => /:backup\/(?:vm|ct)\//.test(volid)
+
+export function Verified({ backup }: { backup: GuestBackup }) {
   const t = useT()
-  if (verified === 'ok')
+  if (backup.verified === 'ok')
     return (
       <span className="inline-flex items-center gap-1.75">
         <Icon name="check" size={12} />
         {t('backups:verifiedYes')}
       </span>
     )
-  const isOnServer = /:backup\/(?:vm|ct)\//.test(volid)
   return (
     <span className="whitespace-nowrap text-ink-3">
-      {t(isOnServer ? 'backups:verifiedNotYet' : 'backups:needsServer')}
+      {t(canBeVerified(backup) ? 'backups:verifiedNotYet' : 'backups:needsServer')}
     </span>
   )
 }

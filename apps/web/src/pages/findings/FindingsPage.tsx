@@ -28,6 +28,8 @@ import { CausePage } from './details/CausePage.tsx'
 import { EvidenceExportButtons } from './evidence/FindingEvidence.tsx'
 import { ProblemItem } from './ProblemItem.tsx'
 
+/** Each problem has its own export, which is enough for a few. */
+const exportedFrom = 5
 const severities = ['critical', 'warning', 'notice'] as const
 const states = ['open', 'pending', 'snoozed', 'on-purpose', 'resolved'] as const
 
@@ -53,6 +55,8 @@ function Findings() {
   const problems = useMemo(() => worstCauseFirst(problemsOf(roots, now), source.rows), [roots, now, source.rows])
   const { grave, notices } = useMemo(() => openProblems(source.rows, now), [source.rows, now])
   const pending = source.rows.filter(({ state }) => state === 'pending').length
+  const isFiltered = Boolean(search.q ?? search.severity ?? search.state ?? search.area)
+  const hasResolved = source.rows.some(({ state, under }) => state === 'resolved' && under === null)
   const areas = [...new Set(source.rows.map((row) => row.area))].toSorted((a, b) => (a < b ? -1 : 1))
   return (
     <>
@@ -76,7 +80,7 @@ function Findings() {
           <EmptyState title={t('findings:none')}>{t('findings:noneWhy')}</EmptyState>
         ) : (
           <>
-            <FilterBar>
+            <FilterBar rows={problems.length} isActive={isFiltered}>
               <SearchBox
                 searchText={search.q ?? ''}
                 onSearch={(q) => change({ q })}
@@ -105,7 +109,8 @@ function Findings() {
                 onPick={(area) => change({ area })}
               />
             </FilterBar>
-            {roots.length === 0 && (
+            {roots.length === 0 && !isFiltered && <EmptyState title={t('findings:none')} />}
+            {roots.length === 0 && isFiltered && (
               <EmptyState
                 title={t('findings:noneFits')}
                 action={
@@ -122,7 +127,14 @@ function Findings() {
                 <ProblemItem key={problem.id} problem={problem} all={source.rows} marked={search.id} />
               ))}
             </div>
-            {roots.length > 0 && <EvidenceExportButtons rows={roots} name="findings" />}
+            {hasResolved && !isFiltered && (
+              <div className="pb-4">
+                <Button size="small" onClick={() => change({ state: 'resolved' })}>
+                  {t('findings:showResolved')}
+                </Button>
+              </div>
+            )}
+            {problems.length >= exportedFrom && <EvidenceExportButtons rows={roots} name="findings" />}
           </>
         )}
         <JournalOffer />

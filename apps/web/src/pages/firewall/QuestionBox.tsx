@@ -1,7 +1,7 @@
 import { uncheckedRequest, type FirewallAnswer, type FirewallStatus } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
 import { toApiError } from '../../api/index.ts'
-import { ErrorNotice, useClusterId } from '../../cluster/index.ts'
+import { ErrorNotice, useClusterId, useGuests } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { confirmRun, joinSentences, translateRunMessage, useOfferedRunbooks } from '../../runs/index.ts'
 import { Button, cx, Loading, sanitizeInlineName, SelectField, TextField } from '../../ui/index.ts'
@@ -12,6 +12,7 @@ type Props = { scope: string; hosts: FirewallStatus['hosts']; question: Question
 
 export function QuestionBox({ scope, hosts, question: { fields, set, isInvalid, isComplete, query, answer } }: Props) {
   const t = useT()
+const templates = new Set(useGuests().rows.flatMap(({ id, template }) => (template ? `guest/${id}` : [])))
   const nameOf = ({ id, name }: Props['hosts'][number]) =>
     id === 'browser' || id === 'steward' ? t(`firewall:${id}`) : sanitizeInlineName(name, 63)
   const option = (host: Props['hosts'][number], value = host.id, address = host.addresses[0]) => (
@@ -44,7 +45,7 @@ export function QuestionBox({ scope, hosts, question: { fields, set, isInvalid, 
             <option value="">{t('firewall:otherAddress')}</option>
             {hosts
               .slice(2)
-              .filter(({ id }) => id !== scope)
+              .filter(({ id }) => id !== scope && !templates.has(id))
               .flatMap(optionsOf)}
           </SelectField>
           {fields.from === '' && (

@@ -69,7 +69,8 @@ export function GuestsPage() {
           </div>
         ) : (
           <div className="flex gap-2">
-            {canSave && <ButtonLink {...savePoint}>{t('guests:savePoint')}</ButtonLink>}
+            {/* Others find it among the actions of a selection. */}
+            {canSave && !canPick && <ButtonLink {...savePoint}>{t('guests:savePoint')}</ButtonLink>}
             {canCreate && <CreateMenu variant="primary" />}
           </div>
         )}

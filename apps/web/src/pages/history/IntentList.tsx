@@ -27,7 +27,10 @@ export function IntentList({ days, problems }: { days: number; problems: readonl
   const { events, describe, hasFailed, hasOlderVersions } = useRecentEvents(since, days)
   const matches = useActivityFilter()
   const [limit, setLimit] = useState(pageSize)
-  const backups = useQuery({ ...apiQuery('readBackupHistory', { params: { cluster }, query: {} }), refetchInterval: 300_000 })
+  const backups = useQuery({
+    ...apiQuery('readBackupHistory', { params: { cluster }, query: {} }),
+    refetchInterval: 300_000,
+  })
   const rounds = useMemo(() => (backups.data ? backupRoundsOf(backups.data, runs.rows) : []), [backups.data, runs.rows])
   const names = new Map(useGuests().rows.map(({ id, name }) => [id, name]))
   const listed = new Set(useFindings().rows.map(({ id }) => id))
@@ -74,23 +77,28 @@ export function IntentList({ days, problems }: { days: number; problems: readonl
 }
 
 function IntentRow({ row }: { row: ActivityRow }) {
- const { at, user, thing, text, link, detail, run, hasFailed, mark = hasFailed ? 'warn' : undefined } = row
+  const { at, user, thing, text, link, detail, run, hasFailed, mark = hasFailed ? 'warn' : undefined } = row
   const t = useT()
   return (
     <li className="border-b border-line last:border-b-0">
       <Link {...link} className="flex min-h-row items-baseline gap-3 py-2 hover:bg-hover">
         <time className="w-10 flex-none text-ink-3 tabular-nums">{formatClock(at)}</time>{' '}
-<span className="w-3 flex-none">{mark && <StatusIcon name={mark} />}</span>
-<span className="grid min-w-0 flex-1 grid-cols-1 items-baseline gap-x-3 sm:grid-cols-[9rem_minmax(0,1fr)] lg:grid-cols-[12rem_minmax(0,1fr)]">
-<span className="font-medium wrap-anywhere">{thing}</span>{' '}
-<span className="flex flex-wrap items-baseline gap-x-3">
-<span className={cx('wrap-anywhere', mark === 'warn' && 'text-warn', mark === 'critical' && 'text-critical')}>{text}</span>{' '}
-          {run && run.state !== 'succeeded' && (
-            <StatusLabel mark={runStateAppearance(run).mark} tone={runStateAppearance(run).tone}>
-              {t(`run:state-${runDisplayState(run)}`)}
-            </StatusLabel>
-          )}{' '}
-          {detail && <span className="truncate text-ink-3">{detail}</span>}</span>
+        <span className="w-3 flex-none">{mark && <StatusIcon name={mark} />}</span>
+        <span className="grid min-w-0 flex-1 grid-cols-1 items-baseline gap-x-3 sm:grid-cols-[9rem_minmax(0,1fr)] lg:grid-cols-[12rem_minmax(0,1fr)]">
+          <span className="font-medium wrap-anywhere">{thing}</span>{' '}
+          <span className="flex flex-wrap items-baseline gap-x-3">
+            <span
+              className={cx('wrap-anywhere', mark === 'warn' && 'text-warn', mark === 'critical' && 'text-critical')}
+            >
+              {text}
+            </span>{' '}
+            {run && run.state !== 'succeeded' && (
+              <StatusLabel mark={runStateAppearance(run).mark} tone={runStateAppearance(run).tone}>
+                {t(`run:state-${runDisplayState(run)}`)}
+              </StatusLabel>
+            )}{' '}
+            {detail && <span className="truncate text-ink-3">{detail}</span>}
+          </span>
         </span>{' '}
         <span className="max-w-1/4 truncate text-ink-3" title={user}>
           {user.replace(/@[^@]*$/, '')}

@@ -28,7 +28,11 @@ type Context = {
   describe: (event: RecentEvent) => EventText
 }
 
-function thingOf({ kind, id }: { kind: string; id: string }, params: Readonly<Record<string, unknown>>, { t, names }: Context): string {
+function thingOf(
+  { kind, id }: { kind: string; id: string },
+  params: Readonly<Record<string, unknown>>,
+  { t, names }: Context,
+): string {
   const given = params[kind === 'storage' ? 'storage' : 'name']
   // The name at that time comes first: the VMID may belong to another guest now.
   if (typeof given === 'string') return sanitizeInlineName(given, 40)
@@ -71,7 +75,10 @@ export function intentRow(intent: Intent, context: Context): ActivityRow {
   }
 }
 
-export function backupRow({ at, storage, hasFailed, vmids, job }: BackupRound, { t, cluster, names }: Context): ActivityRow {
+export function backupRow(
+  { at, storage, hasFailed, vmids, job }: BackupRound,
+  { t, cluster, names }: Context,
+): ActivityRow {
   const ids = [...vmids].map(String)
   const guests = ids.map((id) => names.get(id) ?? id)
   const only = ids.length === 1 ? ids[0] : undefined
@@ -90,18 +97,29 @@ export function backupRow({ at, storage, hasFailed, vmids, job }: BackupRound, {
 }
 
 /** `isListed`: the problem still has its page, which a resolved one keeps for a day. */
-export function problemRow({ id, rule, severity, params, at, endedAt }: HistoryProblem, isListed: boolean, context: Context): ActivityRow {
+export function problemRow(
+  { id, rule, severity, params, at, endedAt }: HistoryProblem,
+  isListed: boolean,
+  context: Context,
+): ActivityRow {
   const { t, cluster } = context
   const [kind = '', subject = ''] = id.slice(rule.length + 1).split('/')
   const ofSubject =
-    kind === 'guest' ? paths.guest(cluster, subject, 'activity') : kind === 'node' ? paths.node(cluster, subject, 'activity') : paths.findings(cluster)
+    kind === 'guest'
+      ? paths.guest(cluster, subject, 'activity')
+      : kind === 'node'
+        ? paths.node(cluster, subject, 'activity')
+        : paths.findings(cluster)
   return {
     at,
     key: `problem ${id} ${at}`,
     mark: badgeKindBySeverity[severity],
     thing: thingOf({ kind, id: subject }, params, context),
     text: translateRuleString(t, rule, 'says', params),
-    detail: endedAt === null ? t('history:problemOpen') : t('history:problemFor', { age: formatDuration(endedAt - at, localeOf(t)) }),
+    detail:
+      endedAt === null
+        ? t('history:problemOpen')
+        : t('history:problemFor', { age: formatDuration(endedAt - at, localeOf(t)) }),
     link: isListed ? paths.finding(cluster, id) : ofSubject,
     user: '',
     folded: [],

@@ -22,7 +22,9 @@ export function backupRoundsOf({ guests, jobs }: BackupHistory, runs: readonly R
     ownRuns.get(subject)?.some(({ startedAt, endedAt }) => at >= startedAt && at <= (endedAt ?? Infinity))
   const results = guests
     .flatMap(({ vmid, backups, attempts }) => [
-      ...backups.flatMap(({ takenAt: at, storage, isUnfinished }) => (isUnfinished ? [] : { vmid, at, storage, hasFailed: false })),
+      ...backups.flatMap(({ takenAt: at, storage, isUnfinished }) =>
+        isUnfinished ? [] : { vmid, at, storage, hasFailed: false },
+      ),
       ...attempts.map(({ at, storage, state }) => ({ vmid, at, storage, hasFailed: state === 'failed' })),
     ])
     .filter(({ vmid, at }) => !isOwn(String(vmid), at))
@@ -44,6 +46,8 @@ export function backupRoundsOf({ guests, jobs }: BackupHistory, runs: readonly R
 
 /** PVE does not record the job of a backup. One is named only if no other fits, and never for a single guest. */
 function jobOf({ storage, vmids }: BackupRound, jobs: readonly BackupJobRow[]): BackupJobRow | undefined {
-  const fitting = jobs.filter((job) => job.storage === storage && job.guests.filter((vmid) => vmids.has(vmid)).length === vmids.size)
+  const fitting = jobs.filter(
+    (job) => job.storage === storage && job.guests.filter((vmid) => vmids.has(vmid)).length === vmids.size,
+  )
   return vmids.size > 1 && fitting.length === 1 ? fitting[0] : undefined
 }

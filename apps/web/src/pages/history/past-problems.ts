@@ -8,7 +8,9 @@ const rebootRules = new Set(['node-rebooted-lately', 'node-reset', 'ha-reset-nod
 
 /** Notices are advice, which did not happen at any time. An unexpected reboot is the exception. */
 export const isEvent = ({ rule, severity, at, endedAt }: HistoryProblem): boolean =>
-  rebootRules.has(rule) || severity === 'critical' || (severity === 'warning' && (endedAt ?? Infinity) - at >= passingSec)
+  rebootRules.has(rule) ||
+  severity === 'critical' ||
+  (severity === 'warning' && (endedAt ?? Infinity) - at >= passingSec)
 
 /** Whether the problem already tells of this reboot, and says more about it. */
 export const tellsOfReboot = ({ rule, params, at }: HistoryProblem, intent: Intent): boolean =>

@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query'
 import { Navigate } from '@tanstack/react-router'
 import { useMemo } from 'react'
-import { apiQuery } from '../../api/index.ts'
+import { apiQuery, useIsClusterAdmin } from '../../api/index.ts'
 import { ClusterFrame, useClusterId, useGuests, useNodes, useFindingsBySubject } from '../../cluster/index.ts'
 import { formatCount } from '../../format/index.ts'
 import { useT } from '../../messages/index.ts'
@@ -52,6 +52,7 @@ export function NodesPage() {
   const t = useT()
   const cluster = useClusterId()
   const view = useNodeLines()
+  const canJoin = useIsClusterAdmin(cluster)
   const { source, shown, sort, search, change } = view
   const findings = useFindingsBySubject()
   const columns = useMemo(() => nodeColumns(t, cluster, findings), [t, cluster, findings])
@@ -63,7 +64,14 @@ export function NodesPage() {
       <PageHead
         title={t('nodes:title')}
         lead={<NodeSums view={view} />}
-        aside={<ButtonLink {...paths.updates(cluster)}>{t('updates:title')}</ButtonLink>}
+        aside={
+          <div className="flex gap-2">
+            {canJoin && (
+              <ButtonLink {...paths.askRun(cluster, { runbook: 'cluster-join' })}>{t('cluster:join')}</ButtonLink>
+            )}
+            <ButtonLink {...paths.updates(cluster)}>{t('updates:title')}</ButtonLink>
+          </div>
+        }
       />
       <ClusterFrame source={source}>
         {source.rows.length === 0 ? (

@@ -111,7 +111,9 @@ function Known({
                 </Link>
               }
             >
-              <Suspense fallback={null}><SinceYesterday now={minute} /></Suspense>
+              <Suspense fallback={null}>
+                <SinceYesterday now={minute} />
+              </Suspense>
             </OverviewColumn>
             <OverviewColumn label={t('overview:comingUp')}>
               <ComingUp now={minute} />

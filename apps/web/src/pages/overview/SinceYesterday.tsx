@@ -8,7 +8,9 @@ import { useRecentEvents } from './use-recent-events.ts'
 export const SinceYesterday = ({ now }: { now: number }) => (
   <WithLazyStrings load={loadHistoryStrings} fallback={null}>
     <WithLazyStrings load={loadVersionStrings} fallback={null}>
-      <WithLazyStrings load={loadPageStrings} fallback={null}><RecentLines now={now} /></WithLazyStrings>
+      <WithLazyStrings load={loadPageStrings} fallback={null}>
+        <RecentLines now={now} />
+      </WithLazyStrings>
     </WithLazyStrings>
   </WithLazyStrings>
 )
@@ -21,11 +23,14 @@ function RecentLines({ now }: { now: number }) {
   )
   if (!events) return null
   const lines = events.slice(0, maxShown).map((event) => {
-const { thing, text, ...line } = describe(event)
-return {...line, text: t('history:changeOf', { name: thing, what: text }),
-    at: event.at,
-    aside: sanitizeInlineName(event.user?.replace(/@[^@]*$/, '') ?? '', 30),
-}})
+    const { thing, text, ...line } = describe(event)
+    return {
+      ...line,
+      text: t('history:changeOf', { name: thing, what: text }),
+      at: event.at,
+      aside: sanitizeInlineName(event.user?.replace(/@[^@]*$/, '') ?? '', 30),
+    }
+  })
   return (
     <>
       <Lines lines={lines} now={now} empty={t(hasFailed ? 'facts:why-read-failed' : 'history:none')} />
@@ -36,4 +41,3 @@ return {...line, text: t('history:changeOf', { name: thing, what: text }),
     </>
   )
 }
-

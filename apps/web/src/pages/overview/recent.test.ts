@@ -43,7 +43,8 @@ test('a changed setting is said in the words of its form', async () => {
   const t = await loadStartupStrings('en')
   await Promise.all([loadPageStrings('en'), loadHistoryStrings('en'), loadVersionStrings('en')])
   const memory = { key: 'memory', from: '1024', to: '2048' }
-  const say = (...changes: SettingChange[]) => describeVersion(t, version(...changes), guestRow(104)).replaceAll(/\s/g, ' ')
+  const say = (...changes: SettingChange[]) =>
+    describeVersion(t, version(...changes), guestRow(104)).replaceAll(/\s/g, ' ')
   expect(say(memory)).toBe('Memory 1 GiB → 2 GiB')
   expect(say({ key: 'onboot', from: null, to: '1' })).toBe('Start at boot no → yes')
   expect(say({ key: 'cpulimit', from: null, to: '0.1' })).toMatch(/^CPU limit .*0\.1/)
@@ -59,7 +60,10 @@ test('a reboot is listed once with its user, and consoles and older events not a
     task('vncproxy', 3500, { state: 'failed' }),
     task('qmstop', 500),
   ]
-  const recent = mergeRecentEvents({ versions: [version()], tasks, guests: [], changes: [restarted(3040), restarted(9000)] }, 1000)
+  const recent = mergeRecentEvents(
+    { versions: [version()], tasks, guests: [], changes: [restarted(3040), restarted(9000)] },
+    1000,
+  )
   expect(recent.map(({ at, user }) => [at, user])).toEqual([
     [9000, null],
     [3000, 'mia@pve'],

@@ -103,7 +103,11 @@ export function mergeRecentEvents(sources: Sources, since: number): RecentEvent[
     what === 'moved' &&
     listed.some(
       (task) =>
-        task.subject === id && task.node === to && verbOf(task) === 'start' && Math.abs(task.startedAt - at) <= seenWithinSec && isRunByHa(task, sources),
+        task.subject === id &&
+        task.node === to &&
+        verbOf(task) === 'start' &&
+        Math.abs(task.startedAt - at) <= seenWithinSec &&
+        isRunByHa(task, sources),
     )
   return [
     ...versions.map((version) => ({
@@ -111,8 +115,15 @@ export function mergeRecentEvents(sources: Sources, since: number): RecentEvent[
       user: version.by?.user ?? version.partlyBy?.[0]?.user ?? null,
       version,
     })),
-    ...listed.map((task) => ({ at: task.startedAt, user: verbOf(task) === 'migrate' ? userOfMigration(task, sources) : task.user, task, movedTo: changes.findLast((change) => isMoveOf(task, change))?.to })),
-    ...changes.filter((change) => !isExplained(change)).map((change) => ({ at: change.at, user: isRecovery(change) ? haUser : null, change })),
+    ...listed.map((task) => ({
+      at: task.startedAt,
+      user: verbOf(task) === 'migrate' ? userOfMigration(task, sources) : task.user,
+      task,
+      movedTo: changes.findLast((change) => isMoveOf(task, change))?.to,
+    })),
+    ...changes
+      .filter((change) => !isExplained(change))
+      .map((change) => ({ at: change.at, user: isRecovery(change) ? haUser : null, change })),
   ]
     .filter(({ at }) => at >= since)
     .toSorted((a, b) => b.at - a.at)
@@ -122,7 +133,9 @@ export function describeTask(t: T, { task, movedTo }: Extract<RecentEvent, { tas
   const verb = verbOf(task)
   const from = sanitizeInlineName(task.node)
   if (verb && (task.state === 'ok' || task.state === 'warnings'))
-    return movedTo ? t('history:what-moved', { from, to: sanitizeInlineName(movedTo) }) : t(`history:did-${verb}`, { from })
+    return movedTo
+      ? t('history:what-moved', { from, to: sanitizeInlineName(movedTo) })
+      : t(`history:did-${verb}`, { from })
   const what = taskTypeLabel(task.type, t)
   return t(
     task.state === 'running'
@@ -137,7 +150,8 @@ export function describeTask(t: T, { task, movedTo }: Extract<RecentEvent, { tas
 /** "Memory 1 GiB → 2 GiB", or the names of the settings if there are several. `guest`: the one that it is about. */
 export function describeVersion(t: T, version: ObjectVersion, guest?: GuestRow): string {
   const { kind, changes, settings } = version
-  if (kind === 'guest' && guest) return sanitizeInlineName(describeConfigChange(changes, { t, guest, config: settings }), 160)
+  if (kind === 'guest' && guest)
+    return sanitizeInlineName(describeConfigChange(changes, { t, guest, config: settings }), 160)
   const did = addedOrRemoved(kind, changes)
   if (did) return t(`history:settings-${did}`)
   const [only, ...others] = shownChanges(changes)

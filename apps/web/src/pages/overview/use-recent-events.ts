@@ -27,22 +27,36 @@ export function useRecentEvents(since: number, days: number) {
   const versions = useQuery({
     ...apiQuery('listVersions', { params, query: { own: 'hide' } }),
     refetchInterval: 120_000,
- staleTime: 0,
+    staleTime: 0,
   })
-  const changes = useQuery({ ...apiQuery('listEvents', { params, query: { days, each: '1' } }), refetchInterval: 60_000, staleTime: 0, placeholderData: keepPreviousData })
+  const changes = useQuery({
+    ...apiQuery('listEvents', { params, query: { days, each: '1' } }),
+    refetchInterval: 60_000,
+    staleTime: 0,
+    placeholderData: keepPreviousData,
+  })
   // PVE lists a new guest before its name.
   const withName = (change: HistoryEvent): HistoryEvent =>
     change.kind === 'guest' && change.name === change.id
       ? { ...change, name: guests.find(({ id }) => id === change.id)?.name ?? change.id }
       : change
-  const sources = { versions: versions.data?.versions ?? [], changes: changes.data?.changes.map(withName) ?? [], tasks, guests }
+  const sources = {
+    versions: versions.data?.versions ?? [],
+    changes: changes.data?.changes.map(withName) ?? [],
+    tasks,
+    guests,
+  }
   const names = guestNames(guests, tasks)
   const describe = (event: RecentEvent): EventText => {
     if ('version' in event)
       return {
         key: `${event.version.id}`,
         thing: nameOf(event.version),
-text: describeVersion(t, event.version, guests.find(({ id }) => id === event.version.subject)),
+        text: describeVersion(
+          t,
+          event.version,
+          guests.find(({ id }) => id === event.version.subject),
+        ),
         link: pageOf(event.version),
       }
     if ('task' in event) {
@@ -50,7 +64,7 @@ text: describeVersion(t, event.version, guests.find(({ id }) => id === event.ver
       return {
         key: task.id,
         thing: sanitizeInlineName(nameInTask(task, names) ?? (task.subject || task.node), 40),
-text: describeTask(t, event),
+        text: describeTask(t, event),
         link: paths.task(cluster, task.id),
         hasFailed: task.state === 'failed',
       }
@@ -58,8 +72,8 @@ text: describeTask(t, event),
     const { kind, id, name, what } = event.change
     return {
       key: `${kind} ${id} ${what} ${event.at}`,
-thing: sanitizeInlineName(name, 40),
-text: describeHistoryEvent(event.change, t),
+      thing: sanitizeInlineName(name, 40),
+      text: describeHistoryEvent(event.change, t),
       link:
         kind === 'guest'
           ? paths.guest(cluster, id, 'activity')

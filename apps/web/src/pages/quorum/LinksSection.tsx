@@ -4,7 +4,7 @@ import { useMemo, useState } from 'react'
 import { pveQuery, useSession } from '../../api/index.ts'
 import { PveQueryBoundary, clusterAuditPermission, useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
-import { Button, CodeLine, KeyValues, UntrustedText, Section } from '../../ui/index.ts'
+import { Button, CodeLine, Disclosure, KeyValues, UntrustedText, Section } from '../../ui/index.ts'
 import { type LinkedNode, corosyncLinksOf, linkRedundancyOf } from './links.ts'
 import { LinksEditor } from './LinksEditor.tsx'
 import { listNames } from './names.ts'
@@ -42,11 +42,15 @@ function Links({ rows }: { rows: readonly PveConfigNode[] }) {
           </div>
         )
       )}
-      <TotemLines />
-      <div className="text-sm text-ink-2">
-        {t('quorum:linksLook')}
-        <CodeLine command="corosync-cfgtool -s" />
-      </div>
+      <Disclosure summary={t('quorum:linksDetails')}>
+        <div className="grid gap-4">
+          <TotemLines />
+          <div className="text-sm text-ink-2">
+            {t('quorum:linksLook')}
+            <CodeLine command="corosync-cfgtool -s" />
+          </div>
+        </div>
+      </Disclosure>
     </div>
   )
 }

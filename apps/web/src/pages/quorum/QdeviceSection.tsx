@@ -19,10 +19,11 @@ import { Remark } from './Remark.tsx'
 /** Shows whether a QDevice exists, whether one would help, and the commands for this cluster. */
 export function QdeviceSection({ quorum, isRead }: { quorum: QuorumStatus; isRead: boolean }) {
   const t = useT()
+  if (!quorum.qdevice && (quorum.qdeviceAdvice === 'not-needed' || (isRead && quorum.votes.length === 1))) return null
   return (
     <Section label={t('quorum:qdevice')} small={t('quorum:qdeviceSmall')}>
       <div className="grid content-start gap-4">
-        <Advice quorum={quorum} isRead={isRead} />
+        <Advice quorum={quorum} />
         {quorum.qdevice && <QdeviceDetails qdevice={quorum.qdevice} />}
         {isRead && quorum.votes.length > 1 && (
           <div className="text-sm text-ink-3">
@@ -41,16 +42,14 @@ export function QdeviceSection({ quorum, isRead }: { quorum: QuorumStatus; isRea
   )
 }
 
-function Advice({ quorum, isRead }: { quorum: QuorumStatus; isRead: boolean }) {
+function Advice({ quorum }: { quorum: QuorumStatus }) {
   const t = useT()
   const cluster = useClusterId()
   const names = quorum.votes.map(({ node }) => node)
   const count = names.length
   switch (quorum.qdeviceAdvice) {
     case null:
-      return isRead && count === 1 ? (
-        <Said title={t('quorum:qdevice-not-needed')} why={t('quorum:qdevice-not-neededOne')} />
-      ) : (
+      return (
         <Remark mark="unknown" tone="unknown">
           {t('quorum:qdevice-unknown')}
         </Remark>
@@ -101,7 +100,7 @@ function Advice({ quorum, isRead }: { quorum: QuorumStatus; isRead: boolean }) {
         </Said>
       )
     case 'not-needed':
-      return <Said title={t('quorum:qdevice-not-needed')} why={t('quorum:qdevice-not-neededWhy', { count })} />
+      return null
   }
 }
 

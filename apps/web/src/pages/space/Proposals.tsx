@@ -5,7 +5,7 @@ import { formatPercent, formatSize } from '../../format/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { toPlanSearch, translateRunMessage } from '../../runs/index.ts'
-import { Button, ButtonLink, cx, FormBar, Meter, Section } from '../../ui/index.ts'
+import { Button, ButtonLink, cx, FormBar, Meter } from '../../ui/index.ts'
 
 /** Without `storage`, the node's root disk. */
 export type SpacePlace = { node: string; storage?: string }
@@ -19,14 +19,13 @@ export function Proposals({ place, report }: Props) {
   const [ticks, setTicks] = useState<Readonly<Record<string, boolean>>>({})
   const chosen = report.proposals.filter(({ id, isPreselected }) => ticks[id] ?? isPreselected)
   if (report.proposals.length === 0)
-    return (
-      <Section label={t('space:proposals')} bare>
-        <p className="border-t border-line py-2 text-sm text-ink-2">{t('space:none')}</p>
-      </Section>
-    )
+    return <p className="border-t border-line py-2 text-sm text-ink-2">{t('space:none')}</p>
   return (
-    <Section label={t('space:proposals')} bare>
-      <div className={cx(columns, '-mt-8 h-8 items-center text-xs text-ink-3 max-sm:hidden')} aria-hidden>
+    <>
+      <div
+        className={cx(columns, 'pointer-events-none -mt-8 h-8 items-center text-xs text-ink-3 max-sm:hidden')}
+        aria-hidden
+      >
         <span className="col-start-3 text-end">{t('space:frees')}</span>
         <span className="ps-4">{t('space:loses')}</span>
       </div>
@@ -40,7 +39,7 @@ export function Proposals({ place, report }: Props) {
       ))}
       <Selection place={place} report={report} chosen={chosen} />
       <p className="text-xs text-ink-3">{t('space:nothingYet')}</p>
-    </Section>
+    </>
   )
 }
 

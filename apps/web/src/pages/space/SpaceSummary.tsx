@@ -1,12 +1,12 @@
-import type { SpaceReport } from '@steward/contracts'
+import { forecastUsage, type SpaceReport } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import type { ReactNode } from 'react'
 import { apiQuery, toApiError } from '../../api/index.ts'
 import { ErrorNotice, formatNameList, useClusterId } from '../../cluster/index.ts'
-import { formatPercent } from '../../format/index.ts'
+import { formatPercent, formatSize } from '../../format/index.ts'
 import { useT } from '../../messages/index.ts'
 import { translateRunMessage } from '../../runs/index.ts'
-import { Loading, Section, WithRunStrings } from '../../ui/index.ts'
+import { FoldedSection, Loading, Section, WithRunStrings } from '../../ui/index.ts'
 import { leadOf } from './lead.ts'
 import { Proposals, type SpacePlace } from './Proposals.tsx'
 import { SizeList } from './SizeList.tsx'
@@ -14,6 +14,8 @@ import { SpaceBar } from './SpaceBar.tsx'
 
 type Props = {
   place: SpacePlace
+  /** Nothing calls for more space, so the ways to get it are folded. */
+  isHealthy?: boolean
   /** Follows the notes below the bar. */
   hint?: ReactNode
   /** The rest of the page, which would jump if it were shown before the report. */
@@ -21,7 +23,7 @@ type Props = {
 }
 
 /** What fills a storage or a node's root disk, and how to free up space there. */
-export function SpaceSummary({ place, hint, children }: Props) {
+export function SpaceSummary({ place, isHealthy = false, hint, children }: Props) {
   const t = useT()
   const { node, ...query } = place
   // Listing a storage keeps its node busy, so it is read once for each visit.
@@ -50,27 +52,70 @@ export function SpaceSummary({ place, hint, children }: Props) {
   )
   if (!report) return waiting
   const percent = yesterdayOf(report)
+  const isFolded = isHealthy && (report.nextBackup?.bytes ?? 0) <= report.free
   return (
     <WithRunStrings fallback={waiting}>
       <Section label={label} small={percent && t('space:yesterday', { percent })}>
         <Lead report={report} />
         <SpaceBar report={report} />
-        <Notes report={report} hint={hint} />
+        <Notes report={isFolded ? { ...report, runningGuests: [] } : report} hint={hint} />
       </Section>
-      <div className="grid gap-x-12 lg:grid-cols-[minmax(0,1fr)_minmax(0,20rem)]">
+      {isFolded ? <FoldedDetails place={place} report={report} /> : <Details place={place} report={report} />}
+      {children}
+    </WithRunStrings>
+  )
+}
+
+type DetailProps = { place: SpacePlace; report: SpaceReport }
+
+function Details({ place, report }: DetailProps) {
+  const t = useT()
+  return (
+    <div className="grid gap-x-12 lg:grid-cols-[minmax(0,1fr)_minmax(0,20rem)]">
+      <Section label={t('space:proposals')} bare>
         <Proposals place={place} report={report} />
-        <div className="min-w-0">
+      </Section>
+      <div className="min-w-0">
+        <Section label={t('space:growth')} bare>
           <SizeList
-            label={t('space:growth')}
             lines={report.growth}
             empty={t(report.usedYesterday === null ? 'space:noHistory' : 'space:noGrowth')}
             isChange
           />
-          {report.largest.length > 0 && <SizeList label={t('space:largest')} lines={report.largest} />}
-        </div>
+        </Section>
+        {report.largest.length > 0 && (
+          <Section label={t('space:largest')} bare>
+            <SizeList lines={report.largest} />
+          </Section>
+        )}
       </div>
-      {children}
-    </WithRunStrings>
+    </div>
+  )
+}
+
+function FoldedDetails({ place, report }: DetailProps) {
+  const t = useT()
+  const { growth, largest, proposals, used, usedYesterday } = report
+  const grown = used - (usedYesterday ?? used)
+  const { gain } = forecastUsage(report, proposals)
+  return (
+    <div className="pb-4">
+      {growth.length > 0 && (
+        <FoldedSection label={t('space:growth')} small={grown > 0 && formatSize(grown)}>
+          <SizeList lines={growth} isChange />
+        </FoldedSection>
+      )}
+      {largest.length > 0 && (
+        <FoldedSection label={t('space:largest')}>
+          <SizeList lines={largest} />
+        </FoldedSection>
+      )}
+      {proposals.length > 0 && (
+        <FoldedSection label={t('space:proposals')} small={gain > 0 && t('space:upTo', { size: formatSize(gain) })}>
+          <Proposals place={place} report={report} />
+        </FoldedSection>
+      )}
+    </div>
   )
 }
 

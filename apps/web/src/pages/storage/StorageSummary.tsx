@@ -1,7 +1,8 @@
 import type { StorageRow } from '@steward/contracts'
+import { usageRatio } from '@steward/pve-format'
 import { hasStorageFailed } from '@steward/verdicts'
 import { Link } from '@tanstack/react-router'
-import { useClusterId, useFindingsBySubject, useNodes } from '../../cluster/index.ts'
+import { useClusterId, useFindings, useFindingsBySubject, useNodes } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { type PageTab, TabRows } from '../../ui/index.ts'
@@ -16,7 +17,21 @@ export function StorageSummary({ row, views, tabs }: Props) {
   const t = useT()
   const cluster = useClusterId()
   const { node, storage } = row
-  const problems = useFindingsBySubject().storage(row)
+  const findings = useFindingsBySubject()
+  const problems = findings.storage(row)
+  // A pool that fills up is a problem of its node.
+  const hasPoolProblem = useFindings().rows.some(
+    ({ area, severity, subject, resolvedAt }) =>
+      area === 'storage' &&
+      severity !== 'notice' &&
+      resolvedAt === null &&
+      subject.kind === 'node' &&
+      subject.id.startsWith(`${node}/`),
+  )
+  const isHealthy =
+    !findings.meter('storage', usageRatio(row)).tone &&
+    !problems.some(({ area }) => area === 'storage') &&
+    (row.shared || !hasPoolProblem)
   const rootSize = useNodes().rows.find(({ name }) => name === node)?.rootMax
   const rest = (
     <>
@@ -43,7 +58,7 @@ export function StorageSummary({ row, views, tabs }: Props) {
     <>
       {/* The head already says that it is full, and this page is the repair. */}
       <ObjectProblems rows={problems.filter(({ rule }) => rule !== 'storage-filling')} />
-      <SpaceSummary place={{ node, storage }} hint={hint}>
+      <SpaceSummary place={{ node, storage }} isHealthy={isHealthy} hint={hint}>
         {rest}
       </SpaceSummary>
     </>

@@ -10,7 +10,7 @@ export const node = {
   'node-offline.detail_changed':
     '{{node}} stopped responding right after the network change R-{{run}}. Its guests may still be running.',
   'node-offline.cost': 'Guests on this node are stopped or cut off',
-  'node-offline.cost_empty': 'Its vote is missing from the cluster',
+  'node-offline.cost_empty': 'The cluster lacks the vote of this node',
   'node-offline.says_back': '{{node}} is back; waiting for its guests',
   'node-offline.detail_back': 'Not seen running since {{node}} went offline: {{names}}',
   'node-offline.cost_back': 'If they were stopped, they are unavailable until PVE has started them',

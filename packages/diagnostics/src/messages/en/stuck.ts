@@ -130,7 +130,7 @@ export const stuck = {
   'why-acpi': 'PVE sends an ACPI signal, which most systems support.',
   'why-acpi-off': 'ACPI support is disabled.',
   'why-container': 'The container’s init process shuts it down. PVE may wait twice as long.',
-  'why-ha': 'It forces a stop after the timeout.',
+  'why-ha': 'A stop is forced after the timeout.',
   'why-ha-error': 'HA state is error: start and stop are refused.',
   'why-ha-dead': 'The HA manager of the node is not running: the task would report OK, but have no effect.',
   'why-ha-frozen': 'HA is frozen and carries out no requests.',

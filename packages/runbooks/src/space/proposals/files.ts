@@ -1,3 +1,4 @@
+import { isStoredImageName } from '@steward/images'
 import type { ListedVolume, PveReader } from '../../pve-reader.ts'
 import { say, timeParameter } from '../../say.ts'
 import { fileLocationOf } from '../../storage/files.ts'
@@ -35,8 +36,12 @@ export async function proposeFiles(_: PveReader, inventory: Inventory): Promise<
         title: say('space.delete', { file: fileNameOf(file.volid) }),
         detail: say('space.image-why', { day: timeParameter(file.takenAt) }),
         loss: say('space.image-loss'),
-        lossDetail: say('space.in-no-backup'),
-        onlyCopyWarning: say('space.only-copy', { name: fileNameOf(file.volid) }),
+        ...(isStoredImageName(fileNameOf(file.volid))
+          ? { lossDetail: say('space.image-again') }
+          : {
+              lossDetail: say('space.in-no-backup'),
+              onlyCopyWarning: say('space.only-copy', { name: fileNameOf(file.volid) }),
+            }),
       }),
     )
   const installers = (['iso', 'vztmpl'] as const).flatMap((content) => {

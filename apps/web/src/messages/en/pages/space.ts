@@ -15,6 +15,7 @@ export const space = {
   noHistory: 'No new files. Yesterday’s usage is not known.',
   largest: 'Largest disks',
   proposals: 'Free up space',
+  upTo: 'up to {{size}}',
   none: 'No proposals. To make room, add capacity or use another storage.',
   frees: 'Frees',
   loses: 'You lose',

@@ -6,6 +6,7 @@ export const findings = {
   noneWhy: 'Checks that could not run are listed under “All rules”',
   noneFits: 'No matches',
   clear: 'Close',
+  showResolved: 'Show resolved',
   openLog: 'Log of {{node}} at that time',
   search: 'Rule, guest, node, text',
   searchLabel: 'Search problems',

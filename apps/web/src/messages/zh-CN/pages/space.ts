@@ -18,6 +18,7 @@ export const space = translationOf<typeof english>()({
   noHistory: '没有新文件。昨天的使用量未知。',
   largest: '最大的磁盘',
   proposals: '释放空间',
+  upTo: '最多 {{size}}',
   none: '没有建议。如需空间，请扩充容量或改用其他存储。',
   frees: '可释放',
   loses: '将失去',

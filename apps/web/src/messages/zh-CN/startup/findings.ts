@@ -8,6 +8,7 @@ export const findings = translationOf<typeof english>()({
   noneWhy: '未能执行的检查列在“全部规则”中',
   noneFits: '无匹配结果',
   clear: '关闭',
+  showResolved: '显示已解决的问题',
   openLog: '{{node}} 当时的日志',
   search: '规则、客户机、节点、文字',
   searchLabel: '搜索问题',

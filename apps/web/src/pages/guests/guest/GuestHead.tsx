@@ -1,8 +1,9 @@
 import type { GuestRow } from '@steward/contracts'
+import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
 import { GuestActions } from '../../../actions/index.ts'
 import { GuestAddress, GuestWebPage } from '../../../addresses/index.ts'
-import { useSeesOnlyOwnGuests, useNow } from '../../../api/index.ts'
+import { apiQuery, useSeesOnlyOwnGuests, useNow } from '../../../api/index.ts'
 import {
   isOnUnreachableNode,
   pendingShutdownTaskOf,
@@ -33,7 +34,12 @@ export function GuestHead({ guest }: { guest: GuestRow }) {
   const cluster = useClusterId()
   const hasOwnGuests = useSeesOnlyOwnGuests(cluster)
   const config = useGuestConfig(guest)
-  const system = config.data ? osTypeLabel(config.data.data, t) : config.isLoading ? '' : '?'
+  const found = useQuery({
+    ...apiQuery('readGuestUpdates', { params: { cluster, vmid: guest.id } }),
+    enabled: !guest.template,
+    staleTime: 600_000,
+  }).data?.count?.system
+  const system = found || (config.data ? osTypeLabel(config.data.data, t) : config.isLoading ? '' : '?')
   const reachable: HeadValue[] = [
     { label: t('guestSettings:webPage'), value: <GuestWebPage guest={guest} />, onPhone: true },
     { label: t('guestSettings:address'), value: <GuestAddress guest={guest} />, onPhone: true },
