@@ -1,3 +1,4 @@
+import { tryFailure } from '../navigate.ts'
 import { expect, test } from '../world.ts'
 
 test.use({ withPast: true })
@@ -10,7 +11,7 @@ test('a container that does not start has its cause in the headline, and runs ag
   const headline = page.getByRole('heading', { level: 1 })
   await page.goto('/')
   await page.getByRole('button', { name: 'Enter the demo' }).click()
-  await page.getByRole('button', { name: 'Break a guest' }).click()
+  await tryFailure(page, 'Break a guest')
   await expect(headline).toHaveText('frigate failed to start: the GPU has a new name', soon)
 
   await page.getByRole('link', { name: 'Details' }).first().click()

@@ -31,7 +31,6 @@ test('a visitor enters with one press, breaks four things and repairs each', asy
 
   await tryFailure(page, 'Unplug a node')
   await expect(headline).toContainText('cedar is offline', soon)
-  await expect(page.getByText(/^HA will restart .*nextcloud/)).toBeVisible()
   await page.getByRole('link', { name: 'What to do' }).first().click()
   await page.getByRole('button', { name: 'Start by Wake-on-LAN' }).click()
   await page
@@ -51,6 +50,10 @@ test('a visitor enters with one press, breaks four things and repairs each', asy
   await expect(page.getByText('was rolled back and works again').first()).toBeVisible(soon)
   await toOverview()
   await expect(headline).toHaveText('No problems', soon)
+
+  await page.getByRole('link', { name: 'Activity', exact: true }).first().click()
+  const rows = page.getByRole('region', { name: 'Changes' }).getByRole('listitem')
+  await expect(rows.filter({ hasText: 'Delete old-laptop.raw' })).toContainText('root')
 })
 
 test('the demo has schedules and past restore tests', async ({ page }) => {

@@ -38,7 +38,7 @@ for (const [width, device] of [
       expect(await fitsViewportWidth(page)).toBe(true)
       await presses.on(page.getByRole('link', { name: 'Show plan' }))
       await page.getByLabel('Type nas to confirm').fill('nas')
-      await presses.on(page.getByRole('button', { name: 'Delete old-laptop.raw' }))
+      await presses.on(page.getByRole('button', { name: 'Delete the selected data from nas' }))
 
       await expect(headline(page)).toHaveText(/^nas is below 80\s% again$/, soon)
       expect(presses.count).toBeLessThanOrEqual(6)

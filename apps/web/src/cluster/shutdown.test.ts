@@ -16,3 +16,11 @@ test.each([
 ])('only a guest that simply runs has the age of its start (%#)', (task, isStuck, word, since) => {
   expect(stateDuringShutdown(guest, { task, isStuck }, t)).toMatchObject({ word, since })
 })
+
+test('a web page that is down has its own age', () => {
+  const down: typeof guest = { ...guest, pageCheck: { state: 'down', status: 502, since: 4000 } }
+  expect(stateDuringShutdown(down, { task: undefined, isStuck: false }, t)).toMatchObject({
+    word: 'web page down',
+    since: 4000,
+  })
+})

@@ -38,7 +38,7 @@ export async function listEvents(
     .map((subject) => (isTemplate(subject) ? { ...subject, goneAt: null } : subject))
     .flatMap((subject) => toEvents(subject, moved.get(subject.id) ?? [], { since, arrived }))
     .toSorted((a, b) => b.at - a.at)
-  const isNews = ({ at, endedAt }: HistoryProblem) => at < since || at >= arrived || endedAt !== null
+  const isNews = ({ at, endedAt }: HistoryProblem) => isItemized || at < since || at >= arrived || endedAt !== null
   return {
     since,
     changes: changes.slice(0, maxChanges),

@@ -40,7 +40,7 @@ export const history = {
   'state-silent': 'not responding',
   onNode: 'on {{node}}',
 
-  lead: 'Since {{time}}',
+  lead: 'Recorded since {{time}}',
   sinceYesterday: 'Since yesterday',
   day: '1 day',
   week: '7 days',

@@ -39,7 +39,7 @@ export const history = translationOf<typeof english>()({
   'state-silent': '无响应',
   onNode: '在 {{node}} 上',
 
-  lead: '自 {{time}} 起',
+  lead: '自 {{time}} 起记录',
   sinceYesterday: '自昨天以来',
   day: '1 天',
   week: '7 天',

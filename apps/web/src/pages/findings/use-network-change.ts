@@ -2,7 +2,14 @@ import type { FindingRow } from '@steward/contracts'
 import { useNow } from '../../api/index.ts'
 import { useRuns } from '../../runs/index.ts'
 
-const unreachableRules = new Set(['node-offline', 'node-hangs', 'node-api-down', 'node-api-silent', 'node-reinstalled', 'corosync-address-foreign'])
+const unreachableRules = new Set([
+  'node-offline',
+  'node-hangs',
+  'node-api-down',
+  'node-api-silent',
+  'node-reinstalled',
+  'corosync-address-foreign',
+])
 
 /** The node of a problem that a change of its network may have caused; null for other problems. */
 export const unreachableNodeOf = ({ subject, rule, resolvedAt }: FindingRow): string | null =>

@@ -12,7 +12,7 @@ type Props = { scope: string; hosts: FirewallStatus['hosts']; question: Question
 
 export function QuestionBox({ scope, hosts, question: { fields, set, isInvalid, isComplete, query, answer } }: Props) {
   const t = useT()
-const templates = new Set(useGuests().rows.flatMap(({ id, template }) => (template ? `guest/${id}` : [])))
+  const templates = new Set(useGuests().rows.flatMap(({ id, template }) => (template ? `guest/${id}` : [])))
   const nameOf = ({ id, name }: Props['hosts'][number]) =>
     id === 'browser' || id === 'steward' ? t(`firewall:${id}`) : sanitizeInlineName(name, 63)
   const option = (host: Props['hosts'][number], value = host.id, address = host.addresses[0]) => (

@@ -65,14 +65,15 @@ function All({ found, days }: { found: RecentEvents; days: number }) {
   return (
     <>
       <ActivitySearch />
-      <Section label={t('history:changes')} bare>
+      <section aria-label={t('history:changes')} className="pt-2">
+        <h2 className="sr-only">{t('history:changes')}</h2>
         <WithRunStrings>
           <WithLazyStrings load={loadVersionStrings} fallback={null}>
             <IntentList days={days} problems={found.problems ?? []} />
           </WithLazyStrings>
         </WithRunStrings>
         {found.more > 0 && <p className="pt-2 text-sm text-ink-2">{t('history:more', { count: found.more })}</p>}
-      </Section>
+      </section>
       {!isSearching && found.storages.length > 0 && (
         <Section label={t('history:storages')}>
           <StorageGrowth storages={found.storages} />

@@ -14,7 +14,7 @@ import { useRecentEvents } from '../overview/index.ts'
 import { type ActivityRow, backupRow, intentRow, problemRow } from './activity-rows.ts'
 import { backupRoundsOf } from './backup-rounds.ts'
 import { groupByIntent } from './intents.ts'
-import { isEvent, tellsOfReboot } from './past-problems.ts'
+import { isEvent, tellsOf } from './past-problems.ts'
 
 const pageSize = 200
 
@@ -42,7 +42,7 @@ export function IntentList({ days, problems }: { days: number; problems: readonl
   const all = [
     ...past.map((problem) => problemRow(problem, listed.has(problem.id), context)),
     ...groupByIntent(events, runs.rows)
-      .filter((intent) => isRecent(intent) && !past.some((problem) => tellsOfReboot(problem, intent)))
+      .filter((intent) => isRecent(intent) && !past.some((problem) => tellsOf(problem, intent)))
       .map((intent) => intentRow(intent, context)),
     ...rounds.filter(isRecent).map((round) => backupRow(round, context)),
   ].toSorted((a, b) => b.at - a.at)

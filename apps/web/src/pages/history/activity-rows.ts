@@ -56,12 +56,16 @@ export function intentRow(intent: Intent, context: Context): ActivityRow {
     .map((event) => describe(event).text)
   // Such a title only has PVE's keys, where the settings have labels and values.
   const saysLess = run.state === 'succeeded' && settings.length > 0 && ('keys' in params || 'nic' in params)
+  const thing = thingOf(run.subject, params, context)
+  const guests = new Set(children.flatMap(({ subject }) => (subject.kind === 'guest' ? subject.id : [])))
+  const count = Math.max(guests.size, 'name' in params ? Number(params['count'] ?? 0) : 0)
   const details = created.length > 0 ? created.filter((name) => !title.includes(name)).toSorted() : settings
   return {
     ...common,
     run,
     key: `run ${run.id}`,
-    thing: thingOf(run.subject, params, context),
+    // A batch may carry the name of its first guest.
+    thing: count > 1 && !title.includes(thing) ? t('overview:jobGuests', { count }) : thing,
     text: saysLess ? settings.join(t('comma')) : title,
     link: paths.run(cluster, run.id),
     detail: saysLess ? '' : details.join(t('comma')),

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { backupRoundsOf } from './backup-rounds.ts'
 import { groupByIntent } from './intents.ts'
-import { isEvent, tellsOfReboot } from './past-problems.ts'
+import { isEvent, tellsOf } from './past-problems.ts'
 
 const run = (id: number, vmid: string, more = {}) => ({
   id,
@@ -67,6 +67,6 @@ test('advice and passing warnings are no events, and an unexpected reboot is one
   const notice = { ...open, severity: 'notice' } as const
   const reboot = { ...notice, rule: 'node-rebooted-lately' }
   expect([open, { ...open, endedAt: 104 }, notice, reboot].filter(isEvent)).toEqual([open, reboot])
-  const isTold = (at: number) => tellsOfReboot(reboot, { at, change: { what: 'restarted', id: 'ash' } } as never)
+  const isTold = (at: number) => tellsOf(reboot, { at, change: { what: 'restarted', id: 'ash' } } as never)
   expect([isTold(90), isTold(9000)]).toEqual([true, false])
 })

@@ -3,7 +3,7 @@ import type { Intent } from './intents.ts'
 
 /** A shorter warning is a state between two steps of a change, such as a disk that is not yet resized. */
 const passingSec = 60
-const sameBootSec = 600
+const sameEventSec = 600
 const rebootRules = new Set(['node-rebooted-lately', 'node-reset', 'ha-reset-node'])
 
 /** Notices are advice, which did not happen at any time. An unexpected reboot is the exception. */
@@ -12,10 +12,11 @@ export const isEvent = ({ rule, severity, at, endedAt }: HistoryProblem): boolea
   severity === 'critical' ||
   (severity === 'warning' && (endedAt ?? Infinity) - at >= passingSec)
 
-/** Whether the problem already tells of this reboot, and says more about it. */
-export const tellsOfReboot = ({ rule, params, at }: HistoryProblem, intent: Intent): boolean =>
-  rebootRules.has(rule) &&
-  'change' in intent &&
-  intent.change.what === 'restarted' &&
-  intent.change.id === params['node'] &&
-  Math.abs(intent.at - at) <= sameBootSec
+/** Whether the problem already tells of this reboot or outage of a node, and says more about it. */
+export function tellsOf({ rule, params, at, endedAt }: HistoryProblem, intent: Intent): boolean {
+  if (!('change' in intent) || intent.change.id !== params['node']) return false
+  const { what, to } = intent.change
+  const isNear = (time: number | null) => time !== null && Math.abs(intent.at - time) <= sameEventSec
+  if (what === 'restarted') return rebootRules.has(rule) && isNear(at)
+  return rule === 'node-offline' && (what === 'away' ? isNear(endedAt) : to === 'offline' && isNear(at))
+}

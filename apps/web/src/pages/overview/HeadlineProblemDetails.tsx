@@ -22,10 +22,10 @@ import {
   useWithGuestNames,
 } from '../findings/index.ts'
 import { CauseChart } from './CauseChart.tsx'
+import { willHaRecover } from './headline.ts'
 import { OverviewColumn, threeColumnsClass } from './OverviewColumn.tsx'
 
 const maxEffects = 3
-const idleHaRules = new Set(['ha-disarmed', 'ha-master-missing'])
 
 /** Below the headline: what the problem has caused, what was changed before it, and the chart that shows it. */
 export function HeadlineProblemDetails({ problem, clusterData }: { problem: Problem; clusterData: ClusterData }) {
@@ -81,14 +81,9 @@ function Effects({ row, clusterData }: { row: FindingRow; clusterData: ClusterDa
   const lost = clusterData.guests.filter(
     (guest) => guest.node === node && guest.unknown !== null && guest.rawState === 'running',
   )
-  // HA does nothing without quorum, or while it is disarmed.
-  const canHaAct =
-    clusterData.cluster.quorum.state === 'quorate' &&
-    !rows.some(({ rule, resolvedAt }) => resolvedAt === null && idleHaRules.has(rule))
-  const recovered =
-    row.rule === 'node-offline' && row.params['context'] !== 'back' && canHaAct
-      ? lost.filter(({ ha }) => ha === 'started' || ha === 'fence')
-      : []
+  const recovered = willHaRecover(row, clusterData.cluster.quorum.state, rows)
+    ? lost.filter(({ ha }) => ha === 'started' || ha === 'fence')
+    : []
   const namesOf = (guests: typeof lost) =>
     formatNameList(
       t,

@@ -1,7 +1,7 @@
 import type { ClusterStatus, FindingRow } from '@steward/contracts'
 import { expect, test } from 'vitest'
 import { testFinding as row, testClusterData } from '../../cluster/testing/world.ts'
-import { headlineOf } from './headline.ts'
+import { headlineOf, willHaRecover } from './headline.ts'
 
 const clusterStatus = (more: Partial<ClusterStatus> = {}) => testClusterData({ cluster: more }).cluster
 
@@ -117,4 +117,11 @@ test('the headline is an outage before a risk, and a risk before older advice', 
   expect(headline(clusterStatus(), rows, 10).problem?.rule).toBe('backup')
   const worse = [...rows, row('disk', { severity: 'critical' }), row('page', { impact: 'outage' })]
   expect(headline(clusterStatus(), worse, 10).problem?.rule).toBe('page')
+})
+
+test('a restart by HA is promised only while HA can act', () => {
+  const offline = row('offline', { rule: 'node-offline' })
+  expect(willHaRecover(offline, 'quorate', [offline])).toBe(true)
+  expect(willHaRecover(offline, 'lost', [offline])).toBe(false)
+  expect(willHaRecover(offline, 'quorate', [row('ha', { rule: 'ha-disarmed', resolvedAt: null })])).toBe(false)
 })

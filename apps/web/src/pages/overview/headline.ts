@@ -92,3 +92,16 @@ export function headlineOf(cluster: ClusterStatus, { findings, now, isStale }: K
   if (isStale) return say('stale', 'unknown')
   return say('well', 'fine')
 }
+
+const idleHaRules = new Set(['ha-disarmed', 'ha-master-missing'])
+
+/** Whether HA will restart its guests of this problem's node. It does nothing without quorum, or while disarmed. */
+export const willHaRecover = (
+  { rule, params }: FindingRow,
+  quorum: ClusterStatus['quorum']['state'],
+  all: readonly FindingRow[],
+): boolean =>
+  rule === 'node-offline' &&
+  params['context'] !== 'back' &&
+  quorum === 'quorate' &&
+  !all.some((other) => other.resolvedAt === null && idleHaRules.has(other.rule))

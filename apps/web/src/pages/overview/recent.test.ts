@@ -85,9 +85,9 @@ test('HA is named for the migration that nobody asked for', () => {
   expect(mergeRecentEvents({ ...underHa, guests: [guestRow(104)], tasks, changes }, 0)[0]?.user).toBe('root@pam')
 })
 
-test('the start after a failover does not hide the move', () => {
+test('a failover is one move by HA, not a start by root', () => {
   const sources = { ...underHa, tasks: [asRoot('qmstart', 100, 'alder')], changes: [moved(105, 'cedar', 'alder')] }
-  expect(mergeRecentEvents(sources, 0)[0]).toMatchObject({ user: 'HA', change: { to: 'alder' } })
+  expect(mergeRecentEvents(sources, 0)).toMatchObject([{ user: 'HA', change: { to: 'alder' } }])
 })
 
 test('a new storage is listed once', () => {

@@ -89,7 +89,11 @@ export function mergeRecentEvents(sources: Sources, since: number): RecentEvent[
         !reboots.some((reboot) => isNear(reboot, task.subject, task.startedAt)),
     )
   const isMoveOf = (task: TaskRow, { what, id, at, from }: HistoryEvent) =>
-    what === 'moved' && verbOf(task) === 'migrate' && from === task.node && isNear(task, id, at)
+    what === 'moved' &&
+    verbOf(task) === 'migrate' &&
+    task.state !== 'failed' &&
+    from === task.node &&
+    isNear(task, id, at)
   function isExplained(change: HistoryEvent): boolean {
     const { kind, id, name, at, what } = change
     if (what === 'moved') return listed.some((task) => isMoveOf(task, change))
@@ -99,31 +103,39 @@ export function mergeRecentEvents(sources: Sources, since: number): RecentEvent[
     return kind === 'storage' && versions.some(isItsEntry)
   }
   // After a node has failed, HA moves a guest without a task and then starts it.
-  const isRecovery = ({ what, id, at, to }: HistoryEvent) =>
-    what === 'moved' &&
-    listed.some(
-      (task) =>
-        task.subject === id &&
-        task.node === to &&
-        verbOf(task) === 'start' &&
-        Math.abs(task.startedAt - at) <= seenWithinSec &&
-        isRunByHa(task, sources),
-    )
+  const recoveries = new Map(
+    changes
+      .filter((change) => change.what === 'moved' && !isExplained(change))
+      .map((change) => [
+        change,
+        listed.find(
+          (task) =>
+            task.subject === change.id &&
+            task.node === change.to &&
+            verbOf(task) === 'start' &&
+            Math.abs(task.startedAt - change.at) <= seenWithinSec &&
+            isRunByHa(task, sources),
+        ),
+      ]),
+  )
+  const startedByHa = new Set(recoveries.values())
   return [
     ...versions.map((version) => ({
       at: changeTimeOf(version),
       user: version.by?.user ?? version.partlyBy?.[0]?.user ?? null,
       version,
     })),
-    ...listed.map((task) => ({
-      at: task.startedAt,
-      user: verbOf(task) === 'migrate' ? userOfMigration(task, sources) : task.user,
-      task,
-      movedTo: changes.findLast((change) => isMoveOf(task, change))?.to,
-    })),
+    ...listed
+      .filter((task) => !startedByHa.has(task) || task.state === 'failed')
+      .map((task) => ({
+        at: task.startedAt,
+        user: verbOf(task) === 'migrate' ? userOfMigration(task, sources) : task.user,
+        task,
+        movedTo: changes.findLast((change) => isMoveOf(task, change))?.to,
+      })),
     ...changes
       .filter((change) => !isExplained(change))
-      .map((change) => ({ at: change.at, user: isRecovery(change) ? haUser : null, change })),
+      .map((change) => ({ at: change.at, user: recoveries.get(change) ? haUser : null, change })),
   ]
     .filter(({ at }) => at >= since)
     .toSorted((a, b) => b.at - a.at)

@@ -1,9 +1,11 @@
+import { problemRankOf } from '@steward/contracts'
 import { expect, test } from 'vitest'
 import { groupByCause } from '../../engine/run-rules.ts'
 import { backupInputs } from '../../testing/backups.ts'
 import { findingsOf, node, paramsOf, subjectsOf } from '../../testing/inputs.ts'
 import { lockInputs, runningBackupTask } from '../../testing/locks.ts'
 import { backupFailed } from '../backup/backup-failed.ts'
+import { backupJobMissing } from '../backup/backup-job-missing.ts'
 import { lockLeftOver } from './lock-left-over.ts'
 
 test('accepts guests without a lock, and locks that last on purpose', () => {
@@ -77,4 +79,8 @@ test('the backup that has left a lock is no problem of its own', () => {
   expect(groupByCause(found)).toMatchObject([
     { cause: { rule: 'lock-left-over' }, folded: [{ rule: 'backup-failed' }] },
   ])
+})
+
+test('a stale lock ranks above the advice to set up backups', () => {
+  expect(problemRankOf(lockLeftOver)).toBeLessThan(problemRankOf(backupJobMissing))
 })

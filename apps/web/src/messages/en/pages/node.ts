@@ -256,7 +256,7 @@ export const node = {
   guestsUnread_one: '{{count}} guest was not read. It counts under “All else”, and its disk I/O is missing.',
   guestsUnread_other: '{{count}} guests were not read. They count under “All else”, and their disk I/O is missing.',
   atNow: 'Now',
-  'nowStopped': '{{name}} (now stopped)',
+  nowStopped: '{{name}} (now stopped)',
   atToday: 'Today at {{time}}',
   atYesterday: 'Yesterday at {{time}}',
   backToNow: 'Back to now',

@@ -243,7 +243,7 @@ export const node = translationOf<typeof english>()({
   swapUsed: '已用交换空间',
   guestsUnread_other: '{{count}} 台客户机未读取。它们计入“其余”，其磁盘 I/O 未包含在内。',
   atNow: '现在',
-  'nowStopped': '{{name}}（现已停止）',
+  nowStopped: '{{name}}（现已停止）',
   atToday: '今天 {{time}}',
   atYesterday: '昨天 {{time}}',
   backToNow: '回到现在',

@@ -62,12 +62,12 @@ function Charts({ node, usage }: { node: NodeRow; usage: NodeUsage }) {
     [points, guests.isPending],
   )
   const guestRows = useGuests().rows
-// Even the newest point is an average, which still includes a guest that has just stopped.
-const nameOf = (id: string) => {
-const guest = guestRows.find((row) => row.id === id)
-const name = guestName(guest ?? { id, name: null })
-return guest?.state === 'stopped' ? t('node:nowStopped', { name }) : name
-}
+  // Even the newest point is an average, which still includes a guest that has just stopped.
+  const nameOf = (id: string) => {
+    const guest = guestRows.find((row) => row.id === id)
+    const name = guestName(guest ?? { id, name: null })
+    return guest?.state === 'stopped' ? t('node:nowStopped', { name }) : name
+  }
   const unread = guests.data?.unread ?? 0
   const isComplete = unread === 0 && guests.data?.seesAll
   const remainder = isComplete ? t('node:itself', { node: sanitizeInlineName(node.name) }) : t('node:allElse')
