@@ -1,6 +1,5 @@
-import { isPveTrue, type StoredSettings } from '@steward/pve-format'
+import { isPveTrue, parseProperty, type StoredSettings } from '@steward/pve-format'
 import { dependentStoragesOf } from '@steward/verdicts'
-import { snippetVolumes } from '../../cloud-init/snippet.ts'
 import type { PveReader } from '../../pve-reader.ts'
 import { readStorageConfigs } from './resource.ts'
 import { findJobsWritingTo } from './users.ts'
@@ -30,8 +29,10 @@ async function needsSnippetOn(
   pve: PveReader,
 ): Promise<boolean> {
   if (storages.length === 0) return false
-  const { cicustom, hookscript = '' } = (await pve.guest.config(guest)).values
-  return [hookscript, ...snippetVolumes(cicustom)].some((volid) => storages.some((id) => volid.startsWith(`${id}:`)))
+  const { cicustom = '', hookscript = '' } = (await pve.guest.config(guest)).values
+  return [hookscript, ...Object.values(parseProperty(cicustom).options)].some((volid) =>
+    storages.some((id) => volid.startsWith(`${id}:`)),
+  )
 }
 
 export async function findExcludedStorageUsers(
