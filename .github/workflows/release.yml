@@ -73,7 +73,7 @@ jobs:
       - run: npx -y pnpm@12 package:check
       - name: Update from the previous release, and roll back
         # Version 0.13.0 has no tag.
-        run: npx -y pnpm@12 update:check "$(git describe --tags --abbrev=0 --match 'v*' HEAD^ || echo c3a36022a)"
+        run: npx -y pnpm@12 update:check "$(git describe --tags --abbrev=0 --match 'v*' HEAD^ || echo a2f282f26)"
 
   image:
     needs: [check, packages, installation]
