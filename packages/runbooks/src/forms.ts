@@ -49,4 +49,4 @@ function inGib(field: FormField): FormField {
 }
 
 export { shellWord } from './shell-words.ts'
-export { cloneName } from './guest/clone/clone-name.ts'
+export { cloneName, nextCloneNumber } from './guest/clone/clone-name.ts'

@@ -20,10 +20,12 @@ const octalBytes = (character: string): string =>
  * A command that prints exactly this text, in printable ASCII. In a terminal a line break would send the command, a tab
  * would complete it, and other bytes may be bound to keys.
  */
-export function printCommand(text: string, escape = octalBytes): string {
-  const escaped = text.replaceAll(/\\|[^ -~]/gu, (character) => shortEscapes[character] ?? escape(character))
-  return `printf %b ${shellWord(escaped)}`
-}
+export const printCommand = (text: string, escape = octalBytes): string =>
+  `printf %b ${shellWord(escapeForPrintf(text, escape))}`
+
+/** The argument from which `printf %b` prints this text. */
+export const escapeForPrintf = (text: string, escape = octalBytes): string =>
+  text.replaceAll(/\\|[^ -~]/gu, (character) => shortEscapes[character] ?? escape(character))
 
 /** For the content of a file as PVE sends it, with one character for each byte. */
 export const printBytesCommand = (bytes: string): string =>

@@ -22,6 +22,7 @@ export type FormClusterData = Pick<
   | 'replicas'
   | 'remembered'
   | 'locale'
+  | 'isRoot'
   | 'withFiles'
 > & { t: T }
 
@@ -34,7 +35,7 @@ export function useFormClusterData(
   const guests = useGuests().rows
   const nodes = useNodes().rows
   const storages = useStorages().rows
-  const privateHosts = useSession()?.session?.privateHosts
+  const { privateHosts, user } = useSession()?.session ?? {}
   const jobs = useQuery({
     ...pveQuery(useClusterId(), 'replicationJobs', {}),
     enabled: form.runbook === 'replication-create',
@@ -55,9 +56,10 @@ export function useFormClusterData(
       remembered,
       locale,
       withFiles,
+      isRoot: user === 'root@pam',
       privateHosts: privateHosts ?? [],
     }),
-    [t, config, inside, guests, nodes, storages, replicas, remembered, locale, withFiles, privateHosts],
+    [t, config, inside, guests, nodes, storages, replicas, remembered, locale, withFiles, privateHosts, user],
   )
 }
 
@@ -84,6 +86,7 @@ export function buildFormContext(form: RunForm, typed: FormValues, known: FormCl
     locale,
     withFiles,
     privateHosts,
+    isRoot: known.isRoot,
     typed,
     guest,
   }

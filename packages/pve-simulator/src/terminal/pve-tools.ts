@@ -1,4 +1,5 @@
 import { worldEvents } from '../control/world-events.ts'
+import { changeSshKeys } from '../guests/accounts.ts'
 import { guestShellHost } from '../screen/shell-hosts.ts'
 import { isRunning } from '../world/guest.ts'
 import { asOverSsh, listing, tool } from './api.ts'
@@ -37,6 +38,7 @@ const pvesh =
 const execInContainer: Program = ([vmid, ...args], { world, node }) => {
   const guest = world.guest(node.name, Number(vmid), 'lxc')
   if (!isRunning(guest)) throw new Error(`container '${vmid}' not running!`)
+  if (changeSshKeys(guest, args.join(' '))) return ''
   const name = args.find((word) => word !== '--') ?? ''
   const command = guestShellHost(world, guest).commands.get(name)
   return command ? `${command()}\n` : { status: 127, output: `${name}: command not found\n` }

@@ -1,7 +1,7 @@
 import type { ProgramResult } from '../shell/programs.ts'
 import { filePrograms } from './file-programs.ts'
 import { expandGlob, listFiles, writeFile } from './files.ts'
-import type { Programs, Session } from './program.ts'
+import { toLines, type Programs, type Session } from './program.ts'
 import { pveTools } from './pve-tools.ts'
 import { storagePrograms } from './storage-programs.ts'
 import { parseLine, type Command, type CommandList } from './syntax.ts'
@@ -10,6 +10,19 @@ import { textPrograms } from './text-programs.ts'
 
 const launchers: Programs = {
   'sh -c': ([line = ''], session) => runLine(session, line, session.input),
+  async 'xargs -I{}'(words, session) {
+    const all = { status: 0, output: '' }
+    for (const line of toLines(session.input)) {
+      const { status, output } = await runProgram(
+        session,
+        words.map((word) => word.replaceAll('{}', () => line)),
+        '',
+      )
+      all.output += output
+      if (status !== 0) all.status = 123
+    }
+    return all
+  },
   'systemd-run -p': ([_property, ...words], { world, node }) => {
     // Nobody sees how a unit ends.
     runProgram({ world, node }, words, '').catch(() => undefined)

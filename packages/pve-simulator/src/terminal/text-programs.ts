@@ -82,6 +82,7 @@ export const textPrograms: Programs = {
   sed,
   true: () => '',
   echo: (args) => `${args.join(' ')}\n`,
+  'printf %s\\n': toText,
   'printf %b': (args) => unescape(args.join('')),
   head: someLines((lines, count) => lines.slice(0, count)),
   tail: someLines((lines, count) => lines.slice(-count)),

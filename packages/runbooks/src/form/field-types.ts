@@ -28,6 +28,8 @@ export type FormContext = {
   privateHosts?: readonly string[]
   /** What the user has chosen in earlier forms. */
   remembered?: RememberedChoices | undefined
+  /** The user is root@pam, for whom PVE opens a node's shell. */
+  isRoot?: boolean | undefined
   locale?: string | undefined
   /** The IDs of the storage rows that have files of the kind that the form asks for. */
   withFiles?: readonly string[] | undefined

@@ -48,8 +48,10 @@ function YourTurn({ run }: { run: RunReply }) {
   const t = useT()
   const { manual, onRunning } = useManualStep(run)
   if (!manual) return null
-  // SSH access must never be able to overwrite a disk or a pool.
-  const staysManual = manual.says !== null && run.changes?.some((topic) => topic === 'disks' || topic === 'disk-pools')
+  // SSH access must never be able to overwrite a disk or a pool, or to put a key into a guest.
+  const staysManual =
+    manual.says?.key === 'ssh-key.says' ||
+    (manual.says !== null && run.changes?.some((topic) => topic === 'disks' || topic === 'disk-pools'))
   const [command] = manual.commands
   return (
     <Section label={t('run:yourTurn')} small={t('run:yourTurnSmall')} heavy>

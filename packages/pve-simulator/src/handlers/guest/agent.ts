@@ -1,5 +1,6 @@
 import { distributionOf } from '../../guest-system/distributions.ts'
 import { runUpdateScript } from '../../guest-system/update-script.ts'
+import { changeSshKeys, passwdOf } from '../../guests/accounts.ts'
 import { runScriptInGuest } from '../../guests/guest-commands.ts'
 import { isAgentResponsive } from '../../guests/power.ts'
 import type { ApiCall, Handler, Handlers } from '../../protocol/context.ts'
@@ -133,6 +134,7 @@ async function exec(call: ApiCall): Promise<Row> {
   const script = call.text('input-data') ?? ''
   const report = script === '' ? undefined : runUpdateScript(world, guest, command)
   if (!report) runScriptInGuest(world, guest, script)
+  if (script.includes('f=.ssh/authorized_keys')) changeSshKeys(guest, script)
   if (/\bgrowpart .*\bresize2fs /.test(script)) guest.smaller.clear()
   guest.lastExecPid += 1
   guest.execs.set(guest.lastExecPid, {
@@ -201,7 +203,7 @@ export const agentHandlers: Handlers = {
     const guest = await living(call)
     if (refuses(guest)) throw serverError('Agent error: Command guest-file-open has been disabled')
     const file = call.needed('file')
-    const content = guest.files.get(file)
+    const content = guest.files.get(file) ?? (file === '/etc/passwd' ? passwdOf(guest) : undefined)
     if (content === undefined)
       throw serverError(`Agent error: failed to open file '${file}' (mode: 'r'): No such file or directory`)
     return { content }

@@ -332,7 +332,9 @@ function addressStep(
       verify: async (pve) => ((await address(pve)) === null ? say('clone.no-address') : null),
       async remark(pve) {
         const found = await address(pve)
-        return found === null ? null : say('clone.sign-in', { line: sshLine(values['ciuser'], found) })
+        return found === null || !('sshkeys' in values)
+          ? null
+          : say('clone.sign-in', { line: sshLine(values['ciuser'], found) })
       },
       // Cloud-init upgrades all packages before it installs the agent.
       waitSec: installsAgentAtBoot(values) ? 600 : 180,
@@ -347,7 +349,8 @@ function addressStep(
 function signInLater({ lines }: CloneInput, config: CloneReadings['config']): TranslatableMessage | null {
   const values = { ...config, ...lines }
   const address = staticIpv4Of(values)
-  if (address === null) return null
+  // Only a key from cloud-init is known to open SSH: most systems take a password only at the console.
+  if (address === null || !('sshkeys' in values)) return null
   const line = sshLine(values['ciuser'], address)
   return say(imageIgnoringFirstAddress(config) === null ? 'clone.sign-in-soon' : 'clone.sign-in-rebooted', { line })
 }

@@ -12,6 +12,7 @@ import { isCloudInitDrive } from '../../shared/guest/drive-line.ts'
 import { isGatewayOutsideSubnet, outsideGatewayError, ownGatewayError } from './addresses.ts'
 import { allowsSignIn } from './clone.ts'
 import { hasEnoughAddresses, hasDuplicateAddresses, usesGatewayAddress } from './clone-addresses.ts'
+import { maxFirstNumber, nextCloneNumber } from './clone-name.ts'
 import { hasUnsharableDisk, linkedStorages, supportsLinkedClones, allStoragesUsed } from './linked.ts'
 
 export const hasCloudInitDrive = (config: ConfigValues) => Object.values(config).some(isCloudInitDrive)
@@ -37,6 +38,12 @@ const access = {
       ? null
       : say(isUntouchedImage(guest?.template ?? false, config ?? {}) ? 'clone.access-needed' : 'clone.access-kept'),
 } as const
+const isContainer = ({ guest }: FormContext) => guest?.kind === 'lxc'
+const nextNumber = (about: FormContext): number =>
+  nextCloneNumber(
+    { name: fieldValueOf(about, 'name').trim(), count: Number(fieldValueOf(about, 'count')) || 1 },
+    about.guests,
+  )
 const typedFull = (about: FormContext) => !canLink(about) || about.typed['copy'] === 'full'
 const hasAddress = ({ typed }: FormContext) => typeof typed['ip'] === 'string' && typed['ip'] !== ''
 
@@ -90,6 +97,16 @@ export const ClonesInput = z
       },
     }),
     count: field.number({ min: 1, max: 50, label: 'clone.count' }).default(1),
+    firstNumber: field
+      .number({
+        min: 1,
+        max: maxFirstNumber,
+        label: 'clone.first-number',
+        help: 'clone.first-number-why',
+        shown: (about) => nextNumber(about) > 1,
+        suggest: (about) => String(nextNumber(about)),
+      })
+      .optional(),
     first: field.freeVmid({ label: 'clone.first', help: 'clone.first-why' }).optional(),
     copy: field
       .choice(
@@ -167,8 +184,13 @@ export const ClonesInput = z
     keys: field
       .sshKeys({
         ...access,
-        shown: takesAccess,
-        suggest: (about) => decodeSshKeys(about.config?.['sshkeys']) || lastUsedKeys(about),
+        shown: (about) => takesAccess(about) || isContainer(about),
+        why: (keys, about) => (isContainer(about) ? say('clone.container-keys-why') : access.why(keys, about)),
+        suggest(about) {
+          if (!isContainer(about)) return decodeSshKeys(about.config?.['sshkeys']) || lastUsedKeys(about)
+          // The key costs a command in the node's shell, and the copy of a container in use has its owner's keys.
+          return about.isRoot && about.guest?.template && about.typed['start'] !== false ? lastUsedKeys(about) : ''
+        },
       })
       .optional(),
     password: field.secret({ min: 5, ...access, shown: takesAccess }).optional(),

@@ -1,6 +1,6 @@
 import type { RunCheck } from '@steward/contracts'
 import { decodeSshKeys, offsetAddress, isAgentEnabled, systemDisk, type ConfigValues } from '@steward/pve-format'
-import { block, defineRunbook, listChecks, noImpact, ok, warn } from '../../define-runbook.ts'
+import { block, defineRunbook, listChecks, noImpact, ok, warn, type ChildRun } from '../../define-runbook.ts'
 import type { Effect } from '../../effect.ts'
 import type { VmidReferences, PveReader } from '../../pve-reader.ts'
 import { nullIfUnreadable } from '../../reader/errors.ts'
@@ -59,6 +59,8 @@ type Readings = CloneReadings & {
   fixes: CloneFixes
   /** The clones' names that other guests have already, as when a script runs twice. */
   takenNames?: readonly string[]
+  /** The clones are containers, which get the keys after their start. Missing in the runs of earlier releases. */
+  addsKeysInside?: true
 }
 
 const more = ['ip6', 'gateway6', 'auto6', 'ip1', 'nameserver', 'domain'] as const
@@ -70,7 +72,10 @@ export const guestClones = defineRunbook<Wanted, Readings>({
   form: {
     title: 'clone.form',
     steps: [
-      { title: 'clone.step-what', fields: ['vmid', 'name', 'count', 'spread', 'target', 'keys', 'user', 'password'] },
+      {
+        title: 'clone.step-what',
+        fields: ['vmid', 'name', 'count', 'firstNumber', 'spread', 'target', 'keys', 'user', 'password'],
+      },
       {
         title: 'clone.step-machine',
         fields: ['cores', 'memory', 'gib', 'first', 'copy', 'storage', 'tags', 'pool', 'start', 'fix'],
@@ -107,6 +112,7 @@ export const guestClones = defineRunbook<Wanted, Readings>({
     const taken = (await pve.backup.guests()).flatMap(({ name }) => (names.has(name.toLowerCase()) ? name : []))
     return {
       ...readings,
+      ...(guest.kind === 'lxc' && Boolean(wanted.keys?.length) && { addsKeysInside: true }),
       takenNames: [...new Set(taken)],
       placement: await readPlacement(wanted, guest, values, pve),
       fixes: wanted.fix
@@ -163,12 +169,7 @@ export const guestClones = defineRunbook<Wanted, Readings>({
   batch: (wanted, readings) => ({
     // PVE locks a running guest, and any container, while it is cloned.
     atOnce: readings.guest?.kind === 'qemu' && readings.guest.status !== 'running' ? atOnceMost : 1,
-    runs: readings.vmids.map((_, at) => ({
-      runbook: 'guest-clone',
-      input: cloneOf(wanted, readings, at),
-      forecast: forecastOf(readings),
-      lanes: [`source/${wanted.vmid}`],
-    })),
+    runs: childRunsOf(wanted, readings),
   }),
   remainder: remainingClones,
   next: ({ vmid }) => [{ runbook: 'guest-clones', input: { vmid }, title: say('clone.more'), ask: true }],
@@ -188,6 +189,29 @@ const forecastOf = ({ guest, quorate, self, stuck, disk, config }: Readings): Cl
   disk,
   config,
 })
+
+function childRunsOf(wanted: Wanted, readings: Readings): ChildRun[] {
+  const clones = readings.vmids.map((_, at) => cloneOf(wanted, readings, at))
+  const lanes = [`source/${wanted.vmid}`]
+  const copies = clones.map((input): ChildRun => ({
+    runbook: 'guest-clone',
+    input,
+    forecast: forecastOf(readings),
+    lanes,
+  }))
+  const { keys } = wanted
+  if (!readings.addsKeysInside || !keys) return copies
+  const byNode = Map.groupBy(clones, ({ target }) => target ?? requireGuest(readings).node)
+  return [
+    ...copies.map((run) => ({ ...run, stage: 0 })),
+    ...[...byNode].map(([node, here]): ChildRun => ({
+      runbook: 'container-clone-keys',
+      input: { node, keys, guests: here.map(({ newid, name }) => ({ vmid: newid, name })) },
+      lanes,
+      stage: 1,
+    })),
+  ]
+}
 
 const isFull = ({ copy, storage }: Wanted, { guest, config, storages }: Readings): boolean =>
   copy === 'full' ||
@@ -227,7 +251,11 @@ function cloneOf(wanted: Wanted, readings: Readings, at: number): CloneInput {
   }
 }
 
-function linesOf(wanted: Wanted, { config, tags, fixes }: Readings, at: number): Record<string, string> {
+function linesOf(
+  wanted: Wanted,
+  { config, tags, fixes, addsKeysInside }: Readings,
+  at: number,
+): Record<string, string> {
   const { cores, memory, user, keys, nameserver, domain } = wanted
   const lines = {
     cores: cores?.toString(),
@@ -236,7 +264,7 @@ function linesOf(wanted: Wanted, { config, tags, fixes }: Readings, at: number):
     ciuser: user ?? undefined,
     // Encoded here because PVE stores the value percent-encoded; the form encodes it once more.
     sshkeys:
-      keys?.length && keys.join('\n') !== decodeSshKeys(config['sshkeys'])
+      !addsKeysInside && keys?.length && keys.join('\n') !== decodeSshKeys(config['sshkeys'])
         ? encodeURIComponent(keys.join('\n'))
         : undefined,
     nameserver,
@@ -271,7 +299,7 @@ function checksFor(wanted: Wanted, readings: Readings): RunCheck[] {
     vmidReferenceChecks(readings.references, requireGuest(readings).kind),
     takenNames.length > 0 && warn('name', say('clone.names-taken', { names: listNames(takenNames) })),
     tiny && warn('disk-tiny', tiny),
-    accessChecks(wanted, readings),
+    readings.guest?.kind === 'lxc' ? containerAccessChecks(wanted, readings) : accessChecks(wanted, readings),
     networkChecks(wanted, readings),
   )
 }
@@ -317,7 +345,7 @@ function copyChecks(wanted: Wanted, readings: Readings): RunCheck[] {
     cloneSourceChecks(source, config),
     full && source.kind === 'lxc' && source.status === 'running' && block('runs', say('clone.container-runs')),
     !full && ok('copy', say('clone.is-linked')),
-    !source.template && warn('identity', say('clone.identity', { name: source.name })),
+    !source.template && !readings.addsKeysInside && warn('identity', say('clone.identity', { name: source.name })),
     source.status === 'running' &&
       source.kind === 'qemu' &&
       warn('runs', say(isAgentEnabled(config['agent']) ? 'clone.runs-frozen' : 'clone.runs')),
@@ -327,6 +355,15 @@ function copyChecks(wanted: Wanted, readings: Readings): RunCheck[] {
       warn('vmids', say('clone.other-vmids', { first: wanted.first, vmids: readings.vmids.join(', ') })),
   )
 }
+
+/** A container has no cloud-init, and PVE would refuse these settings after it has made the clone. */
+const containerAccessChecks = ({ user, password, start }: Wanted, { guest, addsKeysInside }: Readings): RunCheck[] =>
+  listChecks(
+    (user || password) && block('account', say('clone.container-account')),
+    addsKeysInside && !start && block('start', say('clone.keys-need-start')),
+    !addsKeysInside &&
+      guest?.template && { ...warn('no-key', say('clone.container-no-key', { name: guest.name })), advisory: true },
+  )
 
 /** A guest without any account would be useless. An installed system keeps its accounts. */
 function accessChecks({ keys, password }: Wanted, { config, guest }: Readings): RunCheck[] {

@@ -12,6 +12,7 @@ import {
 import { combine, type Situation } from '../../testing/situation.ts'
 import { password, stopped, vmConfig } from '../../testing/samples.ts'
 import { expect, test } from 'vitest'
+import { cloneName, nextCloneNumber } from './clone-name.ts'
 
 const clone: Situation = { input: { vmid: 101, newid: 102, name: 'copy', full: { storage: null } } }
 const copy = 'POST /nodes/alder/qemu/101/clone newid=102 name=copy full=1'
@@ -82,4 +83,15 @@ test('full clones of a template do not depend on it', async () => {
     }),
   )
   expect(book.batch?.(input, plan.readings).runs[0]?.input).toHaveProperty('full')
+})
+
+test.each([
+  ['web-#', 1, 'web-4'],
+  ['web', 2, 'web-4'],
+  ['web', 1, 'web'],
+  ['db##.lan', 1, 'db10.lan'],
+  ['mail-#', 1, 'mail-1'],
+])('the name %s for %i clones goes on with %s', (name, count, first) => {
+  const guests = ['web-1', 'WEB-3', 'web-7-old', 'db09.lan', null].map((taken) => ({ name: taken }))
+  expect(cloneName({ name, count, firstNumber: nextCloneNumber({ name, count }, guests) }, 0)).toBe(first)
 })

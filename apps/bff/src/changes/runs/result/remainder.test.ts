@@ -27,3 +27,23 @@ test('guest updates continue with their own runbook, which has their order and l
     input: { vmids: [101] },
   })
 })
+
+test.each([
+  ['succeeded', [103]],
+  ['failed', [101, 103]],
+])('a clone that is made later gets its key under its new VMID, if the step for the keys has %s', (state, vmids) => {
+  const keys = ['ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ0wqW3H8v0m5wq7lqv9m6d2sJq8yTtYd0m1rjv2yQx9']
+  const guests = [101, 102].map((vmid) => ({ vmid, name: `web-${vmid}` }))
+  const items = [
+    item('guest-clone', 0, 'succeeded', { input: { newid: 101 } }),
+    item('guest-clone', 0, 'failed', { input: { newid: 102 } }),
+    item('container-clone-keys', 0, state, { input: { node: 'alder', guests, keys } }),
+  ]
+  const origin = { record: { runbook: 'guest-clones', input: {} } }
+  expect(remainderOf({ origin, items } as never, (vmid) => vmid === 102)?.input).toMatchObject({
+    runs: [
+      { stage: 0, input: { newid: 103 } },
+      { stage: 1, input: { guests: vmids.map((vmid) => ({ vmid })) } },
+    ],
+  })
+})

@@ -87,6 +87,7 @@ export const actions = {
   schedule: 'Create schedule',
   'first-backup': 'Set up backups',
   'storage-upload': 'Upload file',
+  'ssh-key': 'Add SSH key',
 } as const
 
 /** The keys of the action labels that take no parameters. */

@@ -89,4 +89,5 @@ export const actions = translationOf<typeof english>()({
   'first-backup': '设置备份',
   'storage-upload': '上传文件',
   'node-recovery': '恢复计划',
+  'ssh-key': '添加 SSH 密钥',
 })

@@ -3,6 +3,8 @@ import type { HarnessCase } from '../harness-rig.ts'
 const ofGuest101 = { node: 'ash', storage: 'nas', of: 101 }
 
 /** Snapshots, backups and clones. */
+const keys = ['ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ0wqW3H8v0m5wq7lqv9m6d2sJq8yTtYd0m1rjv2yQx9']
+
 export const copyCases: readonly HarnessCase[] = [
   { runbook: 'guest-snapshot', scenario: 'healthy', input: { vmid: 101, name: 'before-upgrade', memory: true } },
   // A snapshot that belongs to a save point.
@@ -87,11 +89,17 @@ export const copyCases: readonly HarnessCase[] = [
       name: 'web-1',
       clone: {
         template: 900,
-        keys: ['ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ0wqW3H8v0m5wq7lqv9m6d2sJq8yTtYd0m1rjv2yQx9'],
+        keys,
       },
       disks: { scsi0: { cache: 'writeback' } },
     },
     refusesTwice: 'clone.taken',
+  },
+  { runbook: 'guests-ssh-key', scenario: 'healthy', input: { vmids: [103, 102], keys } },
+  {
+    runbook: 'container-clone-keys',
+    scenario: 'healthy',
+    input: { node: 'ash', guests: [{ vmid: 102, name: 'pihole' }], keys },
   },
   {
     runbook: 'guest-clone',

@@ -102,6 +102,7 @@ export const exemptRunbooks: Readonly<Record<string, readonly RunbookId[]>> = {
   ],
   'hides a storage’s files without deleting them, which the property would count as a loss': ['storage-remove'],
   'ends sessions of the server, and a trial has none': ['user-sign-out'],
+  'writes only files inside guests, which no property compares': ['container-clone-keys', 'guests-ssh-key'],
   'writes only a guest’s notes': ['guest-notes', 'guest-web-page'],
   'would fit, but nothing draws its input': ['guest-device-remove', 'guest-wanted'],
 }
