@@ -13,6 +13,8 @@ export type PrebuiltSystem = {
   minGib: number | null
   /** Whether the QEMU guest agent is installed. */
   agent: boolean
+  /** The port of the web page on which its owner sets it up. */
+  setupPort?: number
   /** Settings that differ from other VMs. */
   options: Readonly<Record<string, string>>
   /** The most important thing to know in advance (text `system.trouble-…`). */
@@ -38,6 +40,7 @@ export const prebuiltSystems: readonly PrebuiltSystem[] = [
     memory: 4096,
     minGib: null,
     agent: true,
+    setupPort: 8123,
     options: {},
     trouble: 'haos',
     from: {

@@ -20,6 +20,7 @@ import { type ListedStep, useFormSteps } from './use-form-steps.ts'
 import { type FormStart, type RunFormState, useRunForm } from './use-run-form.ts'
 import { planStep, useStepNavigation } from './use-step-navigation.ts'
 import { ValuesSummary } from './ValuesSummary.tsx'
+import { VmSources } from './VmSources.tsx'
 
 type Props = FormStart & {
   /** The last step: the plan for the entered values. `onStarted` is called once it runs. */
@@ -82,12 +83,13 @@ export function FormPage({ Plan, onOpen, lead, ...start }: Props) {
   const whole = isLast ? problems[''] : undefined
   const mayFinish = !isLast && Object.keys(problems).length === 0
   const hasResult = guestCreatingRunbooks.has(form.runbook)
+  const isReadyMade = about.typed['from'] === 'system' && about.typed['to'] === 'new'
   const isJob = form.runbook === 'backup-job-create'
   const name = sanitizeInlineName(about.guest?.name ?? vmid ?? '', 63)
   return (
     <>
       <PageHead
-        title={translateRunMessage(t, { key: form.title, params: { name } })}
+        title={translateRunMessage(t, { key: isReadyMade ? 'new.vm' : form.title, params: { name } })}
         keepsAside
         lead={lead ?? (isWizard ? undefined : t('run:askLead'))}
         aside={
@@ -138,6 +140,7 @@ export function FormPage({ Plan, onOpen, lead, ...start }: Props) {
           >
             {translateRunMessage(t, { key: step.title })}
           </h2>
+          {way.at === 0 && <VmSources form={form} about={about} />}
           <Fields fields={fields} state={state} showsAll={showsAll} onShowAll={setShowsAll} />
         </section>
         <LaterDefaults steps={steps.list} state={state} />

@@ -55,6 +55,13 @@ function listIn(t: T, { context }: SearchSource, { administers, isFrozen }: Pale
       off,
       target,
     })),
+    ...Object.entries(readyMadeSystems).flatMap(([appliance, name]) =>
+      run(
+        'disk-import',
+        `${t('actions:create-vm')} › ${name}`,
+        paths.askRun(cluster, { runbook: 'disk-import', given: { from: 'system', appliance } }),
+      ).map((entry) => ({ ...entry, id: `create-${appliance}` })),
+    ),
     ...run(
       'backup-job-create',
       t('actions:create-backup-job'),
@@ -99,3 +106,6 @@ export function pageResultsOf(source: SearchSource, user: PaletteUser): SearchRe
   }))
   return [...pages, ...optionResults(source)]
 }
+
+/** Named here, so that search does not load the catalogue of images. */
+const readyMadeSystems = { haos: 'Home Assistant OS', talos: 'Talos Linux', freebsd: 'FreeBSD', openwrt: 'OpenWrt' }

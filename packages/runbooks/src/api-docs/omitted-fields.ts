@@ -22,7 +22,11 @@ const omittedFields: Partial<Record<RunbookId, Omissions>> = {
   'backup-job-create': { required: ['vmids'] },
   'backup-tmpdir': { none: ['vmid'] },
   'container-create': { required: ['listed', 'file', 'address'], none: ['password', 'gateway'] },
-  'disk-import': { required: ['vmid', 'node', 'url', 'of', 'disk', 'name', 'bridge'], none: ['checksum'] },
+  'disk-import': {
+    required: ['vmid', 'node', 'url', 'of', 'disk', 'name', 'bridge'],
+    none: ['checksum'],
+    off: ['start', 'onboot'],
+  },
   'guest-cd': { required: ['file'] },
   'guest-clone': { none: ['moveDrive'], off: ['recheck'] },
   'guest-clones': { none: ['gateway', 'ip6', 'gateway6'] },
@@ -60,7 +64,7 @@ const omittedFields: Partial<Record<RunbookId, Omissions>> = {
   },
   'template-from-guest': { required: ['name'], none: ['packages'] },
   'template-test': { none: ['address'] },
-  'vm-create': { required: ['url', 'iso'], none: ['checksum', 'drivers'] },
+  'vm-create': { required: ['url', 'iso'], none: ['checksum', 'drivers'], off: ['agent'] },
 }
 
 /** The sentences for a runbook's fields, by their names. */

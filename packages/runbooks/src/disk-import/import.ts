@@ -1,6 +1,6 @@
 import { hasCause } from '@steward/causes'
 import { defineRunbook, noImpact, type Permission, type NextRun } from '../define-runbook.ts'
-import { createGuestStep, growNewDiskStep, allocatedVmid } from '../guest/clone/new-guest.ts'
+import { createGuestStep, growNewDiskStep, allocatedVmid, startNewGuestStep } from '../guest/clone/new-guest.ts'
 import { allocateVmidStep, permissionsAtVmid, vmidLocks } from '../guest/clone/vmid.ts'
 import { attachStep } from '../guest/config/attach.ts'
 import { requireGuest, guestTitleParams } from '../shared/guest/read-guest.ts'
@@ -34,7 +34,7 @@ export const diskImport = defineRunbook<ImportInput, ImportReadings>({
         title: 'template.step-machine',
         fields: [
           ...(['name', 'newid', 'system', 'cores', 'memory', 'firmware'] as const),
-          ...(['storage', 'bridge', 'boot', 'kvm', 'gib', 'bus'] as const),
+          ...(['storage', 'bridge', 'boot', 'start', 'onboot', 'kvm', 'gib', 'bus'] as const),
         ],
       },
     ],
@@ -62,7 +62,7 @@ export const diskImport = defineRunbook<ImportInput, ImportReadings>({
   title: (input, readings) =>
     input.to === 'existing'
       ? say('import.title-add', guestTitleParams(input.vmid ?? 0, readings.guest))
-      : say('import.title-new', { name: input.name ?? '' }),
+      : say(input.from === 'system' ? 'new.vm-title' : 'import.title-new', { name: input.name ?? '' }),
   checks: importChecks,
   steps: (input, readings, known) => [
     ...prepare(readings, known),
@@ -72,6 +72,7 @@ export const diskImport = defineRunbook<ImportInput, ImportReadings>({
           allocateVmidStep({ vmid: input.newid, known }),
           create(input, readings, known),
           ...grow(input, readings, known),
+          ...(input.start ? [startNewGuestStep({ node: readings.node, name: input.name ?? '', known })] : []),
         ]),
   ],
   effects: spaceForImport,
@@ -81,7 +82,7 @@ export const diskImport = defineRunbook<ImportInput, ImportReadings>({
     (input, readings) => permissionsAtVmid(input.newid, needsOf(input, readings)),
   ],
   next: (input, readings) => [
-    ...(input.to === 'new'
+    ...(input.to === 'new' && !input.start
       ? [
           {
             runbook: 'guest-power' as const,
@@ -181,6 +182,7 @@ function needsOf(input: ImportInput, readings: ImportReadings): Permission[] {
     ...(to === 'new'
       ? [
           ...createVmPrivileges.map((privilege) => ({ path: '/vms', privilege })),
+          ...(input.start ? [{ path: '/vms', privilege: 'VM.PowerMgmt' }] : []),
           { path: `/sdn/zones/localnetwork/${bridge}`, privilege: 'SDN.Use' },
         ]
       : [{ path: `/vms/${vmid}`, privilege: 'VM.Config.Disk' }]),

@@ -20,6 +20,8 @@ const systemIn = (about: FormContext) =>
   comesFrom('system')(about) ? findPrebuiltSystem(fieldValueOf(about, 'appliance')) : null
 /** Whether the system's image is an archive, which PVE cannot download directly. */
 const isPacked = (system: PrebuiltSystem | null) => system !== null && !isDirectDownload(system.from)
+/** Any other disk may be the copy of a machine that still runs, or a router that would hand out addresses. */
+const isReadyToRun = (about: FormContext) => systemIn(about)?.setupPort !== undefined
 const wantsFile = (about: FormContext) => comesFrom('file')(about) || isPacked(systemIn(about))
 
 /** The node that will have the disk: the chosen one for a new VM, otherwise that of the existing guest. */
@@ -227,6 +229,8 @@ export const ImportInput = z
       )
       .default('auto'),
     boot: field.toggle({ label: 'import.boot', shown: (about) => !isNew(about) }).default(false),
+    start: field.toggle({ label: 'new.start', shown: isNew, suggest: isReadyToRun }).optional(),
+    onboot: field.toggle({ label: 'option.onboot', shown: isNew, suggest: isReadyToRun }).optional(),
     /** The storage on which an appliance is unpacked; by default chosen by free space. */
     unpackOn: z.string().max(100).optional(),
   })

@@ -75,6 +75,7 @@ export function importedVmOptions(input: ImportInput, readings: ImportReadings):
       efidisk0: `${storage}:1,efitype=4m,pre-enrolled-keys=${firmware === 'secure-boot' ? 1 : 0}`,
     }),
     ...(known?.agent && { agent: '1' }),
+    ...(input.onboot && { onboot: '1' }),
     ...known?.options,
     description: `Imported from ${importSourceName(input, readings)}, ${today}`,
   }

@@ -119,6 +119,7 @@ const Input = z
       .file({
         label: 'new.drivers',
         help: 'new.drivers-why',
+        why: (volid) => (volid === '' ? say('new.no-drivers') : null),
         shown: (about) => isWindows(about) && hasCd(about),
         to: (about) => isoFrom(about, 'source'),
       })
@@ -159,6 +160,9 @@ const Input = z
         },
       )
       .default('bios'),
+    agent: field
+      .toggle({ label: 'option.agent', help: 'new.agent-why', advanced: true, shown: isWindows, initial: () => true })
+      .optional(),
     kvm: kvmField(nodeOf),
     start: field.toggle({ label: 'new.start' }).default(true),
   })
@@ -200,7 +204,7 @@ export const vmCreate = defineRunbook<Input, Readings>({
       { title: 'new.step-system', fields: ['name', 'system', 'node', 'from', 'source', 'url', 'checksum', ...files] },
       {
         title: 'template.step-machine',
-        fields: ['newid', 'cores', 'memory', 'storage', 'gib', 'bridge', 'firmware', 'kvm', 'start'],
+        fields: ['newid', 'cores', 'memory', 'storage', 'gib', 'bridge', 'firmware', 'agent', 'kvm', 'start'],
       },
     ],
   },
@@ -231,7 +235,7 @@ export const vmCreate = defineRunbook<Input, Readings>({
       coresCheck(input, readings),
       kvmChecks({ ...input, hvm: readings.hvm, starts: input.start }),
       input.system === 'windows' &&
-        (input.drivers === undefined ? warn('drivers', say('new.no-drivers')) : ok('drivers', say('new.with-drivers'))),
+        ok('drivers', say(input.drivers === undefined ? 'new.no-drivers' : 'new.with-drivers')),
     ),
   steps: (input, readings, known) => [
     ...isoSteps(input, readings, known),
@@ -332,7 +336,7 @@ function optionsOf(input: Input, { cpus, today }: Readings): Record<string, stri
     boot: printBootOrder([diskSlot(input), ...(from === 'nothing' ? [] : ['ide2']), 'net0']),
     net0: `${card},bridge=${bridge},firewall=1`,
     ...(firmware !== 'bios' && { bios: 'ovmf', machine: 'q35' }),
-    ...(system === 'linux' && { agent: '1' }),
+    ...((system === 'linux' || input.agent) && { agent: '1' }),
     description: `Created ${today}`,
   }
 }

@@ -35,7 +35,7 @@ export const templateCreate = defineRunbook<TemplateInput, TemplateReadings>({
       // Every field without a default is on the first page.
       {
         title: 'template.step-image',
-        fields: ['name', 'keys', 'github', 'password', 'image', 'url', 'checksum', 'mirror', 'mirrorUrl', 'gitlab'],
+        fields: ['name', 'image', 'url', 'checksum', 'mirror', 'mirrorUrl', 'keys', 'github', 'password', 'gitlab'],
       },
       { title: 'template.step-place', fields: ['node', 'storage', 'source', 'file'] },
       {

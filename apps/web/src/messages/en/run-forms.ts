@@ -92,4 +92,7 @@ export const runForms = {
   askKeys_one: '{{count}} SSH key',
   askKeys_other: '{{count}} SSH keys',
   storageUnknown: 'free space unknown',
+  otherSources: 'Without an installer',
+  'source-system': 'Use a ready-made system',
+  'source-file': 'Import a disk or appliance',
 } as const

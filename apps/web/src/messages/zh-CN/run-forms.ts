@@ -91,4 +91,7 @@ export const runForms = translationOf<typeof english>()({
   askMoreGuests: '另有 {{count}} 台',
   askKeys_other: '{{count}} 个 SSH 密钥',
   storageUnknown: '可用空间未知',
+  otherSources: '无需安装程序',
+  'source-system': '使用现成系统',
+  'source-file': '导入磁盘或虚拟设备',
 })

@@ -13,7 +13,7 @@ const YamlForm = lazy(async () => ({ default: (await import('./YamlForm.tsx')).Y
 
 /** The form of a runbook. It changes nothing by itself: its last step is the plan. */
 export function RunFormPage() {
-  const { runbook = '', vmid, from, step } = useSearch({ strict: false })
+  const { runbook = '', vmid, from, given, step } = useSearch({ strict: false })
   const guests = useGuests()
   const { run: started } = useRunOfHistoryEntry()
   const { change } = useUrlSearch()
@@ -34,7 +34,7 @@ export function RunFormPage() {
             <YamlForm key={vmid} vmids={vmid?.split(',') ?? []} />
           </Suspense>
         ) : (
-          <RunForm key={`${runbook} ${vmid} ${from}`} runbook={runbook} vmid={vmid} Plan={PlanLoader} />
+          <RunForm key={`${runbook} ${vmid} ${from} ${given}`} runbook={runbook} vmid={vmid} Plan={PlanLoader} />
         )}
       </ClusterFrame>
     </WithRunStrings>
