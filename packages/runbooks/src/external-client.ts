@@ -58,7 +58,7 @@ export type ExternalClient = {
   /** The first line of an SSH server; null if none answers in time. */
   greeting(address: string, withinMs?: number): Promise<string | null>
   /** True if the host answers that the port is closed. False also if this cannot be determined from here. */
-  refuses(address: string, port: number): Promise<boolean>
+  refuses(address: string, port: number, withinMs?: number): Promise<boolean>
   /** The address of a host name, to which nothing is sent; null if it has none. */
   resolve(host: string): Promise<string | null>
   server(this: void): Promise<ServerAddress>

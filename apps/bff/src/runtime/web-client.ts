@@ -216,10 +216,10 @@ export function createWebClient(settings: WebClientOptions = {}): WebClient {
       const socket = await connectTo({ host: address, port: sshPort, signal }).catch(() => null)
       return socket && firstLine(socket, signal)
     },
-    async refuses(address, port) {
+    async refuses(address, port, withinMs = timeoutMs) {
       if (isIP(address) === 0 || !isAllowedAddress(address)) return false
       try {
-        const socket = await connectTo({ host: address, port, signal: AbortSignal.timeout(timeoutMs) })
+        const socket = await connectTo({ host: address, port, signal: AbortSignal.timeout(withinMs) })
         socket.destroy()
         return false
       } catch (error) {

@@ -140,7 +140,7 @@ export function FormPage({ Plan, onOpen, lead, ...start }: Props) {
           >
             {translateRunMessage(t, { key: step.title })}
           </h2>
-          {way.at === 0 && <VmSources form={form} about={about} />}
+          {way.at === 0 && form.runbook === 'vm-create' && <VmSources about={about} />}
           <Fields fields={fields} state={state} showsAll={showsAll} onShowAll={setShowsAll} />
         </section>
         <LaterDefaults steps={steps.list} state={state} />

@@ -1,4 +1,4 @@
-import type { FormContext, RunForm } from '@steward/runbooks/forms'
+import type { FormContext } from '@steward/runbooks/forms'
 import { useClusterId } from '../cluster/index.ts'
 import { useT } from '../messages/index.ts'
 import { paths } from '../routes/index.ts'
@@ -6,11 +6,11 @@ import { translateRunMessage, useIsOffered } from '../runs/index.ts'
 import { ButtonLink } from '../ui/index.ts'
 
 /** The sources of a new VM that need no installer. They are another runbook's, whose form gets the typed name. */
-export function VmSources({ form, about: { typed } }: { form: RunForm; about: FormContext }) {
+export function VmSources({ about: { typed } }: { about: FormContext }) {
   const t = useT()
   const cluster = useClusterId()
   const mayImport = useIsOffered('disk-import')
-  if (form.runbook !== 'vm-create' || !mayImport) return null
+  if (!mayImport) return null
   const name = String(typed['name'] ?? '')
   return (
     <nav

@@ -34,6 +34,8 @@ export function serveProxyConnect(world: World, { url = '' }: IncomingMessage, s
       candidate.addresses.includes(address ?? '') &&
       isBooted(candidate, world.now(), world.scheduler.speed),
   )
+  if (port === '8123' && String(guest?.config.description).includes('haos'))
+    return void socket.end('HTTP/1.1 200 Connected\r\n\r\n')
   if (!guest || port !== '22') return void socket.end('HTTP/1.1 502 Connection refused\r\n\r\n')
   socket.write('HTTP/1.1 200 Connected\r\n\r\n')
   socket.end('SSH-2.0-OpenSSH_10.0p2 Debian-7\r\n')

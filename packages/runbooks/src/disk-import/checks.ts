@@ -24,7 +24,7 @@ export const importChecks = (input: ImportInput, readings: ImportReadings): RunC
     storageChecks(input, readings),
     input.to === 'new' && [
       firmwareFor(input, readings).check,
-      ...kvmChecks({ kvm: input.kvm, node: readings.node, hvm: readings.hvm, starts: false }),
+      ...kvmChecks({ kvm: input.kvm, node: readings.node, hvm: readings.hvm, starts: input.start ?? false }),
       ...vmidChecks(input.newid, readings.number),
     ],
   )

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { gib } from '../testing/samples.ts'
 import { combine, type Situation } from '../testing/situation.ts'
-import { testFailureHandling } from '../testing/step-tables.ts'
+import { testFailureHandling, testSteps } from '../testing/step-tables.ts'
 import { plannedStep } from '../testing/tables.ts'
 
 const existing: Situation = {
@@ -28,3 +28,9 @@ test('the undo of an import deletes only the new disk, and checks for later edit
 })
 
 testFailureHandling('disk-import', existing, [['the guest may use the disk', {}, { attach: 'undo untilDone' }]])
+
+const fresh = combine(existing, { input: { to: 'new', vmid: undefined, node: 'alder', name: 'new', bridge: 'vmbr0' } })
+testSteps('disk-import', fresh, [
+  ['no start is mentioned', {}, 'allocate create'],
+  ['a start is requested', { input: { start: true } }, 'allocate create start'],
+])

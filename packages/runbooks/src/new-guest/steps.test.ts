@@ -1,5 +1,5 @@
-import { plannedStep } from '../testing/tables.ts'
-import { readerFor, type Situation } from '../testing/situation.ts'
+import { planIn, plannedStep } from '../testing/tables.ts'
+import { combine, readerFor, type Situation } from '../testing/situation.ts'
 import { assert, expect, test } from 'vitest'
 import { file } from '../testing/samples.ts'
 import { testFailureHandling, testSkipping, testUndo } from '../testing/step-tables.ts'
@@ -50,4 +50,14 @@ test('a guest that the run has created is not created again', async () => {
   expect(await step.isAlreadyDone?.(readerFor({ other: { name: 'new' }, config: { name: 'new', description } }))).toBe(
     true,
   )
+})
+
+test.each([
+  [true, '1'],
+  [undefined, undefined],
+])('Windows with agent=%s gets the option %s, and no warning', async (agent, option) => {
+  const windows = combine(vm, { input: { system: 'windows', agent } })
+  const { act } = await plannedStep('vm-create', 'create', windows)
+  expect(act?.kind === 'pve' && act.parameters['agent']).toBe(option)
+  expect((await planIn('vm-create', windows)).plan.checks.filter(({ level }) => level !== 'ok')).toEqual([])
 })

@@ -96,7 +96,6 @@ export const run = {
   leadCancelling: 'Cancelling before the next change',
   leadCancellingMany: 'Changes that have begun are finished. No further one begins.',
   leadAway: 'The last step is checked before the change continues',
-  proof: 'Confirmed by PVE at {{time}}',
   frozenUntil: 'Paused by {{by}} until {{time}}: {{reason}}',
   frozenOpen: 'Paused by {{by}}: {{reason}}',
   noReason: 'no reason given',

@@ -90,7 +90,6 @@ export const run = translationOf<typeof english>()({
   leadCancelling: '将在下一次更改前取消',
   leadCancellingMany: '已开始的操作会继续完成，不再开始新的操作。',
   leadAway: '继续之前会先检查上一步的结果',
-  proof: 'PVE 已于 {{time}} 确认',
   frozenUntil: '{{by}} 已暂停，至 {{time}}：{{reason}}',
   frozenOpen: '{{by}} 已暂停：{{reason}}',
   noReason: '未填写原因',

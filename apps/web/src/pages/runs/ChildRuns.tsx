@@ -24,7 +24,7 @@ export function ChildRuns({ run }: { run: RunReply }) {
   const { total, ended, failed } = run.children ?? { total: 0, ended: 0, failed: 0 }
   const isDone = run.state === 'succeeded'
   // New guests have their own table above.
-  const isFolded = isDone || (isRunFinished(run) && !run.runs.some(needsUser) && run.result.created.length > 0)
+  const isFolded = !isDone && isRunFinished(run) && !run.runs.some(needsUser) && run.result.created.length > 0
   const waiting = total - run.runs.length
   const sorted = run.runs.toSorted((a, b) => weightOf(a) - weightOf(b) || a.id - b.id)
   const shown = all ? sorted : sorted.slice(0, maxShown)

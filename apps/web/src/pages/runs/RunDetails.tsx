@@ -1,4 +1,5 @@
 import type { RunReply } from '@steward/contracts'
+import type { ReactNode } from 'react'
 import { type T, useT } from '../../messages/index.ts'
 import { Checks, stepDisplayState, StepList, stepWithTask } from '../../runs/index.ts'
 import { FoldedSection } from '../../ui/index.ts'
@@ -7,8 +8,8 @@ import { RunLog } from './RunLog.tsx'
 import { RunSteps } from './RunSteps.tsx'
 import { TaskSection } from './TaskSection.tsx'
 
-/** How a run got to its result. Everything is folded, unless the user has to follow or repair it. */
-export function RunDetails({ run }: { run: RunReply }) {
+/** How a run got to its result. It is one fold, except for what the user has to follow or repair. */
+export function RunDetails({ run, children }: { run: RunReply; children?: ReactNode }) {
   const t = useT()
   const task = stepWithTask(run)
   const warnings = run.checks.filter(({ level }) => level !== 'ok').length
@@ -16,26 +17,35 @@ export function RunDetails({ run }: { run: RunReply }) {
     t('run:checksPassed', { count: run.checks.length - warnings }),
     ...(warnings > 0 ? [t('run:checksWarned', { count: warnings })] : []),
   ]
+  const isDone = run.state === 'succeeded'
+  const isRunning = run.state === 'running'
+  const steps = run.children ? (
+    <ChildRuns run={run} />
+  ) : (
+    <StepList small={summarizeSteps(run, t)} open={isDone || (!run.rebuild && needsSteps(run))}>
+      {(showsCommands) => <RunSteps run={run} showsCommands={showsCommands} />}
+    </StepList>
+  )
+  const taskLog = task?.upid && <TaskSection key={task.upid} upid={task.upid} open={isRunning} />
   return (
     <>
-      {run.children ? (
-        <ChildRuns run={run} />
-      ) : (
-        <StepList small={summarizeSteps(run, t)} open={!run.rebuild && needsSteps(run)}>
-          {(showsCommands) => <RunSteps run={run} showsCommands={showsCommands} />}
-        </StepList>
-      )}
-      {task?.upid && <TaskSection key={task.upid} upid={task.upid} open={run.state === 'running'} />}
-      {run.checks.length > 0 && (
-        <FoldedSection label={t('run:checksThen')} small={checks.join(' · ')}>
-          <Checks small checks={run.checks} {...(run.runbook === 'many' ? { able: guestsIn(run.input) } : {})} />
-        </FoldedSection>
-      )}
-      {run.log.length > 0 && (
-        <FoldedSection label={t('run:log')} small={t('run:logSmall')}>
-          <RunLog run={run} />
-        </FoldedSection>
-      )}
+      {!isDone && steps}
+      {isRunning && taskLog}
+      <FoldedSection label={t('run:details')} small={t(isDone ? 'run:detailsAll' : 'run:detailsRest')}>
+        {children}
+        {isDone && steps}
+        {!isRunning && taskLog}
+        {run.checks.length > 0 && (
+          <FoldedSection label={t('run:checksThen')} small={checks.join(' · ')} open>
+            <Checks small checks={run.checks} {...(run.runbook === 'many' ? { able: guestsIn(run.input) } : {})} />
+          </FoldedSection>
+        )}
+        {run.log.length > 0 && (
+          <FoldedSection label={t('run:log')} small={t('run:logSmall')} open>
+            <RunLog run={run} />
+          </FoldedSection>
+        )}
+      </FoldedSection>
     </>
   )
 }

@@ -10,7 +10,7 @@ import { Loading, PageHead, WithRuleStrings, WithRunStrings } from '../../ui/ind
 import { RunDecisionPanel, RunHeaderActions } from './Decisions.tsx'
 import { PausedRunNotice } from './PausedRunNotice.tsx'
 import { FailureDetails } from './result/FailureDetails.tsx'
-import { useNextRuns } from './result/next-runs.ts'
+import { useNextRuns, type NextRun } from './result/next-runs.ts'
 import { ResultActions } from './result/ResultActions.tsx'
 import { ResultFooter } from './result/ResultFooter.tsx'
 import { ResultGuestTable } from './result/ResultGuestTable.tsx'
@@ -71,6 +71,9 @@ function OneRun({ id }: { id: string }) {
   )
 }
 
+/** Removing the download is never the goal of creating a guest. */
+const isTidyingUp = ({ runbook }: NextRun) => runbook === 'storage-file-delete'
+
 function Shown({ run }: { run: RunReply }) {
   const guests = useResultGuests(run)
   const next = useNextRuns(run)
@@ -78,8 +81,16 @@ function Shown({ run }: { run: RunReply }) {
   const isActive = run.state === 'running' || run.state === 'paused'
   const isComplete = run.state === 'succeeded' && run.result.unfinished.length === 0
   // After a partial failure, the button beside the headline finishes the rest.
-  const inHead = isFinished && run.result.unfinished.length === 0 ? next[0] : undefined
+  const inHead =
+    isFinished && run.result.unfinished.length === 0
+      ? next.find((offer) => !isComplete || run.result.created.length === 0 || !isTidyingUp(offer))
+      : undefined
   const others = next.filter((offer) => offer !== inHead)
+  const update = run.runbook === 'guest-update' && (
+    <Suspense>
+      <UpdateOfRun vmid={run.subject.id} run={run.id} />
+    </Suspense>
+  )
   // A line would show steps that never come.
   const hasBranches = run.steps.some(({ conditional }) => conditional)
   return (
@@ -102,17 +113,15 @@ function Shown({ run }: { run: RunReply }) {
         {!run.guests && <ResultGuestTable guests={guests} />}
         {isComplete && (
           <WithRuleStrings rows={2}>
-            <SuccessDetails run={run} guests={guests} next={others} />
+            <SuccessDetails run={run} guests={guests} next={others}>
+              {update}
+            </SuccessDetails>
           </WithRuleStrings>
         )}
         {!isComplete && !isActive && <FailureDetails run={run} guests={guests} next={others} />}
       </div>
-      {run.runbook === 'guest-update' && (
-        <Suspense>
-          <UpdateOfRun vmid={run.subject.id} run={run.id} />
-        </Suspense>
-      )}
-      <RunDetails run={run} />
+      {!isComplete && update}
+      {!isComplete && <RunDetails run={run} />}
       {isFinished && <ResultFooter run={run} guests={guests} />}
     </>
   )

@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto'
 import type { GuestAccess, RunReply } from '@steward/contracts'
+import { findPrebuiltSystem } from '@steward/images'
 import { PveError, type PveApi } from '@steward/pve-client'
 import {
   isAgentEnabled,
@@ -22,15 +23,16 @@ const containerBootSec = 60
 const greetingMs = 1500
 
 const WithKeys = z.object({ keys: z.array(z.string()) })
+const FromSystem = z.object({ from: z.literal('system'), appliance: z.string() })
 
 type Place = { node: string; vmid: number }
-type Deps = { outside: Pick<ExternalClient, 'greeting'>; now: number }
+type Deps = { outside: Pick<ExternalClient, 'greeting' | 'refuses'>; now: number }
 
 /** Checks how a guest that the run has created can be reached. PVE is asked with the user's own credentials. */
 export async function checkGuestAccess(actor: Actor, run: RunReply, vmid: number, deps: Deps): Promise<GuestAccess> {
   const api = actor.cluster.api(actor.auth)
-  const isCreated = run.result.created.some((guest) => guest.vmid === vmid && guest.state === 'created')
-  const found = isCreated ? await locate(api, actor, vmid) : null
+  const created = run.result.created.find((guest) => guest.vmid === vmid && guest.state === 'created')
+  const found = created ? await locate(api, actor, vmid) : null
   if (!found) throw new AppError('not-found', `R-${run.id} has no guest ${vmid}.`)
   const { kind, node } = found
   const place = { node, vmid }
@@ -39,23 +41,24 @@ export async function checkGuestAccess(actor: Actor, run: RunReply, vmid: number
     api.call(kind === 'qemu' ? 'qemuStatus' : 'lxcStatus', place),
   ])
   const values = stringifyConfigValues(config.data)
-  const containerKeys = run.runbook === 'container-create' ? (WithKeys.safeParse(run.input).data?.keys ?? null) : null
+  const containerKeys =
+    run.runbook === 'container-create' ? (WithKeys.safeParse(run.input).data?.keys ?? null) : (created?.sshKeys ?? null)
   const { isConnected, ...setup } = readGuestSetup(kind, values, containerKeys)
   // A restored or cloned VM may only have an ISO image left in its drive.
   const installer = run.runbook === 'vm-create' ? setup.installer : null
   const state = isSettingEnabled(values, 'template') ? 'template' : powerStateOf(status)
   const isRunning = state === 'running'
-  const devices =
-    isRunning && (kind === 'lxc' || isAgentEnabled(values['agent'])) ? await readInterfaces(api, kind, place) : null
+  const isAsked = isRunning && (kind === 'lxc' || isAgentEnabled(values['agent']))
+  const devices = isAsked ? await readInterfaces(api, kind, place) : null
   const gathered = actor.clusterView.poller.gathered()
   if (Array.isArray(devices)) recordGuestAddresses(gathered, String(vmid), { devices, at: deps.now })
   // What the guest reports wins: if it has not taken its configured address, another host may answer there.
   const addresses = Array.isArray(devices) ? reachableAgentAddresses(devices, values) : staticIpsOf(values)
   const address = isConnected && state !== 'template' ? (addresses[0] ?? null) : null
-  const greeting = isRunning && address !== null ? await deps.outside.greeting(address, greetingMs) : null
-  const answersSsh = greeting?.startsWith('SSH-') ?? false
+  const { answersSsh, refusesSsh, setupPage } = await probePorts(isRunning ? address : null, run, deps)
   const agent = kind === 'lxc' || devices === null ? null : devices === 'silent' ? 'silent' : 'answers'
-  const lacksAnswer = address === null ? devices !== null : setup.signIn === 'key' && !answersSsh
+  const lacksAnswer =
+    address === null ? devices !== null : setupPage?.url === null || (setup.signIn === 'key' && !answersSsh)
   const isYoung = (status.uptime ?? 0) < (kind === 'lxc' ? containerBootSec : firstBootSec)
   return {
     ...setup,
@@ -65,13 +68,44 @@ export async function checkGuestAccess(actor: Actor, run: RunReply, vmid: number
     kind,
     state,
     address,
+    whyNoAddress: isRunning && address === null ? whyNoAddress(isConnected, isAsked, devices) : null,
+    setupPage,
     answersSsh,
+    refusesSsh,
     agent,
     isBooting: isRunning && isYoung && isConnected && !installer && (lacksAnswer || agent === 'silent'),
     identity:
       agent === 'answers' && answersSsh && run.result.created.length > 1 ? await readIdentity(api, place) : null,
     isDiagnosed: gathered.inputs.guestConfigs.read.has(String(vmid)),
   }
+}
+
+async function probePorts(address: string | null, { input }: RunReply, { outside }: Deps) {
+  const system = findPrebuiltSystem(FromSystem.safeParse(input).data?.appliance ?? '')
+  const isClosed = async (port: number) => address !== null && outside.refuses(address, port, greetingMs)
+  if (system?.setupPort !== undefined) {
+    const url =
+      address === null || (await isClosed(system.setupPort))
+        ? null
+        : `http://${address.includes(':') ? `[${address}]` : address}:${system.setupPort}`
+    return { answersSsh: false, refusesSsh: false, setupPage: { system: system.name, url } }
+  }
+  const greeting = address === null ? null : await outside.greeting(address, greetingMs)
+  return {
+    answersSsh: greeting?.startsWith('SSH-') ?? false,
+    refusesSsh: greeting === null && (await isClosed(22)),
+    setupPage: null,
+  }
+}
+
+function whyNoAddress(
+  isConnected: boolean,
+  isAsked: boolean,
+  devices: GuestInterface[] | 'silent' | null,
+): GuestAccess['whyNoAddress'] {
+  if (!isConnected) return 'disconnected'
+  if (!isAsked) return 'no-agent'
+  return devices === null ? 'forbidden' : devices === 'silent' ? 'agent-silent' : 'no-lease'
 }
 
 function powerStateOf({ status, qmpstatus = status }: { status: string; qmpstatus?: string | undefined }) {

@@ -51,6 +51,7 @@ export function readGuestSetup(
     installer: hasCloudInit ? null : (iso.find((file) => !file.startsWith('virtio-win')) ?? null),
     settings: {
       image: image?.name ?? null,
+      isWindows: values['ostype']?.startsWith('w') ?? false,
       isLinked: /base(?:vol)?-\d+-[^,]*\//.test(values[system?.key ?? ''] ?? ''),
       cores: cores > 0 ? cores : null,
       memoryBytes: memoryMib > 0 ? memoryMib * 1024 ** 2 : null,

@@ -91,3 +91,23 @@ test('a run that had nothing to do does not claim a change', async () => {
   const { result } = await world.run('guest-power', { vmid: 105, action: 'start' })
   expect(result).toMatchObject({ outcome: { key: 'done.nothing' }, changed: [105], created: [] })
 })
+
+test('container clones wait for one command, and only then count as having the key', async () => {
+  await world.run('guest-power', { vmid: 102, action: 'stop' })
+  const { id } = await world.start('guest-clones', { vmid: 102, name: 'dns', count: 2, first: 330, keys: [key] })
+  const [command] = await eventually(async () => {
+    world.steward.clock.jump(1)
+    return (await world.read(id)).manual?.commands
+  }, 'the manual step')
+  const access = async () => world.root.call('checkCreatedGuest', guestOf(await world.read(id), 331))
+  expect(await access()).toMatchObject({ signIn: 'unknown' })
+  expect(await world.simulator.ask('/terminal', command)).toMatchObject({ status: 0 })
+  expect((await world.settled(id)).state).toBe('succeeded')
+  expect(await access()).toMatchObject({ signIn: 'key', user: 'root', keys: ['lena@laptop'] })
+})
+
+test('a guest without an address has the reason', async () => {
+  const input = { node: 'alder', from: 'nothing', system: 'other', name: 'bsd', newid: 335, memory: 512 }
+  const run = await world.run('vm-create', { ...input, storage: 'nas', gib: 8, bridge: 'vmbr0' })
+  expect(await world.root.call('checkCreatedGuest', guestOf(run, 335))).toMatchObject({ whyNoAddress: 'no-agent' })
+})

@@ -1,5 +1,5 @@
 import type { CreatedGuest, RunResult } from '@steward/contracts'
-import { outcomeOf, type RunRecord } from '@steward/runbooks'
+import { containerKeysOf, outcomeOf, type RunRecord } from '@steward/runbooks'
 import type { RunStore } from '../../../data/store/tables/runs.ts'
 import type { StoredRun } from '../../../data/store/tables/stored-run.ts'
 import { canSeeGuest, canSeeRun, ownerOf, type Viewer } from '../../../users/access/actor.ts'
@@ -25,7 +25,9 @@ export async function readRunResult(run: StoredRun, batch: BatchProgress | null,
   return {
     outcome: isComplete ? outcomeOf((batch?.origin ?? run).plan.title, steps) : null,
     created: batch
-      ? items.flatMap((item) => markRemoved(guestsOfItem(item, record), item.attempt?.record ?? record, context))
+      ? items
+          .flatMap((item) => markRemoved(guestsOfItem(item, record), item.attempt?.record ?? record, context))
+          .map((guest) => withKeys(guest, items))
       : markRemoved(guestsCreatedBy(record), record, context),
     changed: isInProgress(record)
       ? []
@@ -36,6 +38,11 @@ export async function readRunResult(run: StoredRun, batch: BatchProgress | null,
     continues: record.continues ?? null,
     continuedBy: continuation && canSeeRun(viewer, continuation) ? continuation.record.id : null,
   }
+}
+
+function withKeys(guest: CreatedGuest, items: readonly BatchItem[]): CreatedGuest {
+  const sshKeys = items.flatMap(({ attempt }) => (attempt && containerKeysOf(attempt.record, guest.vmid)) ?? [])
+  return sshKeys.length > 0 ? { ...guest, sshKeys } : guest
 }
 
 /** The VMID of a removed guest may belong to another one by now. */

@@ -7,7 +7,7 @@ import { startOrConfirm, translateRunMessage, useOfferedRunbooks } from '../../.
 import { CopyButton, ResultColumn, type ResultLine } from '../../../ui/index.ts'
 import { jobOfAll } from './guest-facts.ts'
 import { linkToNextRun, type NextRun } from './next-runs.ts'
-import { namesOf, sshConfigOf, type CheckedGuest } from './result-guests.ts'
+import { lacksKey, namesOf, sshConfigOf, type CheckedGuest } from './result-guests.ts'
 
 const suggestedUpTo = 3
 const actionClass = 'link-action tap whitespace-nowrap'
@@ -38,6 +38,19 @@ function useSuggestions(all: readonly CheckedGuest[], jobs: Props['jobs']): Resu
   const offered = useOfferedRunbooks()
   const guests = all.filter(({ access }) => access.state === 'running')
   const lines: ResultLine[] = []
+  const keyless = guests.filter(({ access }) => lacksKey(access))
+  if (keyless.length > 0 && offered.has('guests-ssh-key'))
+    lines.push({
+      text: t('run:suggestKey'),
+      action: (
+        <Link
+          {...paths.askRun(cluster, { runbook: 'guests-ssh-key', vmid: keyless.map(({ vmid }) => vmid).join(',') })}
+          className={actionClass}
+        >
+          {t('actions:ssh-key')}
+        </Link>
+      ),
+    })
   const unprotected = guests.filter((guest) => jobs && !jobOfAll([guest], jobs))
   if (unprotected.length > 0 && offered.has('backup-job-create'))
     lines.push({
@@ -71,7 +84,9 @@ function useSuggestions(all: readonly CheckedGuest[], jobs: Props['jobs']): Resu
       small: t('run:suggestNamesWhy', { count: hosts.length }),
       action: <CopyButton text={hosts.join('\n')} link />,
     })
-  const [updatable] = guests.filter(({ access }) => access.kind === 'lxc' || access.agent === 'answers')
+  const [updatable] = guests.filter(
+    ({ access }) => access.kind === 'lxc' || (access.agent === 'answers' && !access.setupPage),
+  )
   if (updatable && offered.has('guest-update'))
     lines.push({
       text: t('run:suggestUpdates'),

@@ -4,7 +4,7 @@ import { readSubmittedForm, storeUnsavedInput } from '../../../forms/index.ts'
 import { useT } from '../../../messages/index.ts'
 import { paths } from '../../../routes/index.ts'
 import { runLabel, translateRunMessage, useRunNavItem } from '../../../runs/index.ts'
-import { ButtonLink, sanitizeInlineName } from '../../../ui/index.ts'
+import { buttonClass, ButtonLink, sanitizeInlineName } from '../../../ui/index.ts'
 import { FailureRepair } from './FailureRepair.tsx'
 import { FinishButton } from './FinishButton.tsx'
 import { linkToNextRun, type NextRun } from './next-runs.ts'
@@ -19,6 +19,7 @@ export function ResultActions({ run, guests, next }: Props) {
   const cluster = useClusterId()
   const { continuedBy, unfinished } = run.result
   const installing = guests.find(({ row, access }) => row && access?.installer && access.state === 'running')
+  const setupUrl = guests[0]?.access?.setupPage?.url
   // Doing the same again, or reverting it, is possible but not expected.
   const isOptional = next?.runbook === run.runbook || next?.title.key === 'clone.more' || run.runbook === 'save-point'
   return (
@@ -27,6 +28,11 @@ export function ResultActions({ run, guests, next }: Props) {
         <ButtonLink variant="primary" {...paths.run(cluster, continuedBy)}>
           {t('run:continuedBy', { id: runLabel(continuedBy) })}
         </ButtonLink>
+      )}
+      {setupUrl && (
+        <a href={setupUrl} target="_blank" rel="noreferrer noopener" className={buttonClass({ variant: 'primary' })}>
+          {t('run:openPage')}
+        </a>
       )}
       {installing && (
         <ButtonLink variant="primary" {...paths.console(cluster, String(installing.vmid))}>

@@ -1,3 +1,4 @@
+import type { GuestAccess } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
 import { GuestRowActions } from '../../../actions/index.ts'
 import { GuestStateText, useClusterId } from '../../../cluster/index.ts'
@@ -53,6 +54,7 @@ function Row({ guest }: { guest: ResultGuest }) {
       <td className={`${cellClass} tabular-nums max-md:hidden`}>{address ?? '–'}</td>
       <td className={`${cellClass} max-md:order-1 max-md:col-span-full`}>
         <WayIn guest={guest} />
+        {access && <WhyNoWayIn access={access} />}
       </td>
       <td>
         <span className="flex items-center justify-end gap-4 whitespace-nowrap">
@@ -71,6 +73,13 @@ function Row({ guest }: { guest: ResultGuest }) {
       </td>
     </tr>
   )
+}
+
+function WhyNoWayIn({ access: { isBooting, installer, whyNoAddress, refusesSsh, signIn } }: { access: GuestAccess }) {
+  const t = useT()
+  const reason = whyNoAddress ?? (refusesSsh && signIn === 'key' ? 'ssh-closed' : null)
+  if (reason === null || isBooting || installer !== null) return null
+  return <p className="text-xs text-ink-2">{t(`run:why-${reason}`)}</p>
 }
 
 const marks = { pending: 'busy', incomplete: 'warn', 'not-created': 'warn', removed: 'off' } as const

@@ -1,23 +1,24 @@
 import type { RunReply } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
+import type { ReactNode } from 'react'
 import { api, serverNow } from '../../../api/index.ts'
 import { problemsOf, problemTitleOf, useClusterId, useFindings } from '../../../cluster/index.ts'
-import { formatClock } from '../../../format/index.ts'
 import { type T, useT } from '../../../messages/index.ts'
 import { paths } from '../../../routes/index.ts'
 import { translateRunMessage } from '../../../runs/index.ts'
 import { ResultColumn, ResultColumns, type ResultLine } from '../../../ui/index.ts'
+import { RunDetails } from '../RunDetails.tsx'
 import { agentLines, backupLines, identityLines, settingLines } from './guest-facts.ts'
 import type { NextRun } from './next-runs.ts'
 import { NextSteps } from './NextSteps.tsx'
 import { checkedGuestsOf, type ResultGuest } from './result-guests.ts'
 import { leadRemarkOf } from './result-headline.ts'
 
-type Props = { run: RunReply; guests: readonly ResultGuest[]; next: readonly NextRun[] }
+type Props = { run: RunReply; guests: readonly ResultGuest[]; next: readonly NextRun[]; children: ReactNode }
 
-/** Below a successful run: what to do next, what was checked, and what new guests have. */
-export function SuccessDetails({ run, guests, next }: Props) {
+/** Below a successful run: what to do next, and what is not well. Checks that have passed are among the details. */
+export function SuccessDetails({ run, guests, next, children }: Props) {
   const t = useT()
   const cluster = useClusterId()
   const checked = checkedGuestsOf(guests)
@@ -37,17 +38,20 @@ export function SuccessDetails({ run, guests, next }: Props) {
     ...backupLines(checked, jobs ?? [], t),
     ...problems,
   ]
-  const isConfirmed = !run.steps.some(({ unanswered }) => unanswered)
-  const proof: ResultLine = { mark: 'ok', text: t('run:proof', { time: formatClock(run.endedAt ?? 0, true) }) }
   return (
-    <ResultColumns>
-      <NextSteps next={next} guests={checked} jobs={jobs ?? undefined} />
-      <ResultColumn
-        label={t('run:checkedAfter')}
-        lines={isConfirmed && checks.length < 3 ? [proof, ...checks] : checks}
-      />
-      <ResultColumn label={t('run:guestSettings', { count: checked.length })} lines={settingLines(checked, t)} />
-    </ResultColumns>
+    <>
+      <ResultColumns>
+        <NextSteps next={next} guests={checked} jobs={jobs ?? undefined} />
+        <ResultColumn label={t('run:toKnow')} lines={checks.filter(({ mark }) => mark !== 'ok')} />
+      </ResultColumns>
+      {children}
+      <RunDetails run={run}>
+        <ResultColumns>
+          <ResultColumn label={t('run:checkedAfter')} lines={checks.filter(({ mark }) => mark === 'ok')} />
+          <ResultColumn label={t('run:guestSettings', { count: checked.length })} lines={settingLines(checked, t)} />
+        </ResultColumns>
+      </RunDetails>
+    </>
   )
 }
 

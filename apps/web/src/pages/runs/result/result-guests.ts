@@ -13,9 +13,13 @@ export type CheckedGuest = ResultGuest & { access: GuestAccess }
 export const checkedGuestsOf = (guests: readonly ResultGuest[]): CheckedGuest[] =>
   guests.filter((guest): guest is CheckedGuest => Boolean(guest.access))
 
+/** A container's only known account is root, for which SSH servers take no password. */
+export const lacksKey = ({ kind, signIn }: GuestAccess): boolean => kind === 'lxc' && signIn !== 'key'
+
 /** Steward may be unable to reach a network that the user can, so a guest with a key needs no answer. */
-export function sshLineOf({ state, address, user, signIn, answersSsh }: GuestAccess): string | null {
-  if (state !== 'running' || address === null || signIn === 'password') return null
+export function sshLineOf(access: GuestAccess): string | null {
+  const { state, address, user, signIn, answersSsh, refusesSsh } = access
+  if (state !== 'running' || address === null || signIn === 'password' || refusesSsh || lacksKey(access)) return null
   return signIn === 'key' || answersSsh ? `ssh ${user === null ? '' : `${user}@`}${address}` : null
 }
 

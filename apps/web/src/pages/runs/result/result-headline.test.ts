@@ -14,6 +14,7 @@ const access = {
   signIn: 'key',
   keys: ['laptop'],
   answersSsh: true,
+  settings: {},
 }
 const guest = (name: string, change: object | null = {}) =>
   ({ name, state: 'created', access: change && { ...access, ...change } }) as never
@@ -29,6 +30,12 @@ test.each([
   ['stays silent', { answersSsh: false }, 'web is running | Steward cannot reach web by SSH'],
   ['has no key', { signIn: 'password' }, 'sign in at the console'],
   ['has an installer', { answersSsh: false, installer: 'a.iso' }, 'Install the system from a.iso'],
+  ['is a container without a key', { kind: 'lxc', signIn: 'unknown' }, 'No SSH key was added'],
+  [
+    'has a page for its setup',
+    { setupPage: { system: 'HAOS', url: 'http://10.0.0.5:8123' } },
+    'HAOS is running | Finish its setup at 10.0.0.5:8123',
+  ],
   ['has stopped since', { state: 'stopped' }, 'VM web was created'],
   ['could not be checked', null, 'VM web was created'],
 ])('the headline for a new guest that %s', (_, change, text) => {
@@ -72,6 +79,8 @@ test.each([
   [{ signIn: 'unknown', answersSsh: false }, null],
   [{ signIn: 'password' }, null],
   [{ state: 'stopped' }, null],
+  [{ kind: 'lxc', signIn: 'unknown' }, null],
+  [{ answersSsh: false, refusesSsh: true }, null],
 ])('with %j the ssh line is %s', (change, line) => {
   expect(sshLineOf({ ...access, ...change } as never)).toBe(line)
 })

@@ -2,7 +2,7 @@ import type { RunReply, TranslatableMessage } from '@steward/contracts'
 import type { T } from '../../../messages/index.ts'
 import { joinSentences, needsUser, translateRunMessage } from '../../../runs/index.ts'
 import { sanitizeInlineName } from '../../../ui/index.ts'
-import { checkedGuestsOf, namesOf, type CheckedGuest, type ResultGuest } from './result-guests.ts'
+import { checkedGuestsOf, lacksKey, namesOf, type CheckedGuest, type ResultGuest } from './result-guests.ts'
 
 type Headline = { head: string; leads: string[] }
 type Run = Pick<RunReply, 'state' | 'result' | 'problem' | 'left' | 'steps' | 'title' | 'runs'>
@@ -71,6 +71,12 @@ function unfinishedHeadline({ result: { unfinished, created } }: Run, t: T): Hea
 function runningHeadline(guests: readonly CheckedGuest[], t: T): Headline {
   const booting = guests.filter(({ access }) => access.isBooting && !access.answersSsh)
   if (booting.length > 0) return { head: t('run:bootingHead', namesOf(booting, t)), leads: [t('run:bootingLead')] }
+  const page = guests[0]?.access.setupPage
+  if (page?.url)
+    return {
+      head: t('run:runningHead', { names: page.system, count: 1 }),
+      leads: [t('run:setupLead', { address: new URL(page.url).host })],
+    }
   const lead = joinSentences(signInAdvice(guests, t))
   return { head: t('run:runningHead', namesOf(guests, t)), leads: lead === '' ? [] : [lead] }
 }
@@ -78,8 +84,15 @@ function runningHeadline(guests: readonly CheckedGuest[], t: T): Headline {
 function signInAdvice(guests: readonly CheckedGuest[], t: T): string[] {
   const first = guests[0]?.access
   if (first?.installer && !first.answersSsh)
-    return [t('run:installLead', { file: sanitizeInlineName(first.installer, 80) })]
+    return [
+      t('run:installLead', { file: sanitizeInlineName(first.installer, 80) }),
+      ...(first.settings.isWindows ? [t('run:windowsLead')] : []),
+    ]
   if (first?.signIn === 'password') return [t('run:passwordLead')]
+  if (first && lacksKey(first)) return [t('run:noKeyLead')]
+  if (first?.setupPage && first.address !== null) return [t('run:setupClosedLead')]
+  // Their rows say why.
+  if (guests.some(({ access }) => access.address === null || access.refusesSsh)) return []
   const silent = guests.filter(({ access }) => !access.answersSsh)
   if (silent.length > 0) return first?.signIn === 'key' ? [t('run:noSshLead', namesOf(silent, t))] : []
   const keys = (first?.keys ?? []).map((name) => ({ name }))

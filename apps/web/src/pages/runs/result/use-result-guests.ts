@@ -21,7 +21,8 @@ function inTurn<Reply>(check: () => Promise<Reply>): Promise<Reply> {
 function intervalAfter(access: GuestAccess | undefined): number | false {
   if (!access) return unansweredMs
   if (access.isBooting) return bootingMs
-  const isUnanswered = access.state === 'running' && (!access.answersSsh || access.agent === 'silent')
+  const isUnanswered =
+    access.state === 'running' && (!(access.answersSsh || access.setupPage?.url) || access.agent === 'silent')
   return isUnanswered || !access.isDiagnosed ? unansweredMs : false
 }
 
@@ -32,8 +33,8 @@ export function useResultGuests(run: RunReply): ResultGuest[] {
   const rowOf = (vmid: number) => rows.find((row) => row.vmid === vmid)
   const { created, changed } = run.result
   const checks = useQueries({
-    queries: created.map(({ vmid, state }) => ({
-      queryKey: ['checkCreatedGuest', cluster, run.id, vmid],
+    queries: created.map(({ vmid, state, sshKeys }) => ({
+      queryKey: ['checkCreatedGuest', cluster, run.id, vmid, sshKeys],
       queryFn: ({ signal }: { signal: AbortSignal }) =>
         inTurn(() => api.checkCreatedGuest({ params: { cluster, run: String(run.id), vmid: String(vmid) } }, signal)),
       enabled: state === 'created',
