@@ -31,7 +31,15 @@ import {
  * A node that has not joined yet. The sign-in is used for one run only, and only while the node presents this
  * certificate.
  */
-export type UnconnectedPve = { address: string; port: number; fingerprint: string; user: string; password: Secret }
+export type UnconnectedPve = {
+  address: string
+  port: number
+  fingerprint: string
+  user: string
+  password: Secret
+  /** The node's own connection in Steward. The user's sign-in there stands in for a second factor. */
+  connection?: string
+}
 
 /**
  * The destination of a call: another connected cluster (with the user's own sign-in there), one particular node, or a

@@ -50,3 +50,4 @@ function inGib(field: FormField): FormField {
 
 export { shellWord } from './shell-words.ts'
 export { cloneName, nextCloneNumber } from './guest/clone/clone-name.ts'
+export { splitNodeUrl } from './cluster/join-input.ts'

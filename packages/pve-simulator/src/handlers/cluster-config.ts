@@ -122,10 +122,15 @@ async function joinBody(call: ApiCall, worker: TaskWorker): Promise<void> {
   const fingerprint = world.fingerprints.get(peer.name) ?? ''
   if (fingerprint.toUpperCase() !== call.needed('fingerprint').toUpperCase())
     throw new Error(`fingerprint '${fingerprint}' not verified, abort!`)
-  if (world.access.users.get('root@pam')?.password !== call.text('password')) {
+  const root = world.access.users.get('root@pam')
+  // Only `pvecm add` can ask for a code, which it passes as a second line.
+  const [password, code] = call.needed('password').split('\n')
+  if (root?.password !== password) {
     await worker.sleep(3.4)
     throw new Error('401 authentication failure')
   }
+  if (root?.totpSecret !== undefined && code === undefined)
+    throw new Error('TFA-enabled login currently works only with a TTY.')
   worker.log('Login succeeded.')
   worker.log('check cluster join API version')
   if (call.text('link0') === undefined)

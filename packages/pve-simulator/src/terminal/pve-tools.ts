@@ -77,6 +77,11 @@ export const pveTools: Programs = {
   'pct move-volume': tool('POST ~/lxc/*/move_volume', ['volume', 'storage']),
   'pct restore': tool('POST ~/lxc', ['vmid', 'ostemplate'], { restore: '1' }),
   vzdump: (args, session) => tool('POST ~/vzdump', args[0]?.startsWith('--') ? [] : ['vmid'])(args, session),
+  // As if the user had answered both prompts.
+  'pvecm add': (args, session) =>
+    tool('POST /cluster/config/join', ['hostname'], {
+      password: `${session.world.access.users.get('root@pam')?.password}\ncode`,
+    })(args, session),
   'pvecm create': tool('POST /cluster/config', ['clustername']),
   'ha-manager status': listing('/cluster/ha/status/current', 'type status'),
   'ha-manager config': tool('GET /cluster/ha/resources'),

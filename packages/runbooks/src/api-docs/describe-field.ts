@@ -26,6 +26,8 @@ const valueFormats: Partial<Record<Field['kind'], string>> = {
   guests: 'A list of VMIDs',
   keys: 'One key per item, as in `authorized_keys`',
   'listed-template': 'A file name from `pveam available`',
+  'connected-node':
+    'The ID of its connection in Steward. Only needed if its root@pam has a second factor. Default: none',
   'more-nodes': 'Each item is `ADDRESS PORT FINGERPRINT`',
   nic: 'Its key in the configuration, such as `net0`',
   node: 'A `name` from `listNodes`',

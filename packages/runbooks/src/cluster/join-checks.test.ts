@@ -1,9 +1,10 @@
-import { ReadRefused } from '../reader/errors.ts'
+import { ReadRefused, SecondFactorNeeded } from '../reader/errors.ts'
 import { archive, backup, disk, now, otherIdentity, password, stopped, task, vmConfig } from '../testing/samples.ts'
 import { expect, test } from 'vitest'
 import type { MemberNow } from '../pve-reader.ts'
 import { combine, readerFor, type Situation } from '../testing/situation.ts'
 import { planIn, testChecks, testGuard, type Row } from '../testing/tables.ts'
+import { splitNodeUrl } from './join-input.ts'
 
 const fingerprint = Array(32).fill('AB').join(':')
 
@@ -25,9 +26,9 @@ const onNewcomer = (...changes: Situation[]): Situation => ({
   at: async (target) => readerFor('stranger' in target ? combine(newcomer, ...changes) : common),
 })
 
-const refusing = (address: string, message = 'authentication failure'): Situation => ({
+const refusing = (address: string, message = 'authentication failure', Refusal = ReadRefused): Situation => ({
   async at(target) {
-    if ('stranger' in target && target.stranger.address === address) throw new ReadRefused(message)
+    if ('stranger' in target && target.stranger.address === address) throw new Refusal(message)
     return readerFor(newcomer)
   },
 })
@@ -68,6 +69,8 @@ testChecks('cluster-join', join, [
     'join.qdevice',
   ],
   ['the node refuses the password', refusing('192.0.2.3'), 'join.away'],
+  ['the node asks for a second factor', refusing('192.0.2.3', '', SecondFactorNeeded), 'join.own-second-factor'],
+  ['the cluster asks for one', refusing('192.0.2.1', '', SecondFactorNeeded), null],
   ['the node is in another cluster', onNewcomer(clusterOf({})), 'cluster.member'],
   ['it was removed from this one', onNewcomer(clusterOf({ name: 'alder', links: { 0: '192.0.2.1' } })), 'join.former'],
   ['its /etc/hosts has an old address', onNewcomer(hosts('192.0.2.99 cedar.lan Cedar')), 'join.hosts-foreign'],
@@ -156,4 +159,14 @@ test('a node whose name only has a loopback address is warned about, with the li
     level: 'warning',
     says: { params: { own: '192.0.2.3' } },
   })
+})
+
+test.each([
+  ['https://pve.lan:8007/#v1:0:18', { address: 'pve.lan', port: '8007' }],
+  ['https://[fd00::1]/', { address: 'fd00::1' }],
+  ['192.0.2.3：8006', { address: '192.0.2.3', port: '8006' }],
+  ['fd00::1', null],
+  ['https://root@pve.lan', null],
+])('the pasted address %s is read as %j', (text, parts) => {
+  expect(splitNodeUrl(text)).toEqual(parts)
 })

@@ -18,8 +18,9 @@ export function joinClusterChecks({ cluster, quorate, peer, qdevice, password, m
     ok('cluster', say('join.cluster', { cluster, count: members.length })),
     password === null && warn('password', say('join.password-unread', { node: peer })),
     password === 'fits' && ok('password', say('join.password-fits', { node: peer })),
+    password === 'second-factor' && warn('password', say('join.second-factor', { node: peer })),
     password &&
-      password !== 'fits' &&
+      typeof password === 'object' &&
       block('password', say('join.password-refused', { node: peer, words: password.words })),
     silent.length > 0 && warn('silent', say('join.silent', { names: silent.join(', ') })),
     qdevice !== null && {
@@ -34,6 +35,7 @@ export function joiningNodeChecks({ address }: JoinInput, readings: JoinReadings
   // A node that cannot resolve its own name does not even report its status.
   const unresolved = /(?:address|hostname) lookup (?:for )?'([^']+)'/.exec(away ?? '')?.[1]
   if (unresolved) return [block('hosts', say('join.hosts-unresolved', { node: unresolved }))]
+  if (!joining && readings.hasSecondFactor) return [block('node', say('join.own-second-factor', { address }))]
   if (!joining) return [block('node', say('join.away', { address, words: away ?? '' }))]
   const { name: node, member, former } = joining
   // For a former member, the name and addresses need no check.

@@ -1,5 +1,5 @@
 import { addressesInHostsFile } from '@steward/pve-format'
-import { PveUnreachable, ReadRefused } from '../reader/errors.ts'
+import { PveUnreachable, ReadRefused, SecondFactorNeeded } from '../reader/errors.ts'
 import type { AddressNow, MemberNow, PveReader, StorageSettings } from '../pve-reader.ts'
 import type { WithOptional } from '../stored-readings.ts'
 import {
@@ -52,7 +52,7 @@ export type JoinReadings = {
   versions: Record<string, string | null>
   qdevice: string | null
   /** Whether that member accepts root's password; otherwise PVE's message. null: it could not be tried. */
-  password: 'fits' | { words: string } | null
+  password: 'fits' | 'second-factor' | { words: string } | null
   /** Further nodes that join after the first, in this order. */
   others: Arrival[]
 } & Arrival
@@ -61,6 +61,7 @@ type Arrival = {
   joining: JoiningNodeReadings | null
   /** Why the joining node could not be read. */
   away: string | null
+  hasSecondFactor?: true
   /** Guests whose configuration remains from a removed node of the same name. */
   left: string[]
 }
@@ -93,11 +94,12 @@ export async function readJoin(input: JoinInput, pve: PveReader): Promise<JoinRe
   const arrivals: Arrival[] = []
   for (const other of [input, ...input.others.map((line) => ({ ...input, ...parseNodeLine(line) }))]) {
     const taken = arrivals.flatMap(({ joining }) => joining?.luggage?.passengers.map(({ vmid }) => vmid) ?? [])
-    const there = await orErrorMessage(async () => readJoining(other, { pve, peer, members, taken }))
-    const name = typeof there === 'string' ? null : there.name
+    const there = await orRefusal(async () => readJoining(other, { pve, peer, members, taken }))
+    const name = there instanceof Error ? null : there.name
     arrivals.push({
-      joining: typeof there === 'string' ? null : there,
-      away: typeof there === 'string' ? there : null,
+      joining: there instanceof Error ? null : there,
+      away: there instanceof Error ? there.message : null,
+      ...(there instanceof SecondFactorNeeded && { hasSecondFactor: true }),
       left:
         name === null || members.some((member) => member.name === name)
           ? []
@@ -119,11 +121,11 @@ export async function readJoin(input: JoinInput, pve: PveReader): Promise<JoinRe
 }
 
 /** The result, or PVE's reason for refusing. */
-async function orErrorMessage<Answer>(read: () => Promise<Answer>): Promise<Answer | string> {
+async function orRefusal<Answer>(read: () => Promise<Answer>): Promise<Answer | Error> {
   try {
     return await read()
   } catch (error) {
-    if (error instanceof ReadRefused || error instanceof PveUnreachable) return error.message
+    if (error instanceof ReadRefused || error instanceof PveUnreachable) return error
     throw error
   }
 }
@@ -205,11 +207,12 @@ async function tryPassword(
 ): Promise<JoinReadings['password']> {
   const { entry } = pve
   if (!entry || entry.fingerprint !== peer?.fingerprint) return null
-  const words = await orErrorMessage(async () => {
+  const refusal = await orRefusal(async () => {
     await pve.at({ stranger: { ...entry, user: 'root@pam', password: clusterPassword } })
     return null
   })
-  return words === null ? 'fits' : { words }
+  if (refusal instanceof SecondFactorNeeded) return 'second-factor'
+  return refusal === null ? 'fits' : { words: refusal.message }
 }
 
 const chooseAddress = (addresses: readonly AddressNow[], wanted: readonly string[]): AddressNow | null =>

@@ -1,12 +1,14 @@
 import type { TranslatableMessage } from '@steward/contracts'
 import * as z from 'zod'
-import { pveAct } from '../acts.ts'
+import { pveAct, type Act } from '../acts.ts'
 import { defineRunbook, type NextRun } from '../define-runbook.ts'
 import type { MemberNow, PveReader } from '../pve-reader.ts'
 import { nullIfUnreadable, PveUnreachable } from '../reader/errors.ts'
 import { say } from '../say.ts'
+import { optionWords, shellLine } from '../shell-words.ts'
 import type { Step } from '../step.ts'
 import { isOutputKnown, type OutputLookup, output, text as filled } from '../text.ts'
+import { touched } from '../touched.ts'
 import { membershipLock } from './create.ts'
 import { restoreAfterJoinSteps, backUpAndRemoveSteps } from './guests-to-move-steps.ts'
 import { joiningNodeChecks, joinClusterChecks } from './join-checks.ts'
@@ -61,7 +63,10 @@ export const clusterJoin = defineRunbook<JoinInput, JoinReadings>({
   form: {
     title: 'join.form',
     steps: [
-      { title: 'join.step-node', fields: ['address', 'port', 'fingerprint', 'password', 'bring', 'others'] },
+      {
+        title: 'join.step-node',
+        fields: ['connection', 'address', 'port', 'fingerprint', 'password', 'bring', 'others'],
+      },
       { title: 'join.step-cluster', fields: ['clusterPassword'] },
     ],
   },
@@ -132,14 +137,55 @@ export function nodesJoinedByRun(run: unknown): JoinedNode[] {
   })
 }
 
-export function joinSteps(input: JoinInput, readings: JoinReadings, known: OutputLookup): Step[] {
+type Joining = {
+  node: string
+  peer: JoinReadings['members'][number]
+  links: Readonly<Record<string, string>>
+  force: boolean
+  isManual: boolean
+}
+
+/** PVE asks for a second factor only on a terminal (pve-apiclient: src/PVE/APIClient/LWP.pm). */
+function joinAct(input: JoinInput, { node, peer, links, force, isManual }: Joining): Act {
+  const [hostname, fingerprint] = [peer.address ?? '', peer.fingerprint ?? '']
+  const shell = ['pvecm', 'add', hostname, ...optionWords(links), ...(force ? ['--force'] : [])]
+  if (isManual)
+    return {
+      kind: 'person',
+      says: say('join.by-hand', { node }),
+      // Not `onNodes`: the cluster cannot open the terminal of a node that has yet to join.
+      commands: [{ on: node, lines: [shellLine([...shell, '--fingerprint', fingerprint])] }],
+      touches: [touched.cluster],
+      noEffects: 'adds a vote, and the node has no guests',
+    }
+  return pveAct('POST /cluster/config/join', {
+    at: { stranger: joiningNodeTarget(input) },
+    node,
+    parameters: {
+      hostname,
+      fingerprint,
+      password: filled`${input.clusterPassword}`,
+      ...links,
+      ...(force && { force }),
+    },
+    shell,
+    task: { types: ['clusterjoin'], id: '' },
+  })
+}
+
+/** `formerLinks`: the addresses of a reinstalled member, which takes its own place again. */
+export function joinSteps(
+  input: JoinInput,
+  readings: JoinReadings,
+  known: OutputLookup,
+  formerLinks: Readonly<Record<string, string>> | null = null,
+): Step[] {
   const { joining, members, cluster } = readings
   const peer = members.find(({ name }) => name === readings.peer)
   if (!joining || !peer) return []
   const { name: node } = joining
-  const links = chooseJoinLinks(joining, readings).flatMap(({ number, own }) =>
-    own ? [[`link${number}`, own.address]] : [],
-  )
+  const addresses = { ...memberOf(joining, readings).links, ...formerLinks }
+  const links = Object.fromEntries(Object.entries(addresses).map(([number, address]) => [`link${number}`, address]))
   const { luggage: guestsToMove } = joining
   const seers = members.filter(({ online }) => online)
   const joinId = `join-${node}`
@@ -151,22 +197,12 @@ export function joinSteps(input: JoinInput, readings: JoinReadings, known: Outpu
     {
       id: joinId,
       title: say('join.step', { node, cluster: cluster ?? '' }),
-      act: pveAct('POST /cluster/config/join', {
-        at: { stranger: joiningNodeTarget(input) },
+      act: joinAct(input, {
         node,
-        parameters: {
-          hostname: peer.address ?? '',
-          fingerprint: peer.fingerprint ?? '',
-          password: filled`${input.clusterPassword}`,
-          ...Object.fromEntries(links),
-        },
-        shell: [
-          'pvecm',
-          'add',
-          peer.address ?? '',
-          ...links.flatMap(([link = '', address = '']) => [`--${link}`, address]),
-        ],
-        task: { types: ['clusterjoin'], id: '' },
+        peer,
+        links,
+        force: formerLinks !== null,
+        isManual: readings.password === 'second-factor',
       }),
       isAlreadyDone: async (pve) => (await isMember(pve, node)) === null,
       // Once the node is listed as a member, it has the cluster's certificate and cannot be asked to join again.

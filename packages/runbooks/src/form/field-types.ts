@@ -111,6 +111,8 @@ export type FieldKind =
   | { kind: 'own-address'; node: (about: FormContext) => string | null }
   /** The fingerprint of a node's certificate; the form also needs the fields `address` and `port`. */
   | { kind: 'certificate' }
+  /** The connection of a standalone node. Choosing it fills the fields `address`, `port` and `fingerprint`. */
+  | { kind: 'connected-node' }
   /** More nodes, one on each line: address, port, and the fingerprint that was compared. */
   | { kind: 'more-nodes' }
   | { kind: 'file'; to: (about: FormContext) => UploadPlace | null }

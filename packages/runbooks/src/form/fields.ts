@@ -279,6 +279,8 @@ export const tags = (options: FieldOptions = {}) =>
     options,
   )
 
+export const connectedNode = () => register(z.string().max(100), { kind: 'connected-node' }, say('rule.choose'), {})
+
 export const pool = (options: FieldOptions = {}) =>
   register(z.string().regex(/^[A-Za-z0-9._/-]{1,100}$/), { kind: 'pool' }, say('rule.choose'), options)
 

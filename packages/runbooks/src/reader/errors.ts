@@ -22,3 +22,6 @@ export function nullIfUnreadable(error: unknown): null {
   if (error instanceof ReadRefused || error instanceof PveUnreachable) return null
   throw error
 }
+
+/** The password is right, but the account has a second factor, which a run cannot enter. */
+export class SecondFactorNeeded extends ReadRefused {}

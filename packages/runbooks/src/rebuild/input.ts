@@ -28,7 +28,7 @@ export const RebuildInput = z
       .record(StorageId, secret({ holds: 'backup-key' }))
       .default({})
       .describe('The encryption keys of Backup Servers, by storage.'),
-    join: JoinSchema.omit({ bring: true, others: true })
+    join: JoinSchema.omit({ connection: true, bring: true, others: true })
       .optional()
       .describe('How to reach the new installation of a cluster member. Not needed once it has joined.'),
   })

@@ -92,21 +92,6 @@ async function findObstacle(node: string, input: JoinInput, pve: PveReader): Pro
 
 /** With `force`, the node keeps its ID and its votes, and all that refers to it stays. */
 export const rejoinSteps = (node: string, input: JoinInput, { join, links }: Rejoin, known: OutputLookup): Step[] =>
-  joinSteps(input, join, known).map((step) => {
-    const { act } = step
-    if (act?.kind !== 'pve' || !links) return step
-    const former = Object.entries(links).map(([number, address]) => [`link${number}`, address] as const)
-    return {
-      ...step,
-      act: {
-        ...act,
-        parameters: { ...act.parameters, ...Object.fromEntries(former), force: true },
-        shell: [
-          ...(act.shell ?? []).slice(0, 3),
-          ...former.flatMap(([link, address]) => [`--${link}`, address]),
-          '--force',
-        ],
-      },
-      guard: (pve) => findObstacle(node, input, pve),
-    }
-  })
+  joinSteps(input, join, known, links).map((step) =>
+    step.act && links ? { ...step, guard: (pve) => findObstacle(node, input, pve) } : step,
+  )

@@ -1,5 +1,5 @@
 import type { ProbeReply } from '@steward/contracts'
-import { type ReactNode, useEffect, useState } from 'react'
+import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { api, useSubmit } from '../../api/index.ts'
 import { FormError } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
@@ -29,13 +29,16 @@ export function CertificateField({ label, hint, error, at, value, onChange }: Pr
     setSeen({ address, probe })
     onChange(probe.known === null ? '' : probe.certificate.fingerprint)
   })
-  const isOther = seen !== null && seen.address !== address
+  const before = useRef({ address, value })
   useEffect(() => {
-    // The comparison was made for the previous address.
-    if (!isOther) return
-    setSeen(null)
-    onChange('')
-  }, [isOther, onChange])
+    const isOther = (seen ?? before.current).address !== address
+    // The fingerprint is that of the previous address, unless it was filled in together with the new one.
+    const isOutdated =
+      isOther && value !== '' && (value === before.current.value || value === seen?.probe.certificate.fingerprint)
+    before.current = { address, value }
+    if (isOther) setSeen(null)
+    if (isOutdated) onChange('')
+  }, [address, value, seen, onChange])
   return (
     <fieldset className="m-0 grid min-w-0 content-start justify-items-start gap-3 border-0 p-0">
       <legend className="pb-2 text-sm font-medium">{label}</legend>

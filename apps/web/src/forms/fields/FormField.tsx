@@ -1,5 +1,6 @@
 import {
   correctionsFor,
+  splitNodeUrl,
   type FormContext,
   type FormField as FormFieldOf,
   type FieldValue,
@@ -27,6 +28,7 @@ import {
   storageOptions,
   withCurrentValueOption,
 } from './choices.ts'
+import { ConnectedNodeField } from './ConnectedNodeField.tsx'
 import { EntryField } from './EntryField.tsx'
 import { GatewayField } from './GatewayField.tsx'
 import { ImageField } from './ImageField.tsx'
@@ -101,6 +103,7 @@ export function FormField({ field, control, about, onFill }: Props) {
         value={value}
         onChange={bound.onChange}
         onFill={fill}
+        onFillOther={onFill}
       />
       {remark && (
         <StatusLabel mark="warn" tone="warn" wrap>
@@ -141,10 +144,11 @@ type DrawnProps = {
   value: FieldValue
   onChange: (value: FieldValue) => void
   onFill: (value: string) => void
+  onFillOther: Props['onFill']
 }
 
 /** Renders the control for each kind of field. */
-function Drawn({ field, about, frame, written, value, onChange, onFill }: DrawnProps) {
+function Drawn({ field, about, frame, written, value, onChange, onFill, onFillOther }: DrawnProps) {
   const t = useT()
   const isNeeded = !field.optional || Boolean(field.refused?.('', about))
   const unread = useOptionsLoadState(field.kind)
@@ -239,6 +243,16 @@ function Drawn({ field, about, frame, written, value, onChange, onFill }: DrawnP
       return <OwnAddressField {...choosing} takesFirst node={field.node(about)} />
     case 'certificate':
       return <CertificateField {...frame} at={placeIn(about)} value={written.value} onChange={onChange} />
+    case 'connected-node':
+      return (
+        <ConnectedNodeField
+          label={frame.label}
+          at={placeIn(about)}
+          value={written.value}
+          onChange={onChange}
+          onFill={onFillOther}
+        />
+      )
     case 'more-nodes':
       return <MoreNodesField {...frame} value={written.value} onChange={onChange} />
     case 'file':
@@ -308,4 +322,5 @@ function awaitedBy(field: FormFieldOf, about: FormContext): 'vmid' | 'node' | nu
 const placeIn = ({ typed }: FormContext) => ({
   address: String(typed['address'] ?? '').trim(),
   port: String(typed['port'] ?? '').trim(),
+  ...splitNodeUrl(String(typed['address'] ?? '')),
 })

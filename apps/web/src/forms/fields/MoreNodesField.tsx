@@ -1,3 +1,4 @@
+import { splitNodeUrl } from '@steward/runbooks/forms'
 import type { ReactNode } from 'react'
 import { useState } from 'react'
 import { useT } from '../../messages/index.ts'
@@ -78,7 +79,7 @@ function NewNode({ onAdd }: { onAdd: (line: string) => void }) {
   const t = useT()
   const [text, setText] = useState('')
   const [fingerprint, setFingerprint] = useState('')
-  const [, address = text.trim(), port = '8006'] = /^([^:]+):(\d{1,5})$/.exec(text.trim()) ?? []
+  const { address = text.trim(), port = '8006' } = splitNodeUrl(text) ?? {}
   return (
     <div className="grid w-full content-start justify-items-start gap-3">
       <div className="w-full">

@@ -95,4 +95,5 @@ export const runForms = {
   otherSources: 'Without an installer',
   'source-system': 'Use a ready-made system',
   'source-file': 'Import a disk or appliance',
+  anotherNode: 'Another node',
 } as const

@@ -94,4 +94,5 @@ export const runForms = translationOf<typeof english>()({
   otherSources: '无需安装程序',
   'source-system': '使用现成系统',
   'source-file': '导入磁盘或虚拟设备',
+  anotherNode: '其他节点',
 })

@@ -32,8 +32,8 @@ export const cluster = {
   'join.step-node': 'Joining node',
   'join.step-cluster': 'Cluster',
   'join.address': 'Address of the joining node',
-  'join.address-why': 'IP address or host name of its web interface',
-  'join.address-rule': 'Enter an IP address or host name without port',
+  'join.address-why': 'IP address, host name or URL of its web interface',
+  'join.address-rule': 'Enter an IP address or host name',
   'join.port': 'Port of its web interface',
   'join.fingerprint': 'Certificate of the joining node',
   'join.password': 'Password of root@pam on the joining node',
@@ -184,4 +184,10 @@ export const cluster = {
   'qdevice.remove-undo': 'The QDevice can be set up again on the quorum page',
   'qdevice.still-there': 'The QDevice is still configured',
   'join.no-majority': 'The cluster would have no quorum after the join. First start or remove {{names}}.',
+  'join.second-factor':
+    'root@pam has a second factor on {{node}}, so you run one command on the joining node and enter the code there',
+  'join.own-second-factor':
+    'root@pam has a second factor on {{address}}. Add this node under Settings, sign in to it as root@pam, and choose it as the joining node.',
+  'join.by-hand':
+    'Run this as root on {{node}}, by SSH or at its console. It asks for the cluster’s root password and a code. With only a security key, add --use_ssh.',
 } as const

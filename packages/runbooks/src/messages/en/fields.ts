@@ -112,4 +112,5 @@ export const fields = {
     'Upload stopped. PVE keeps a file in /var/tmp until it has arrived, and {{node}} has too little space for it there.',
   'upload.not-stored': 'PVE could not save the file',
   'upload.unknown': 'Result unknown. Check the tasks of the node.',
+  'field.connected-node': 'Joining node',
 } as const

@@ -32,8 +32,8 @@ export const cluster = translationOf<typeof english>()({
   'join.step-node': '要加入的节点',
   'join.step-cluster': '集群',
   'join.address': '要加入的节点的地址',
-  'join.address-why': '其 Web 界面的 IP 地址或主机名',
-  'join.address-rule': '请输入 IP 地址或主机名，不含端口',
+  'join.address-why': '其 Web 界面的 IP 地址、主机名或 URL',
+  'join.address-rule': '请输入 IP 地址或主机名',
   'join.port': '其 Web 界面的端口',
   'join.fingerprint': '要加入的节点的证书',
   'join.password': '该节点上 root@pam 的密码',
@@ -158,4 +158,9 @@ export const cluster = translationOf<typeof english>()({
   'qdevice.remove-undo': '可在仲裁页面重新设置 QDevice',
   'qdevice.still-there': 'QDevice 仍在配置中',
   'join.no-majority': '加入后集群将没有仲裁。请先启动或移除 {{names}}。',
+  'join.second-factor': '{{node}} 上的 root@pam 启用了双因素认证，因此需要你在要加入的节点上运行一条命令并输入验证码',
+  'join.own-second-factor':
+    '{{address}} 上的 root@pam 启用了双因素认证。请在设置中添加此节点，以 root@pam 登录，然后将其选为要加入的节点。',
+  'join.by-hand':
+    '请通过 SSH 或控制台在 {{node}} 上以 root 身份运行。命令会询问集群的 root 密码和验证码。如果只有安全密钥，请加上 --use_ssh。',
 })

@@ -112,4 +112,5 @@ export const fields = translationOf<typeof english>()({
   'upload.temp-full': '上传中断。文件传完之前，PVE 将其存放在 /var/tmp，而 {{node}} 的空间不足。',
   'upload.not-stored': 'PVE 无法保存文件',
   'upload.unknown': '结果未知，请查看节点的任务。',
+  'field.connected-node': '要加入的节点',
 })

@@ -7,10 +7,11 @@ import {
   type PveApi,
   type PveTransport,
 } from '@steward/pve-client'
-import { PveUnreachable, ReadRefused, TicketExpired, type UnconnectedPve } from '@steward/runbooks'
+import { PveUnreachable, ReadRefused, SecondFactorNeeded, TicketExpired, type UnconnectedPve } from '@steward/runbooks'
 import type { Cluster } from '../../../pve/clusters/cluster.ts'
 import { createUserAccess } from '../../../pve/clusters/user-access.ts'
 import { isAllowedAddress } from '../../../runtime/allowed-addresses.ts'
+import { AppError } from '../../../runtime/app-error.ts'
 import type { Clock } from '../../../runtime/clock.ts'
 import { fullAccess } from '../../../pve/permissions/visibility.ts'
 import { createAccountLockout } from '../../../users/sessions/account-lockout.ts'
@@ -56,8 +57,26 @@ export const createTargetConnector =
     // Users who may not change the cluster cannot add nodes to it, and must not make Steward call addresses.
     if (!own.cluster.userAccess.get(own.user)?.permissions['/']?.['Sys.Modify'])
       throw new ReadRefused('Permission check failed (/, Sys.Modify)')
-    return directConnections.reach(target.stranger, secrets, address)
+    return directConnections.reach(target.stranger, secrets, address).catch((error: unknown) => {
+      const signedIn = error instanceof SecondFactorNeeded && existingSignIn(target.stranger, into)
+      if (!signedIn) throw error
+      return signedIn
+    })
   }
+
+/** The user's own session on that very node and account, in which they have entered the second factor. */
+function existingSignIn(
+  { connection, user, fingerprint }: UnconnectedPve,
+  into: ReachDeps['into'],
+): PveConnection | null {
+  try {
+    const there = connection === undefined ? null : into(connection)
+    return there?.user === user && there.entry?.fingerprint === fingerprint ? there : null
+  } catch (error) {
+    if (error instanceof AppError) return null
+    throw error
+  }
+}
 
 /** Only this node may answer: where nodes see a cluster differently, its own view is needed. */
 const onlyVia = (api: PveApi, via: string): PveApi => ({
@@ -74,6 +93,7 @@ export type DirectConnections = {
   close(): Promise<void>
 }
 
+const challengeMs = 60_000
 const idleMs = 10 * 60_000
 /** PVE's tickets are valid for two hours. */
 const ticketMs = 90 * 60_000
@@ -93,6 +113,8 @@ type Held = {
 
 export function createDirectConnections(clock: Clock): DirectConnections {
   const held = new Map<string, Held>()
+  /** Remembered for a while, because every call of a run would otherwise try the password again. */
+  const challenged = new Map<string, { error: SecondFactorNeeded; atMs: number }>()
   const guessing = createAccountLockout(clock)
 
   async function open(
@@ -113,9 +135,8 @@ export function createDirectConnections(clock: Clock): DirectConnections {
       const at = user.lastIndexOf('@')
       const text = secrets.textOf(password)
       const result = await signIn(transport, { username: user.slice(0, at), realm: user.slice(at + 1), password: text })
-      if (result.kind === 'tfa')
-        throw new ReadRefused(`${user} has a second factor on ${host}: use an account without one`)
       guessing.accepted(account, from)
+      if (result.kind === 'tfa') throw new SecondFactorNeeded(`${user} has a second factor on ${host}`)
       return { transport, api: createApi(transport, result.auth) }
     } catch (error) {
       await transport.close()
@@ -150,9 +171,14 @@ export function createDirectConnections(clock: Clock): DirectConnections {
     async reach(unconnected, secrets, from) {
       const key = JSON.stringify(unconnected)
       const now = clock.monotonic()
+      const challenge = challenged.get(key)
+      if (challenge && now - challenge.atMs < challengeMs) throw challenge.error
       let connection = held.get(key)
       if (!connection || now - connection.signedInAtMs > ticketMs) {
-        const opened = await open(unconnected, secrets, from)
+        const opened = await open(unconnected, secrets, from).catch((error: unknown) => {
+          if (error instanceof SecondFactorNeeded) challenged.set(key, { error, atMs: now })
+          throw error
+        })
         await connection?.transport.close()
         connection = { ...opened, signedInAtMs: now, usedAtMs: now, rights: null, view: null, viewAtMs: 0 }
         held.set(key, connection)
@@ -171,6 +197,7 @@ export function createDirectConnections(clock: Clock): DirectConnections {
       }
     },
     async prune() {
+      for (const [key, { atMs }] of challenged) if (clock.monotonic() - atMs > challengeMs) challenged.delete(key)
       for (const [key, connection] of held)
         if (clock.monotonic() - connection.usedAtMs > idleMs) {
           held.delete(key)

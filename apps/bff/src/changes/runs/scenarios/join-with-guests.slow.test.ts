@@ -69,3 +69,34 @@ test('a container that cannot be restored after the join is named until it is ba
     return rows.some(({ vmid, name, node }) => vmid === 101 && name === 'pihole' && node === 'second')
   }, 'the container on its node')
 })
+
+test('with a second factor on both sides, a connected node joins by one command, and brings its guest', async () => {
+  await world.end()
+  world = await openWorld('joinable')
+  await world.run('cluster-create', { name: 'home', link0: '192.168.1.11' })
+  await world.simulator.event('guest-set', { vmid: 101, node: 'second', disksOn: 'second' })
+  const { address: host, port, fingerprint: trust } = joining()
+  const { id: connection } = await world.root.call('createConnection', { body: { host, port, trust, name: 'second' } })
+  await world.root.call('makeReader', {
+    params: { cluster: connection },
+    body: { username: 'root', realm: 'pam', password },
+  })
+  await world.root.signIn(connection)
+  await world.simulator.ask('/world', {
+    access: { users: [{ userid: 'root@pam', password, totpSecret: 'KRSXG5CTMVRXEZLU' }] },
+  })
+  // The sign-in to another machine does not count.
+  for (const other of [cluster, 'unknown']) {
+    const { checks } = await world.plan('cluster-join', { ...joining(), connection: other })
+    expect(checks.find(({ level }) => level === 'block')?.says.key).toBe('join.own-second-factor')
+  }
+
+  const { id } = await world.start('cluster-join', { ...joining(), connection }, { confirm: 'second' })
+  const [command] = await eventually(async () => {
+    world.steward.clock.jump(1)
+    return (await world.read(id)).manual?.commands
+  }, 'the manual step')
+  await world.simulator.ask('/terminal', { node: 'second', line: command?.kind === 'other' && command.lines[0] })
+  const { state, steps } = await world.settled(id)
+  expect([state, steps.find((step) => step.id === 'restore-second-101')?.state]).toEqual(['succeeded', 'done'])
+})

@@ -324,6 +324,7 @@ function choose(field: FormField, draw: SeededRandom, { world, about }: Choosing
     case 'device':
     case 'own-address':
     case 'certificate':
+    case 'connected-node':
     case 'more-nodes':
       return undefined
   }
