@@ -81,3 +81,13 @@ test('an ISO image is downloaded from a URL on the storage’s page', async ({ p
     timeout: 60_000,
   })
 })
+
+test('Create VM leads to a running Home Assistant OS and its web page', async ({ page, openSignedIn }) => {
+  await openSignedIn(page, '/c/home-lab/runs/ask?runbook=vm-create')
+  await page.getByRole('link', { name: 'Use a ready-made system' }).click()
+  await page.getByRole('button', { name: 'Show plan' }).click()
+  await page.getByRole('button', { name: 'Create VM haos' }).click()
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Home Assistant OS is running', { timeout: 90_000 })
+  await expect(page.getByRole('link', { name: 'Open page' })).toHaveAttribute('href', /^http:\/\/[\d.]+:8123$/)
+  await expect(page.getByRole('button', { name: 'Start at boot' })).toBeHidden()
+})

@@ -38,7 +38,8 @@ test.describe('a hung shutdown, on a phone', () => {
       await expect(progress(page)).toContainText('Start web Done', { timeout: 60_000 })
       await progress(page).getByRole('link', { name: 'Details' }).last().tap()
       await expect(headline(page)).toHaveText('web was started')
-      await expect(page.getByText(/Confirmed by PVE at [\d:]+/)).toBeVisible()
+      await page.getByRole('button', { name: /^Details/ }).click()
+      await expect(page.getByRole('region', { name: 'Log' })).toContainText('/status/start')
     },
   )
 
@@ -82,7 +83,7 @@ test.describe('locks', () => {
       await page.getByLabel('Password of root@pam').fill(root?.password ?? '')
       await start.click()
       await expect(headline(page)).toHaveText('backup-killed was unlocked')
-      await page.getByRole('button', { name: /^Log/ }).click()
+      await page.getByRole('button', { name: /^Details/ }).click()
       await expect(page.getByText('PUT /nodes/attic/qemu/101/config')).toBeVisible()
     },
   )
@@ -154,6 +155,7 @@ test.describe('several guests', () => {
       await expect(headline(page)).toHaveText(`2 guests were ${act === 'Start' ? 'started' : 'shut down'}`, {
         timeout: 60_000,
       })
+      await page.getByRole('button', { name: /^Details/ }).click()
       await expect(page.getByText('2 of 2 done')).toBeVisible()
     }
     await navigate(page, '/c/home-lab/runs')
