@@ -20,6 +20,8 @@ function inputOf(line: string) {
 
 test.each([
   ['guest-clones vmid=101 name=007 start=no tags=a,1', { vmid: 101, name: '007', start: false, tags: ['a', '1'] }],
+  ['guest-config memory=4G', { memory: 4096 }],
+  ['guest-clones gib=1T name=4G', { gib: 1024, name: '4G' }],
   ['guest-clones tags=null keys=["a,b"]', { tags: null, keys: ['a,b'] }],
   ['guest-clone lines.cores=2 lines.ipconfig0=ip=dhcp', { lines: { cores: '2', ipconfig0: 'ip=dhcp' } }],
 ])('%s gets the types of the API document', (line, input) => expect(inputOf(line)).toEqual(input))

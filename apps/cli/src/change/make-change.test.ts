@@ -114,3 +114,11 @@ test('a start without a response is repeated with the same key', async () => {
 test('text from PVE cannot control the terminal or add a line', () => {
   expect(printableLine('  web\u001b[2J\nDone')).toBe('  web Done')
 })
+
+test.each([
+  ['api-token-create', true],
+  ['user-password', false],
+] as const)('after %s, the secret is printed: %s', async (runbook, isPrinted) => {
+  const { status, output } = await changeIn({ flags, plan: { runbook } })
+  expect([status, output.includes('new-secret')]).toEqual([0, isPrinted])
+})

@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto'
-import type { RunPlan } from '@steward/contracts'
+import type { RunbookId, RunPlan } from '@steward/contracts'
 import { confirmHint, confirmPlan, nameToConfirm, type ConfirmFlags } from './confirm.ts'
 import { CommandError, NoResponse, type Outcome } from './exit-status.ts'
 import { followRun } from './follow.ts'
@@ -33,8 +33,16 @@ export async function makeChange(
   terminal.print(t('started', { id, url: `${url}/c/${cluster}/runs/${id}` }))
   const outcome = await followRun(id, session)
   if (outcome === 'done' && leavesOutRuns(plan)) throw new CommandError('failed', t('left-out'))
+  if (outcome === 'done' && makesToken.has(plan.runbook)) {
+    const { secret } = await api<{ secret: string | null }>(`/runs/${id}/secret`, {})
+    if (secret === null) throw new CommandError('failed', t('secret-lost'))
+    terminal.print(t('new-secret', { secret }))
+  }
   return outcome
 }
+
+/** Only the token that has started such a run gets the secret, so no page can show it. */
+const makesToken: ReadonlySet<RunbookId> = new Set(['api-token-create', 'api-token-regenerate'])
 
 /** A batch lists the blocks of its child runs among their warnings. The plan of each guest tells them apart. */
 async function withBlocksOfGuests(plan: RunPlan, { api }: Session): Promise<RunPlan> {

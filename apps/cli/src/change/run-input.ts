@@ -1,4 +1,5 @@
 import type { JsonSchema } from '@steward/contracts/openapi'
+import { bytesPerUnit, parseSizeInput } from '@steward/pve-format'
 import { parse, YAMLError } from 'yaml'
 import { fieldsOf, isSecret, variantsOf } from './catalogue.ts'
 import { CommandError } from './exit-status.ts'
@@ -62,8 +63,17 @@ function valueOf(text: string, schema: JsonSchema): unknown {
   if (takes('null') && text === 'null') return null
   if (takes('boolean') && /^(true|yes|on|1|false|no|off|0)$/i.test(text)) return /^(true|yes|on|1)$/i.test(text)
   if (takes('integer', 'number') && /^-?\d+(\.\d+)?$/.test(text)) return Number(text)
+  const size = [schema, ...variants].map((variant) => sizeIn(text, variant['x-unit'])).find((found) => found !== null)
+  if (size !== undefined) return size
   if (takes(undefined) || (takes('array', 'object') && /^[[{]/.test(text))) return parseYaml(text)
   const list = takes('array')
   if (!list) return text
   return text === '' ? [] : text.split(',').map((item) => valueOf(item.trim(), Object(list.items)))
+}
+
+/** `4G` as a number in the field's own unit. */
+function sizeIn(text: string, unit: unknown): number | null {
+  if (unit !== 'MiB' && unit !== 'GiB') return null
+  const bytes = parseSizeInput(text, unit)
+  return bytes === null ? null : bytes / bytesPerUnit(unit)
 }

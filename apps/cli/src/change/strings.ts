@@ -70,6 +70,8 @@ const en = {
   'state-undone': 'Undone',
   'state-given-up': 'Aborted',
   'state-skipped': 'Skipped',
+  'new-secret': 'Secret, shown only this once: {{secret}}',
+  'secret-lost': 'Steward no longer has the secret. Make a new one with api-token-regenerate.',
 } as const
 
 const zhCN = translationOf<typeof en>()({
@@ -142,6 +144,8 @@ const zhCN = translationOf<typeof en>()({
   'state-undone': '已撤销',
   'state-given-up': '已放弃',
   'state-skipped': '已跳过',
+  'new-secret': '密钥（仅显示这一次）：{{secret}}',
+  'secret-lost': 'Steward 已不再保存该密钥。请用 api-token-regenerate 重新生成。',
 })
 
 export type Translate = (key: keyof typeof en, params?: Readonly<Record<string, string | number>>) => string

@@ -212,13 +212,21 @@ export const DesiredGuestsInput = z.strictObject({
 
 export type DocumentError = { path: readonly string[]; says: TranslatableMessage }
 
+function unknownKey(key: string, parent: readonly string[]): TranslatableMessage {
+  const names = Object.keys(DesiredGuest.shape)
+  if (parent.length === 2) return say('wanted.unknown', { key, context: 'guest', names: names.join(', ') })
+  return parent[2] === 'options' && names.includes(key)
+    ? say('wanted.not-option', { key })
+    : say('wanted.unknown', { key })
+}
+
 /** Converts the validation errors of a document to messages, each with its path. */
 export const documentErrors = ({ issues }: z.ZodError): DocumentError[] =>
   issues.flatMap((issue): DocumentError[] => {
     const path = issue.path.map(String)
     if (issue.code === 'unrecognized_keys')
-      return issue.keys.map((key) => ({ path: [...path, key], says: say('wanted.unknown', { key }) }))
-    if (issue.code === 'invalid_key') return [{ path, says: say('wanted.unknown', { key: path.at(-1) ?? '' }) }]
+      return issue.keys.map((key) => ({ path: [...path, key], says: unknownKey(key, path) }))
+    if (issue.code === 'invalid_key') return [{ path, says: unknownKey(path.at(-1) ?? '', path.slice(0, -1)) }]
     if (issue.code === 'invalid_type' && path.length > 0 && ['object', 'record', 'array'].includes(issue.expected))
       return [
         {

@@ -59,3 +59,11 @@ test.each([
 ])('the error for %j names its cause', (text, line, key) => {
   expect(parseGuestDocument(text).wrong).toMatchObject([{ line, says: { key } }])
 })
+
+test.each([
+  ['{}\n---\nguests: {}', { key: 'wanted.documents' }],
+  ['{options: {onboot: 1}}', { key: 'wanted.not-option' }],
+  ['{notes: a}', { params: { names: expect.stringContaining('description') } }],
+])('the error for the guest %j says what to write instead', (guest, says) => {
+  expect(parseGuestDocument(`guests:\n  101: ${guest}\n`).wrong).toMatchObject([{ says }])
+})

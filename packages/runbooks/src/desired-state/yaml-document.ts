@@ -96,6 +96,7 @@ export function documentRequest(guests: DesiredGuests, ignoresDigest = false): R
 const syntax: Readonly<Record<string, string>> = {
   DUPLICATE_KEY: 'wanted.twice',
   TAB_AS_INDENT: 'wanted.tab',
+  MULTIPLE_DOCS: 'wanted.documents',
   BAD_INDENT: 'wanted.indent',
 }
 

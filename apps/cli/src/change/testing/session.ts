@@ -76,6 +76,7 @@ export async function changeIn({ plan, guestPlan, flags = {}, answer, startError
     if (path === '/runs/plan')
       return { ...harmlessPlan, ...(Object(body).runbook === 'guest-wanted' ? guestPlan : plan) }
     if (path === '/runs') return startErrors[starts.push(body) - 1] ?? { id: 7 }
+    if (path === '/runs/7/secret') return { secret: 'new-secret' }
     const poll = polls[Math.min(polled++, polls.length - 1)]
     return poll instanceof Error ? poll : { ...finishedRun, ...poll }
   }

@@ -50,4 +50,7 @@ export const wanted = {
   'wanted.needs-fields': '“{{key}}” needs entries of the form “name: value”',
   'wanted.needs-list': '“{{key}}” needs a list, such as [a, b]',
   'wanted.name-twice': 'Several new guests are called {{name}}',
+  'wanted.unknown_guest': 'Unknown or not editable here: {{key}}. A guest has {{names}}.',
+  'wanted.not-option': '{{key}} belongs directly under the guest, not under options',
+  'wanted.documents': 'Only one document is allowed. Remove --- and list all guests under one “guests”.',
 } as const

@@ -48,4 +48,7 @@ export const wanted = translationOf<typeof english>()({
   'wanted.needs-fields': '“{{key}}”下需要“名称: 值”形式的条目',
   'wanted.needs-list': '“{{key}}”需要一个列表，例如 [a, b]',
   'wanted.name-twice': '多个新客户机都名为 {{name}}',
+  'wanted.unknown_guest': '未知或此处不可编辑：{{key}}。客户机可用的键：{{names}}。',
+  'wanted.not-option': '{{key}} 应直接写在客户机下，而不是 options 下',
+  'wanted.documents': '只允许一个文档。请删除 ---，并把所有客户机写在同一个“guests”下。',
 })
