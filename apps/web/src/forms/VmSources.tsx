@@ -2,14 +2,14 @@ import type { FormContext } from '@steward/runbooks/forms'
 import { useClusterId } from '../cluster/index.ts'
 import { useT } from '../messages/index.ts'
 import { paths } from '../routes/index.ts'
-import { translateRunMessage, useIsOffered } from '../runs/index.ts'
+import { translateRunMessage, useOfferedRunbooks } from '../runs/index.ts'
 import { ButtonLink } from '../ui/index.ts'
 
 /** The sources of a new VM that need no installer. They are another runbook's, whose form gets the typed name. */
 export function VmSources({ about: { typed } }: { about: FormContext }) {
   const t = useT()
   const cluster = useClusterId()
-  const mayImport = useIsOffered('disk-import')
+  const mayImport = useOfferedRunbooks().has('disk-import')
   if (!mayImport) return null
   const name = String(typed['name'] ?? '')
   return (
