@@ -42,7 +42,7 @@ const memberOf = (joining: JoiningNodeReadings, readings: JoinReadings): JoinRea
   online: false,
 })
 
-const namesIn = ({ joining, others }: JoinReadings): string =>
+const namesIn = ({ joining, others = [] }: Partial<JoinReadings>): string =>
   [joining, ...others.map((other) => other.joining)].flatMap((node) => node?.name ?? []).join(', ')
 
 /** Suggests new backups. Backups are found by VMID, so a guest with a new VMID has none. */

@@ -47,7 +47,7 @@ export const guestsDesiredState = defineRunbook<Input, Readings>({
       different: old.different.map((entry) => ({ ...entry, found: upgradeDesiredState(entry.found) })),
     }),
   },
-  title: (_, { different }) => say('wanted.title-many', { count: different.length }),
+  title: ({ guests }, { different }) => say('wanted.title-many', { count: (different ?? Object.keys(guests)).length }),
   checks(_, readings) {
     const { different, count } = readings
     if (different.length === 0) return [block('same', say('wanted.same-many', { count }))]

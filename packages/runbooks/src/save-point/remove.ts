@@ -58,7 +58,7 @@ export const savePointRemove = defineRunbook<Input, Readings>({
   },
   stored: upgradeWithDefaults(2, { later: [] }),
   title: ({ name }, { label, vmids, later }) =>
-    later.length > 0 && vmids.length > 0
+    later?.length > 0 && vmids.length > 0
       ? say('savepoint.title-remove-some', {
           label: label ?? name,
           some: vmids.length,

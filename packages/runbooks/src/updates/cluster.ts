@@ -30,7 +30,7 @@ export const clusterUpdate = defineRunbook<Input, Readings>({
   form: { title: 'update.form' },
   subject: () => ({ kind: 'cluster', id: 'packages' }),
   read: readClusterUpdate,
-  title: (_, { nodes }) => say('update.title', { count: nodes.length }),
+  title: (_, { nodes }) => (nodes ? say('update.title', { count: nodes.length }) : say('update.form')),
   checks: checksOf,
   steps: () => [],
   batch: ({ guests }, { nodes }) => ({

@@ -37,7 +37,7 @@ export const guestConfig = defineConfigRunbook({
     return { ...change, readings: { machine: machineProblems(next, readingsOfChange(kind, now, change).wanted) } }
   },
   title(_, { wanted }) {
-    const keys = Object.keys(wanted)
+    const keys = Object.keys(wanted ?? {})
     if (keys.length === 0 || keys.length > 3) return say('config.title-many')
     return say('config.title-keys', { keys: keys.join(', ') })
   },

@@ -16,3 +16,12 @@ test('a read that PVE refuses without quorum blocks the plan', async () => {
 test('any other failed read stays an error', async () => {
   await expect(planAfter('got timeout')).rejects.toMatchObject({ code: 'pve-failed' })
 })
+
+test.each(['cluster-update', 'cluster-join', 'guest-config', 'guests-wanted', 'save-point-remove', 'guests-ssh-key'])(
+  '%s names the missing permission, although its title has no readings',
+  async (id) => {
+    const error = new ReadRefused('Permission check failed (/nodes/alder, Sys.Modify)')
+    const { needs } = await planUnread(findRunbook(id)!, { vmid: 101, vmids: [101], guests: {} }, { error, pve })
+    expect(needs).toContainEqual(expect.objectContaining({ path: '/nodes/alder', privilege: 'Sys.Modify' }))
+  },
+)
