@@ -26,6 +26,10 @@ test('a standalone node becomes a cluster, and another one joins it with its gue
 
   await simulator.event('guest-set', { vmid: 101, node: 'second', disksOn: 'second' })
   await page.getByRole('link', { name: 'Join a node' }).click()
+  await page.getByRole('link', { name: 'Sign in to second to choose it' }).click()
+  await page.getByLabel('User name').fill('root')
+  await page.getByLabel('Password', { exact: true }).fill(password)
+  await page.getByRole('button', { name: 'Sign in', exact: true }).click()
   const third = simulator.nodes.find(({ name }) => name === 'third')
   await page.getByLabel('Address of the joining node').fill(`https://${third?.host}:${third?.port}/#v1`)
   await page.getByRole('button', { name: 'Show certificate' }).click()

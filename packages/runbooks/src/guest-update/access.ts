@@ -4,9 +4,7 @@ import type { Permission } from '../define-runbook.ts'
 import { isAgentEnabled } from '../guest/config/agent.ts'
 import type { GuestNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
-
-/** Runs any command as root inside a VM. Before PVE 9, all functions of the agent required VM.Monitor. */
-export const execPrivilege = { privilege: 'VM.GuestAgent.Unrestricted', or: 'VM.Monitor' } as const
+import { execPrivilege } from '../shared/guest/vm-privileges.ts'
 
 export const execPermissions = (guest: Pick<GuestNow, 'kind' | 'vmid'> | null): Permission[] =>
   guest?.kind === 'qemu' ? [{ path: `/vms/${guest.vmid}`, ...execPrivilege }] : []

@@ -9,7 +9,8 @@ import { excludedDisksIn, type ExcludedDisks } from '../shared/guest/excluded-vo
 import { readRollback, type RollbackReadings } from '../guest/snapshot/rollback.ts'
 import type { GuestNow, PveReader, StoredCount } from '../pve-reader.ts'
 import { readStorageConfigs } from '../storage/config/resource.ts'
-import { accessObstacle, execPrivilege } from './access.ts'
+import { execPrivilege } from '../shared/guest/vm-privileges.ts'
+import { accessObstacle } from './access.ts'
 import { isPassing } from './count.ts'
 import { holdsBack, lastInstalling } from './report.ts'
 

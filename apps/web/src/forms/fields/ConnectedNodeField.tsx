@@ -1,8 +1,10 @@
 import { useQuery } from '@tanstack/react-query'
+import { Link } from '@tanstack/react-router'
 import type { ReactNode } from 'react'
-import { apiQuery } from '../../api/index.ts'
+import { apiQuery, currentAppPath } from '../../api/index.ts'
 import { useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
+import { paths } from '../../routes/index.ts'
 import { RadioField, sanitizeInlineName } from '../../ui/index.ts'
 
 type Props = {
@@ -17,31 +19,44 @@ type Props = {
 export function ConnectedNodeField({ label, at, value, onChange, onFill }: Props) {
   const t = useT()
   const cluster = useClusterId()
-  const { data = [] } = useQuery(apiQuery('listConnections'))
+  const { data = [] } = useQuery({ ...apiQuery('listConnections'), refetchOnMount: 'always' })
+  const { data: clusters = [] } = useQuery({ ...apiQuery('listClusterLines'), refetchOnMount: 'always' })
+  // Only its own administrators see a connection's address, and whether it is a single node.
+  const signedOut = clusters.filter(({ id, state }) => id !== cluster && state === null)
   const nodes = data.flatMap(({ id, name, endpoints }) => {
     const [first] = endpoints
-    if (!first || id === cluster || endpoints.some(({ node }) => node !== first.node)) return []
+    if (!first || id === cluster || !clusters.find((other) => other.id === id)?.state?.facts.singleNode) return []
     const values = { address: first.host, port: String(first.port), fingerprint: first.fingerprint ?? '' }
     return { id, name: `${sanitizeInlineName(name)} · ${first.host}`, values }
   })
-  if (nodes.length === 0) return null
+  if (nodes.length + signedOut.length === 0) return null
   const another = { id: '', name: t('run:anotherNode'), values: { address: '', port: '8006', fingerprint: '' } }
   const chosen =
     nodes.find(({ id, values }) => id === value && values.address === at.address && values.port === at.port) ?? another
   return (
     <fieldset className="m-0 grid min-w-0 gap-1 border-0 p-0">
       <legend className="pb-2 text-sm font-medium">{label}</legend>
-      {[...nodes, another].map(({ id, name, values }) => (
-        <RadioField
+      {nodes.length > 0 &&
+        [...nodes, another].map(({ id, name, values }) => (
+          <RadioField
+            key={id}
+            name="connection"
+            label={name}
+            checked={id === chosen.id}
+            onChange={() => {
+              for (const [field, text] of Object.entries(values)) onFill(field, text)
+              onChange(id)
+            }}
+          />
+        ))}
+      {signedOut.map(({ id, name }) => (
+        <Link
           key={id}
-          name="connection"
-          label={name}
-          checked={id === chosen.id}
-          onChange={() => {
-            for (const [field, text] of Object.entries(values)) onFill(field, text)
-            onChange(id)
-          }}
-        />
+          {...paths.signIn({ cluster: id, from: `${currentAppPath()}${location.search}` })}
+          className="link-action flex min-h-6.5 items-center justify-self-start touch:min-h-touch"
+        >
+          {t('run:signInToChoose', { name: sanitizeInlineName(name) })}
+        </Link>
       ))}
     </fieldset>
   )

@@ -244,15 +244,7 @@ function Drawn({ field, about, frame, written, value, onChange, onFill, onFillOt
     case 'certificate':
       return <CertificateField {...frame} at={placeIn(about)} value={written.value} onChange={onChange} />
     case 'connected-node':
-      return (
-        <ConnectedNodeField
-          label={frame.label}
-          at={placeIn(about)}
-          value={written.value}
-          onChange={onChange}
-          onFill={onFillOther}
-        />
-      )
+      return <ConnectedNodeField {...written} at={placeIn(about)} onFill={onFillOther} />
     case 'more-nodes':
       return <MoreNodesField {...frame} value={written.value} onChange={onChange} />
     case 'file':

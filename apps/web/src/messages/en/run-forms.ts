@@ -96,4 +96,5 @@ export const runForms = {
   'source-system': 'Use a ready-made system',
   'source-file': 'Import a disk or appliance',
   anotherNode: 'Another node',
+  signInToChoose: 'Sign in to {{name}} to choose it',
 } as const

@@ -95,4 +95,5 @@ export const runForms = translationOf<typeof english>()({
   'source-system': '使用现成系统',
   'source-file': '导入磁盘或虚拟设备',
   anotherNode: '其他节点',
+  signInToChoose: '登录 {{name}} 后即可选择',
 })

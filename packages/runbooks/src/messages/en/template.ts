@@ -1,6 +1,7 @@
 /** Templates from cloud images or from guests, and the sources outside PVE that they need. */
 export const template = {
-  'outside.address': '{{host}}: only https:// addresses can be read, unless the host is in STEWARD_PRIVATE_HOSTS',
+  'outside.address':
+    '{{host}}: only https:// addresses can be read, unless the host is in STEWARD_PRIVATE_HOSTS. A URL must not contain a user or password.',
   'outside.private': '{{host}} is a private address. Allow it in STEWARD_PRIVATE_HOSTS.',
   'outside.typed-private': '{{host}} is a private address. Steward reads it only if STEWARD_PRIVATE_HOSTS names it.',
   'outside.unreachable': '{{host}} cannot be reached: {{words}}',

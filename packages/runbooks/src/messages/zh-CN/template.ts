@@ -2,7 +2,8 @@ import { translationOf } from '@steward/messages'
 import type { template as english } from '../en/template.ts'
 
 export const template = translationOf<typeof english>()({
-  'outside.address': '{{host}}：只能读取 https:// 地址，除非该主机已列入 STEWARD_PRIVATE_HOSTS',
+  'outside.address':
+    '{{host}}：只能读取 https:// 地址，除非该主机已列入 STEWARD_PRIVATE_HOSTS。URL 中不能包含用户名或密码。',
   'outside.private': '{{host}} 是私有地址，请在 STEWARD_PRIVATE_HOSTS 中允许',
   'outside.typed-private': '{{host}} 是私有地址，需在 STEWARD_PRIVATE_HOSTS 中允许后 Steward 才能读取。',
   'outside.unreachable': '无法连接 {{host}}：{{words}}',

@@ -48,3 +48,6 @@ export const mappingPermissions = (config: ConfigValues): Permission[] =>
 export const uniquePermissions = (needs: readonly Permission[]): Permission[] => [
   ...new Map(needs.map((need) => [`${need.path} ${need.privilege}`, need])).values(),
 ]
+
+/** Runs any command as root inside a VM. Before PVE 9, all functions of the agent required VM.Monitor. */
+export const execPrivilege = { privilege: 'VM.GuestAgent.Unrestricted', or: 'VM.Monitor' } as const
