@@ -1,9 +1,11 @@
 // @vitest-environment happy-dom
+import { findForm } from '@steward/runbooks/forms'
 import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/react'
 import { useState } from 'react'
-import { afterEach, expect, test } from 'vitest'
+import { afterEach, expect, onTestFinished, test, vi } from 'vitest'
 import { loadRunStrings, loadStartupStrings, LocaleProvider } from '../messages/index.ts'
 import { KeysField } from './fields/KeysField.tsx'
+import { rememberChoices } from './fields/remembered-choices.ts'
 
 afterEach(cleanup)
 
@@ -34,4 +36,14 @@ test('public keys come out of a file, and a private one stays where it is', asyn
   choose(`# at home\r\n${lena}\r\n${tom}\r\n`)
   await waitFor(() => expect(area).toHaveProperty('value', `${lena}\n${tom}`))
   expect(screen.queryByText(/No public SSH key/)).toBeNull()
+})
+
+test('the key of a new guest is remembered, but not one that is added to existing guests', async () => {
+  const fetch = vi.fn<typeof globalThis.fetch>(async () => Response.json({ keys: [] }))
+  vi.stubGlobal('fetch', fetch)
+  onTestFinished(() => void vi.unstubAllGlobals())
+  const about = { guests: [], nodes: [], storages: [], guest: null, config: null, inside: null }
+  rememberChoices('home', findForm('guests-ssh-key')!, { ...about, typed: { keys: tom } })
+  rememberChoices('home', findForm('container-create')!, { ...about, typed: { keys: lena } })
+  await waitFor(() => expect(fetch.mock.calls.map(([, init]) => init?.body)).toEqual([expect.stringContaining(lena)]))
 })
