@@ -20,7 +20,7 @@ export function ConnectedNodeField({ label, at, value, onChange, onFill }: Props
   const t = useT()
   const cluster = useClusterId()
   const { data = [] } = useQuery({ ...apiQuery('listConnections'), refetchOnMount: 'always' })
-  const { data: clusters = [] } = useQuery({ ...apiQuery('listClusterLines'), refetchOnMount: 'always' })
+  const { data: clusters = [] } = useQuery({ ...apiQuery('listClusterLines', { query: {} }), refetchOnMount: 'always' })
   // Only its own administrators see a connection's address, and whether it is a single node.
   const signedOut = clusters.filter(({ id, state }) => id !== cluster && state === null)
   const nodes = data.flatMap(({ id, name, endpoints }) => {
