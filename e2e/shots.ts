@@ -60,7 +60,7 @@ async function createClones(page: Page) {
   await planClones(page)
   await page.getByRole('button', { name: 'Show plan' }).click()
   await page.getByRole('button', { name: /3 times$/ }).click()
-  await page.getByText('Each has its own address').waitFor({ timeout: 180_000 })
+  await page.getByText('Each answers on SSH').waitFor({ timeout: 180_000 })
 }
 
 async function pairBoard(page: Page) {
