@@ -3,7 +3,7 @@ import { suggestSnapshotName } from '@steward/pve-format'
 import { hasCrashed } from '@steward/verdicts'
 import type { ActionName } from '../messages/index.ts'
 import { type GuestTab, paths } from '../routes/index.ts'
-import { bulkPlanSearch, toPlanSearch } from '../runs/index.ts'
+import { bulkPlanSearch, toPlanSearch, type FormRequest } from '../runs/index.ts'
 import { cleanText, type IconName } from '../ui/index.ts'
 import type { Action, ActionContext, ActionGroup, ActionTarget } from './action.ts'
 
@@ -69,6 +69,10 @@ const power = (
 const form = (runbook: RunbookId): Opens => ({
   runbook,
   target: ({ vmid }, context) => formOfMany(runbook)([vmid], context),
+})
+const dialog = (request: Omit<FormRequest, 'guest'>): Opens => ({
+  runbook: request.runbook,
+  target: (guest) => ({ dialog: { ...request, guest } }),
 })
 const tab = (name: GuestTab): Opens => ({ target: ({ id }, { cluster }) => ({ link: paths.guest(cluster, id, name) }) })
 
@@ -142,10 +146,7 @@ export const guestActionDefinitions: readonly GuestActionDefinition[] = [
     id: 'snapshot',
     icon: 'camera',
     group: 'backup',
-    runbook: 'guest-snapshot',
-    target: (guest) => ({
-      confirm: { runbook: 'guest-snapshot', input: { vmid: guest.vmid, name: suggestSnapshotName(new Date()) } },
-    }),
+    ...dialog({ runbook: 'guest-snapshot', main: ['name'] }),
     bulk: (vmids, context) => many('snapshot', suggestSnapshotName(new Date()))(vmids, context),
     forOwners: true,
   },
@@ -153,7 +154,7 @@ export const guestActionDefinitions: readonly GuestActionDefinition[] = [
     id: 'backup',
     icon: 'backup',
     group: 'backup',
-    ...form('guest-backup'),
+    ...dialog({ runbook: 'guest-backup', main: ['storage'] }),
     bulk: (vmids, context) => {
       const names = new Set(
         context.storages.flatMap(({ storage, content }) => (content.includes('backup') ? [storage] : [])),
@@ -203,7 +204,10 @@ export const guestActionDefinitions: readonly GuestActionDefinition[] = [
             label: toNode(context, target),
             target: { start: { runbook: 'guest-migrate', input: { vmid: guest.vmid, target } } },
           })),
-        { label: context.t('actions:moreOptions'), target: form('guest-migrate').target(guest, context) },
+        {
+          label: context.t('actions:moreOptions'),
+          target: dialog({ runbook: 'guest-migrate', main: ['target', 'storage'] }).target(guest, context),
+        },
       ],
     }),
     bulk: (vmids, context) => {
@@ -219,7 +223,7 @@ export const guestActionDefinitions: readonly GuestActionDefinition[] = [
     id: 'clone',
     icon: 'plus',
     group: 'change',
-    ...form('guest-clones'),
+    ...dialog({ runbook: 'guest-clones', main: ['name'], opensResult: true }),
     head: ({ template }) => (template ? 'usual' : undefined),
     templates: 'too',
   },
@@ -231,7 +235,12 @@ export const guestActionDefinitions: readonly GuestActionDefinition[] = [
     bulk: formOfMany('guests-ssh-key'),
     fits: isListening,
   },
-  { id: 'share', icon: 'user', group: 'change', ...form('guest-share') },
+  {
+    id: 'share',
+    icon: 'user',
+    group: 'change',
+    ...dialog({ runbook: 'guest-share', main: ['user', 'userid', 'level'], opensResult: true }),
+  },
   { id: 'template', icon: 'template', group: 'change', ...form('template-from-guest'), fits: isVm },
   { id: 'template-test', icon: 'check', group: 'change', ...form('template-test'), fits: isVm, templates: 'only' },
   {
