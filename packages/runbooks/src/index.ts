@@ -145,6 +145,8 @@ export {
 } from './text.ts'
 export { isAgentEnabled } from './guest/config/agent.ts'
 export { planDifference } from './engine/plan-difference.ts'
+export { outdatedBy } from './effects/calls/lookup.ts'
+export { withWaysOut } from './ways-out/resolve.ts'
 export { worstImpact } from './effects/impact.ts'
 export { mapParameters } from './list-parameters.ts'
 export { transition, type RunEvent } from './engine/transition.ts'

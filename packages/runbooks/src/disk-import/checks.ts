@@ -41,7 +41,7 @@ const guestChecks = (readings: ImportReadings): RunCheck[] =>
 /** Checks the disks to import, and their size. */
 function diskChecks(input: ImportInput, readings: ImportReadings): RunCheck[] {
   const { disks, trouble, fetched } = readings
-  if (trouble) return [block('disk', trouble)]
+  if (trouble) return [block('disk', trouble, 'input')]
   if (disks.length === 0) return []
   if (importSlots(input, readings).length < disks.length) return [block('place', say('import.no-place'))]
   const name = importSourceName(input, readings)

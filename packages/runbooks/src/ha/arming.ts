@@ -28,7 +28,7 @@ const shared = {
   changes: ['ha'],
   read: async (_: unknown, pve: PveReader): Promise<Readings> => ({
     ...(await readFencing(pve)),
-    quorate: await pve.cluster.quorate(undefined, { fresh: true }),
+    quorate: await pve.cluster.quorate(),
     ha: await readHaForPlan(pve),
   }),
   permissions: [{ privilege: 'Sys.Console', on: '/' }],

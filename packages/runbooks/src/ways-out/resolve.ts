@@ -17,7 +17,7 @@ export function withWaysOut(
 ): RunCheck[] {
   return checks.map(({ group, ...check }) => {
     const offers = getOwnProperty(table, check.says.key) ?? getOwnProperty(table, group ?? '')
-    if (!offers || (check.level !== 'block' && (group === undefined || check.overridden))) return check
+    if (!offers || check.waysOut || (check.level !== 'block' && (group === undefined || check.overridden))) return check
     const input = Values.parse(given)
     const params = check.says.params ?? {}
     const vmid = /^(\d+)\//.exec(check.id)?.[1] ?? input['vmid']

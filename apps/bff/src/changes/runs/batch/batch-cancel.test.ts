@@ -23,6 +23,7 @@ test('a child run that is cancelled while it is being planned is left out and do
       transition(record, { kind: 'cancel' })
       throw new AppError('run-blocked', 'The run that it belongs to was cancelled.')
     },
+    nextChildStop: () => new AbortController().signal,
     stopping: () => false,
   }
   const runs = ['a', 'b', 'c'].map((id) => ({

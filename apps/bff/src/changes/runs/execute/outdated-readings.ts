@@ -1,6 +1,5 @@
 import type { ChangeTopic } from '@steward/contracts'
-import { findRunbook, mayHaveChanged, type Act, type RunRecord } from '@steward/runbooks'
-import { outdatedBy } from '@steward/runbooks/calls'
+import { findRunbook, mayHaveChanged, outdatedBy, type Act, type RunRecord } from '@steward/runbooks'
 import { readingDefinitions, type ReadingName } from '../../../pve/readers/reading-definitions.ts'
 import { clusterWideKey } from '../../../pve/readers/reading-store.ts'
 import type { RefreshRequest } from '../../../pve/readers/scheduler/round-schedule.ts'

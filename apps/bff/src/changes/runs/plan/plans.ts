@@ -1,9 +1,11 @@
 import { createHash } from 'node:crypto'
 import PQueue from 'p-queue'
-import type { RunCheck, RunLock, RunPlan } from '@steward/contracts'
+import type { RunLock, RunPlan } from '@steward/contracts'
 import {
   alwaysManual,
   batchRunbookId,
+  block,
+  withWaysOut,
   checkOutages,
   findRunbook,
   outagesOf,
@@ -95,7 +97,7 @@ export function createPlanner(deps: Deps): Planner {
     const missing = await missingIn(actor, needs, shared)
     // A user can enter root's password for one run, but a token only ever has its own permissions.
     const lacksRoot = shown.needsRoot && actor.kind === 'token'
-    const rootCheck: RunCheck = { id: 'token-needs-root', level: 'block', says: say('engine.token-needs-root') }
+    const rootCheck = block('token-needs-root', say('engine.token-needs-root'))
     return withOverrideKeys({
       ...shown,
       ...(lacksRoot && { checks: [...shown.checks, rootCheck] }),
@@ -227,7 +229,8 @@ export function createPlanner(deps: Deps): Planner {
     if (wanted.override?.length) await assertMayOverride(actor)
     const made = await planAll(actor, wanted, shared)
     const plan = wanted.override?.length ? made.plan : withOptionalConfirm(made.plan, made.children)
-    return { ...made, plan: withOverrideOffer(plan, actor), since }
+    const checks = withWaysOut(bookOf(plan.runbook), plan)
+    return { ...made, plan: withOverrideOffer({ ...plan, checks }, actor), since }
   }
 }
 

@@ -10,6 +10,7 @@ export const exemptRunbooks: Readonly<Record<string, readonly RunbookId[]>> = {
     'nodes-and-guests-update',
     'node-refill',
     'node-retire',
+    'prepared-change',
     'save-point',
     'save-point-remove',
     'save-point-return',
