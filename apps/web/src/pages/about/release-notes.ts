@@ -1,6 +1,20 @@
 /** The changes that users notice, newest version first. Each version of `package.json` has an entry. */
 export const releaseNotes = [
   {
+    version: '0.15.0',
+    keys: [
+      'newFasterChanges',
+      'newWaysOut',
+      'newShortPlans',
+      'newOneActivity',
+      'newShortPages',
+      'newGuestKeys',
+      'newCloneBlocks',
+      'newVmSources',
+      'newPrintedSecret',
+    ],
+  },
+  {
     version: '0.14.0',
     keys: [
       'newEndedAccess',

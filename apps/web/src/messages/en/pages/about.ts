@@ -192,6 +192,22 @@ export const about = {
     'The Disks tab says what each disk’s failure would lose. Use a new disk, wipe one, scrub a pool, or replace one of its disks there.',
   newRecoveryPlan:
     'Steward saves each node’s settings daily, and prints a recovery plan. With SSH access, install its script again to save the node’s own files too.',
+  newFasterChanges:
+    'Changes need fewer requests, large batches no longer pause, and a repaired problem closes with its change',
+  newWaysOut:
+    'A failed check offers what helps, such as “Shut down, move and start”. A migration warns if an HA rule would undo it.',
+  newShortPlans:
+    'A plan names what happens to which guest, and folds the rest into Details. Snapshot, backup, clone and share are dialogs.',
+  newOneActivity:
+    'Activity is one list by time. A problem lists only the changes that can cause it, and what is broken ranks above advice.',
+  newShortPages: 'Healthy pages are shorter. To create a save point, select guests and choose More.',
+  newGuestKeys:
+    'Container clones get your SSH key and their own host keys. Add SSH key gives running guests another key.',
+  newCloneBlocks:
+    'Cloning a container is now refused with a user or password, or with keys but without a start. Such clones stopped halfway.',
+  newVmSources:
+    'Create VM offers ready-made systems and imports. Join offers connected nodes, takes a URL, and works with a second factor.',
+  newPrintedSecret: '“steward run” prints a new token’s secret, so keep its output out of job logs',
   newEndedAccess:
     'Disabling, expiry, removal, a new password and the new Sign out end a user’s sessions and consoles. A console also ends with its permission. A restore of Steward ends all sessions, and pauses embeds until you confirm them.',
   newBackupAccess:
