@@ -126,8 +126,9 @@ export function createNodeGate(now: () => number): NodeGate {
   const hasJustAnswered = (node: string, by: CallRouteKind) =>
     performance.now() - (placeOf(node).answeredMs ?? -Infinity) < freshMs && !isLateAt(node, by)
   function mayOverlap(node: string, by: CallRouteKind, together: boolean): boolean {
-    const active = against(node, by)
-    const hasRoom = active.length < maxOverlapping || (together && active.every((call) => call.together))
+    // A direct call does not wait for proxied ones, so two of those and one direct call would take all workers.
+    const hasFreeWorker = by === 'direct' && against(node, 'handed-on').length < maxOverlapping
+    const hasRoom = hasFreeWorker || (together && against(node, by).every((call) => call.together))
     return hasRoom && hasJustAnswered(node, by)
   }
 
