@@ -33,3 +33,9 @@ export async function tryFailure(page: Page, name: string): Promise<void> {
   await page.getByRole('button', { name: 'Try a failure' }).click()
   await page.getByRole('button', { name }).click()
 }
+
+/** Opens the Details of a plan, unless an earlier plan has left them open. */
+export async function openDetails(page: Page): Promise<void> {
+  const fold = page.getByRole('button', { name: /^Details/ })
+  if ((await fold.getAttribute('aria-expanded')) === 'false') await fold.click()
+}

@@ -42,7 +42,9 @@ async function editMemory(page: Page) {
 
 async function planClones(page: Page) {
   await page.goto('/c/home-lab/guests/900')
-  await page.getByRole('link', { name: 'Clone', exact: true }).click()
+  await page.getByRole('button', { name: 'Clone', exact: true }).click()
+  await page.getByRole('link', { name: 'More options' }).click()
+  await page.waitForURL(/runs\/ask/)
   await page.getByLabel('Name', { exact: true }).fill('web-#')
   await page.getByLabel('Number of clones').fill('3')
   await page

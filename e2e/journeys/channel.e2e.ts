@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test'
 import { fitsViewportWidth, accessibilityViolations } from '../page-checks.ts'
 import { headline } from '../locators.ts'
-import { navigate } from '../navigate.ts'
+import { navigate, openDetails } from '../navigate.ts'
 import { expect, phone, test } from '../world.ts'
 
 test.use({ scenario: 'stale-locks' })
@@ -64,6 +64,7 @@ test('SSH access is set up, and a container’s leftover lock is removed without
 
   await navigate(page, '/c/stale-locks/guests/108')
   await page.getByRole('link', { name: 'Unlock' }).click()
+  await openDetails(page)
   await page.getByRole('button', { name: 'Show commands' }).click()
   await expect(page.getByText('Run by Steward on attic by SSH')).toBeVisible()
   await page.getByRole('button', { name: 'Unlock ct-backup' }).click()
@@ -134,6 +135,7 @@ test('a QDevice is set up by SSH, votes, and is removed before another node join
   await page.getByRole('link', { name: 'Set up QDevice' }).click()
   await page.getByLabel('Address of the external host').fill('192.168.1.9')
   await page.getByRole('button', { name: 'Show plan' }).click()
+  await openDetails(page)
   await page.getByRole('button', { name: 'Show commands' }).click()
   await expect(page.getByText('ssh-copy-id -i /root/.ssh/id_rsa root@192.168.1.9')).toBeVisible()
   await expect(page.getByText('Run by Steward on attic by SSH')).toBeVisible()

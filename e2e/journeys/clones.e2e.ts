@@ -10,7 +10,9 @@ test(
   { tag: '@main' },
   async ({ page, openSignedIn }) => {
     await openSignedIn(page, '/c/home-lab/guests/900')
-    await page.getByRole('link', { name: 'Clone', exact: true }).click()
+    await page.getByRole('button', { name: 'Clone', exact: true }).click()
+    await page.getByRole('link', { name: 'More options' }).click()
+    await page.waitForURL(/runs\/ask/)
     await page.getByLabel('Name', { exact: true }).fill('web-#')
     await page.getByLabel('Number of clones').fill('3')
     await page.getByRole('button', { name: 'Next' }).click()

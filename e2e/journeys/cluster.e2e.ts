@@ -1,6 +1,6 @@
 import { fitsViewportWidth, accessibilityViolations } from '../page-checks.ts'
 import { headline } from '../locators.ts'
-import { navigate } from '../navigate.ts'
+import { navigate, openDetails } from '../navigate.ts'
 import { expect, test } from '../world.ts'
 
 test.setTimeout(240_000)
@@ -18,6 +18,7 @@ test('a standalone node becomes a cluster, and another one joins it with its gue
   await page.getByLabel('Cluster name').fill('home')
   await expect(page.getByLabel('Address for link 0')).toHaveValue('192.168.1.11')
   await page.getByRole('button', { name: 'Show plan' }).click()
+  await openDetails(page)
   await page.getByRole('button', { name: 'Show commands' }).click()
   await expect(page.getByText('pvecm create home --link0 192.168.1.11')).toBeVisible()
   await expect(page.getByText('Only one corosync link', { exact: false })).toBeVisible()

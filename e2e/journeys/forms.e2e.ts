@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto'
-import { navigate } from '../navigate.ts'
+import { navigate, openDetails } from '../navigate.ts'
 import { expect, test } from '../world.ts'
 
 test.use({ scenario: 'healthy' })
@@ -41,6 +41,7 @@ test('a form keeps its draft across reloads and devices until the change is made
   await expect(cores).toHaveValue('3')
 
   await page.getByRole('button', { name: 'Show plan' }).click()
+  await openDetails(page)
   await page.getByRole('button', { name: 'Show commands' }).click()
   await expect(page.getByText('qm set 101 --cores 3 --memory 3072')).toBeVisible()
   await page.reload()

@@ -1,3 +1,4 @@
+import { openDetails } from '../navigate.ts'
 import { fitsViewportWidth, accessibilityViolations } from '../page-checks.ts'
 import { headline, manualStep, runCommand } from '../locators.ts'
 import { expect, phone, test } from '../world.ts'
@@ -121,6 +122,7 @@ test.describe('corosync does not start', () => {
     await simulator.event('corosync-stop', { node: 'hazel' })
     await openSignedIn(page, '/c/maintenance/nodes/hazel')
     await page.getByRole('button', { name: 'Start service hazel' }).click()
+    await openDetails(page)
     await page.getByRole('dialog').getByRole('link', { name: 'Full plan' }).click()
     await expect(headline(page)).toHaveText('Start corosync on hazel')
     await page.getByRole('button', { name: 'Start corosync on hazel' }).click()

@@ -270,7 +270,7 @@ test('a plan that has changed since it was reviewed starts nothing, and the new 
 
 test('a change is scheduled for the night, and can be started early', async ({ page, openSignedIn }) => {
   await openSignedIn(page, '/c/home-lab/runs/new?runbook=many&action=reboot&guests=102.107')
-  await page.getByRole('button', { name: 'Later' }).click()
+  await page.getByRole('button', { name: 'Schedule', exact: true }).click()
   await expect(page.getByLabel('Start', { exact: true })).toHaveValue(/T02:00$/)
   await expect(page.getByLabel('Latest start')).toHaveValue(/T05:00$/)
   expect(await accessibilityViolations(page)).toEqual([])

@@ -1,3 +1,4 @@
+import { openDetails } from '../navigate.ts'
 import { accessibilityViolations } from '../page-checks.ts'
 import { expect, test } from '../world.ts'
 
@@ -7,6 +8,7 @@ test('a major upgrade is refused with its checklist, and cannot be overridden', 
   await openSignedIn(page, `/c/upgraded/runs/new?runbook=node-update&input=${encodeURIComponent('{"node":"px2"}')}`)
   await expect(page.getByText('This would upgrade px2 from PVE 8 to PVE 9')).toBeVisible()
   await expect(page.getByText('pve8to9 --full')).toBeVisible()
+  await openDetails(page)
   await expect(page.getByRole('button', { name: 'Override…' })).toHaveCount(0)
   expect(await accessibilityViolations(page)).toEqual([])
 })
@@ -23,7 +25,9 @@ test.describe('two nodes with HA whose QDevice is gone', () => {
       page,
       `/c/two-nodes/runs/new?runbook=node-power&input=${encodeURIComponent('{"node":"pve2","command":"reboot"}')}`,
     )
-    await expect(page.getByText(/Failed · HA resets pve1/)).toBeVisible()
+    await expect(page.getByRole('heading', { name: /HA resets pve1/ })).toBeVisible()
+    await expect(page.getByRole('link', { name: 'Disarm HA and continue' })).toBeVisible()
+    await openDetails(page)
     await page.getByRole('button', { name: 'Override…' }).click()
     await expect(page.getByText(/Overridden · HA resets pve1/)).toBeVisible()
     expect(await accessibilityViolations(page)).toEqual([])

@@ -3,6 +3,7 @@ import { expect, test } from '../world.ts'
 test('a nightly shutdown is made from its plan, run once, paused and removed', async ({ page, openSignedIn }) => {
   await openSignedIn(page, '/c/home-lab/guests/110')
   await page.getByRole('button', { name: 'Shutdown', exact: true }).click()
+  await page.getByRole('button', { name: 'Schedule', exact: true }).click()
   await page.getByRole('link', { name: 'Repeatedly' }).click()
   await expect(page.getByRole('heading', { name: 'Shut down minecraft', level: 2 })).toBeVisible()
   await expect(page.getByRole('heading', { name: 'Start minecraft', level: 2 })).toBeVisible()

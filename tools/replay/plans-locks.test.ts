@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { configured, recordedTaskResult, planFromRecording, type PlanOverrides } from './testing/plan.ts'
+import { configured, pendingRowsOf, recordedTaskResult, planFromRecording, type PlanOverrides } from './testing/plan.ts'
 import { dataOf, recordingOf, responseTimeOf } from './testing/recordings.ts'
 import {
   createReplayObserver,
@@ -81,7 +81,7 @@ describe('a config lock', () => {
   test('"suspended" is not cleared as a lock: the guest is resumed, or its state discarded after typing its name', async () => {
     const look = standing(locked('suspend-todisk-status', 'suspended'))
     const config = dataOf('qemuConfig', recordingOf('suspend-todisk-config'))
-    const inferred = { qemuConfig: config, qemuPending: [] }
+    const inferred = { qemuConfig: config, qemuPending: pendingRowsOf(config) }
     expect((await on(look, 'guest-clear-lock', 110, 'suspend-todisk-status', { inferred })).blockedBy).toEqual(['lock'])
     const discard = await on(look, 'guest-discard-hibernation', 110, 'suspend-todisk-status', { inferred })
     expect(discard).toMatchObject({ blockedBy: [], needsRoot: false, impact: { data: 'lost' } })
@@ -184,7 +184,12 @@ describe('containers', () => {
       answers: [status],
       ha: [],
       ...rest,
-      inferred: { nodeTasks: [], lxcConfig: { hostname: 'ct', lock, digest: 'd1' }, lxcPending: [], ...rest.inferred },
+      inferred: {
+        nodeTasks: [],
+        lxcConfig: { hostname: 'ct', lock, digest: 'd1' },
+        lxcPending: pendingRowsOf({ hostname: 'ct', lock, digest: 'd1' }),
+        ...rest.inferred,
+      },
     })
   }
 

@@ -79,7 +79,9 @@ export const recordedTaskResult = (name: string) =>
   Object(dataOf('taskStatus', recordingOf(`${name}-taskstatus`)))['exitstatus']
 export const configured = (values: Record<string, string>) => ({
   qemuConfig: { ...values, digest: 'd1' },
-  qemuPending: Object.entries(values).map(([key, value]) => ({ key, value })),
+  qemuPending: pendingRowsOf({ ...values, digest: 'd1' }),
 })
+/** PVE lists all current values among the pending ones. */
+export const pendingRowsOf = (config: unknown) => Object.entries(Object(config)).map(([key, value]) => ({ key, value }))
 export const plannedActionsOf = (plan: Awaited<ReturnType<typeof planFromRecording>>) =>
   plan.steps.map((step) => [step.id, step.act])

@@ -59,13 +59,17 @@ export function replayApi(
     // oxlint-disable-next-line typescript/no-unsafe-type-assertion
     call: (async (name: CallName, args: Record<string, string | number> = {}) => {
       const inferred = query.inferred?.[name]
-      if (inferred !== undefined) return { data: pveCalls[name].reply.parse(inferred), via: '' }
+      if (inferred !== undefined) return { data: pveCalls[name].reply.parse(inferred), via: '', ms: 0 }
       const recording = recordings.find((candidate) => isAnswer(name, args, candidate))
       if (!recording) throw unread(name)
       await clock.sleep(recording.elapsed)
       const refusal = errorStatusOf(recording)
       if (refusal !== null) throw refused(name, recording)
-      return { data: dataOf(name, recording), via: look.clusterState.guests.get(query.vmid)?.node ?? '' }
+      return {
+        data: dataOf(name, recording),
+        ms: recording.elapsed,
+        via: look.clusterState.guests.get(query.vmid)?.node ?? '',
+      }
     }) as unknown as PveApi['call'],
   }
 }

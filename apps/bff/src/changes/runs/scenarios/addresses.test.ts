@@ -41,6 +41,7 @@ test("a node's address is refused wherever a guest can get an address", async ()
       id: `address-${ip}`,
       level: 'block',
       says: { key: 'clone.address-node', params: { address: ip, node: name } },
+      waysOut: [expect.objectContaining({ kind: 'field' })],
     })
     expect(
       checks.map(({ id }) => id),
@@ -74,6 +75,7 @@ test('cloud-init gets an IPv6 address in its own option, and no gateway outside 
       id: 'gateway',
       level: 'block',
       says: { key },
+      waysOut: [expect.objectContaining({ field: 'gateway' })],
     })
     const refused = [
       ['guest-clones', { vmid: 900, name: 'db', keys: [publicKey], ip: address, gateway }],
