@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto'
 import { once } from 'node:events'
 import { createServer } from 'node:http'
 import { setTimeout as wait } from 'node:timers/promises'
-import type { CollectionReply, GuestRow, RunPlan } from '@steward/contracts'
+import { textPropertiesOf, type CollectionReply, type GuestRow, type RunPlan } from '@steward/contracts'
 import { openScheduleClient } from './schedules.ts'
 import type { RunningSteward } from './steward-process.ts'
 
@@ -16,7 +16,7 @@ export async function serveTenWebPages(steward: RunningSteward): Promise<ServedP
   let failing: string | undefined
   const server = createServer(({ url }, response) => response.writeHead(url === failing ? 502 : 200).end())
   await once(server.listen(0, '127.0.0.1'), 'listening')
-  const { port }: { port: number } = Object(server.address())
+  const { port } = textPropertiesOf(server.address())
   const { ask } = await openScheduleClient(steward)
   const readGuests = async () => (await ask<CollectionReply<GuestRow>>('/guests')).rows
   const guests = (await readGuests()).filter(({ state, lock }) => state === 'running' && lock === null).slice(0, 10)

@@ -1,5 +1,9 @@
 import { layersRule } from './lint-layers.ts'
 import { storageStateRule } from './lint-storage-state.ts'
+import { uncheckedRule } from './lint-unchecked.ts'
 
 // oxlint-disable-next-line import/no-default-export -- oxlint loads a plugin by its default export
-export default { meta: { name: 'steward' }, rules: { layers: layersRule, 'storage-state': storageStateRule } }
+export default {
+  meta: { name: 'steward' },
+  rules: { layers: layersRule, 'storage-state': storageStateRule, unchecked: uncheckedRule },
+}

@@ -18,7 +18,6 @@ export function resourceCatalog(): string {
   })
   return `// Written by \`pnpm generate\` from packages/runbooks/src/lists/resources.ts.
 export const resourceKinds = ${kindsOf(resources)} as const
-export const clusterResourceKinds: readonly string[] = ${kindsOf(resources.filter(({ list }) => list?.page.startsWith('cluster/')))}
 export const resourceCatalog = {
 ${entries.join('\n')}
 }

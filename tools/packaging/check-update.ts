@@ -113,7 +113,7 @@ type Send = ReturnType<typeof createStepClient>
 
 async function runs(send: Send): Promise<Record<string, string>> {
   const { body } = await send('GET', `/api/clusters/${cluster}/runs`, undefined)
-  const rows: unknown = Object(body).rows ?? body
+  const rows: unknown = typeof body === 'object' && body !== null && 'rows' in body ? body.rows : body
   if (!Array.isArray(rows)) throw new Error(JSON.stringify(body))
   return Object.fromEntries(rows.map(({ id, state }) => [id, state]))
 }

@@ -1,3 +1,4 @@
+import { traitsOf } from '@steward/contracts'
 import { changesMembership, nodesJoinedByRun, type RunRecord } from '@steward/runbooks'
 import type { SshAccessService } from './changes/channel/service.ts'
 import type { Runs } from './changes/runs/area.ts'
@@ -31,7 +32,7 @@ export function followRuns({ log, runs, registry, service, channel, versionKeepe
       const objects = settingsChangedByRun(run)
       if (cluster && objects.length > 0) await versionKeeper.refresh(cluster, objects, 0)
       // What its plan has read must be stored before the next reading replaces it.
-      else if (run.runbook.startsWith('firewall-')) await versionKeeper.flush()
+      else if (traitsOf(run.runbook).tab === 'firewall') await versionKeeper.flush()
     }
     read().catch((error: unknown) =>
       log.warn({ err: error, run: run.id }, 'the settings of a change could not be read'),

@@ -1,6 +1,6 @@
 import { resourceKinds } from './generated/resources.ts'
 
-export { clusterResourceKinds, resourceCatalog, resourceKinds } from './generated/resources.ts'
+export { resourceCatalog, resourceKinds } from './generated/resources.ts'
 
 /** One of PVE's editable lists. */
 export type ResourceKind = (typeof resourceKinds)[number]

@@ -1,14 +1,15 @@
-import type {
-  ComparisonRow,
-  InputOf,
-  RunbookId,
-  RunCheck,
-  RunState,
-  RunLock,
-  RunImpact,
-  RunSubject,
-  TranslatableMessage,
-  ChangeTopic,
+import {
+  propertiesOf,
+  type ComparisonRow,
+  type InputOf,
+  type RunbookId,
+  type RunCheck,
+  type RunState,
+  type RunLock,
+  type RunImpact,
+  type RunSubject,
+  type TranslatableMessage,
+  type ChangeTopic,
 } from '@steward/contracts'
 import type * as z from 'zod'
 import type { Effect } from './effect.ts'
@@ -221,7 +222,7 @@ function defaultSubject({
   id: string
   input: z.ZodType
 }): (input: Record<string, unknown>) => RunSubject {
-  const fields: object = Object(Reflect.get(input, 'shape'))
+  const fields = propertiesOf(Reflect.get(input, 'shape'))
   if ('vmid' in fields) return ({ vmid }) => ({ kind: 'guest', id: String(vmid) })
   if ('node' in fields) return ({ node }) => ({ kind: 'node', id: String(node) })
   throw new TypeError(`${id} needs a subject, because its input has neither vmid nor node`)

@@ -146,6 +146,7 @@ export {
 export { isAgentEnabled } from './guest/config/agent.ts'
 export { planDifference } from './engine/plan-difference.ts'
 export { outdatedBy } from './effects/calls/lookup.ts'
+export { block } from './define-runbook.ts'
 export { withWaysOut } from './ways-out/resolve.ts'
 export { worstImpact } from './effects/impact.ts'
 export { mapParameters } from './list-parameters.ts'

@@ -144,3 +144,7 @@ export const shellText = (words: readonly ActText[]): ActText =>
   )
 
 export type Json = null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json }
+
+/** The properties of another runbook's readings; none if they are no object. */
+export const jsonPropertiesOf = (value: Json): Readonly<Record<string, Json>> =>
+  typeof value === 'object' && value !== null ? Object.fromEntries(Object.entries(value)) : {}

@@ -26,7 +26,7 @@ export function fieldsOf(schema: JsonSchema): Map<string, JsonSchema> {
   const fields = new Map<string, JsonSchema>()
   for (const [name, field] of variantsOf(schema).flatMap(({ properties = {} }) => Object.entries(properties))) {
     const earlier = fields.get(name)
-    fields.set(name, earlier ? { ...earlier, anyOf: [earlier, Object(field)] } : Object(field))
+    fields.set(name, earlier ? { ...earlier, anyOf: [earlier, toSchema(field)] } : toSchema(field))
   }
   return fields
 }
@@ -43,7 +43,7 @@ export function formatRunbooks(runbooks: ReadonlyMap<string, JsonSchema>): strin
 function typeOf(schema: JsonSchema): string {
   if (isSecret(schema)) return 'string (--input)'
   const types = variantsOf(schema).flatMap((variant) => {
-    if (variant.type === 'array') return `${typeOf(Object(variant.items))},…`
+    if (variant.type === 'array') return `${typeOf(toSchema(variant.items))},…`
     if (variant.type === 'boolean') return ['true', 'false']
     return variant.enum?.map(String) ?? String(variant.const ?? variant.type ?? 'YAML')
   })
@@ -61,3 +61,7 @@ export function formatFields(schema: JsonSchema, t: Translate, prefix = ''): str
     return isSecret(field) ? lines : [...lines, ...formatFields(field, t, `${prefix}${name}.`)]
   })
 }
+
+/** JSON Schema also allows `true` and tuples, which say nothing about a single value. */
+export const toSchema = (given: JsonSchema['items']): JsonSchema =>
+  typeof given === 'object' && !Array.isArray(given) ? given : {}

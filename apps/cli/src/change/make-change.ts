@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto'
-import type { RunbookId, RunPlan } from '@steward/contracts'
+import { propertiesOf, type RunbookId, type RunPlan } from '@steward/contracts'
 import { confirmHint, confirmPlan, nameToConfirm, type ConfirmFlags } from './confirm.ts'
 import { CommandError, NoResponse, type Outcome } from './exit-status.ts'
 import { followRun } from './follow.ts'
@@ -48,11 +48,11 @@ const makesToken: ReadonlySet<RunbookId> = new Set(['api-token-create', 'api-tok
 async function withBlocksOfGuests(plan: RunPlan, { api }: Session): Promise<RunPlan> {
   if (!plan.blocked || plan.runbook !== 'guests-wanted') return plan
   const blocks = new Set<string>()
-  for (const [vmid, guest] of Object.entries<object>(Object(plan.input).guests ?? {})) {
+  for (const [vmid, guest] of Object.entries(propertiesOf(propertiesOf(plan.input).guests))) {
     if (!plan.checks.some(({ id }) => id.startsWith(`${vmid}/`))) continue
     const { checks } = await api<RunPlan>('/runs/plan', {
       runbook: 'guest-wanted',
-      input: { ...guest, vmid: Number(vmid) },
+      input: { ...propertiesOf(guest), vmid: Number(vmid) },
     })
     for (const { id, level } of checks) if (level === 'block') blocks.add(`${vmid}/${id}`)
   }

@@ -1,7 +1,7 @@
 import type { JsonSchema } from '@steward/contracts/openapi'
 import { bytesPerUnit, parseSizeInput } from '@steward/pve-format'
 import { parse, YAMLError } from 'yaml'
-import { fieldsOf, isSecret, variantsOf } from './catalogue.ts'
+import { toSchema, fieldsOf, isSecret, variantsOf } from './catalogue.ts'
 import { CommandError } from './exit-status.ts'
 import type { Translate } from './strings.ts'
 
@@ -45,7 +45,7 @@ function fieldIn(parent: JsonSchema, name: string, t: Translate): JsonSchema {
   const fields = fieldsOf(parent)
   const field =
     fields.get(name) ?? variantsOf(parent).find((variant) => variant.additionalProperties)?.additionalProperties
-  if (field) return Object(field)
+  if (field) return toSchema(field)
   const names = [...fields].flatMap(([key, { deprecated }]) => (deprecated ? [] : key))
   throw new CommandError('badInput', t('no-field', { name, fields: names.join(', ') }))
 }
@@ -68,7 +68,7 @@ function valueOf(text: string, schema: JsonSchema): unknown {
   if (takes(undefined) || (takes('array', 'object') && /^[[{]/.test(text))) return parseYaml(text)
   const list = takes('array')
   if (!list) return text
-  return text === '' ? [] : text.split(',').map((item) => valueOf(item.trim(), Object(list.items)))
+  return text === '' ? [] : text.split(',').map((item) => valueOf(item.trim(), toSchema(list.items)))
 }
 
 /** `4G` as a number in the field's own unit. */

@@ -44,11 +44,12 @@ function focusFirstField(element: HTMLElement | null): void {
 }
 
 function Content({ request, label, config, onClose }: FormDialogProps & Pick<FormContext, 'config'>) {
-  const { runbook, guest, main, given = {}, opensResult } = request
+  const { runbook, guest, main, opensResult } = request
   const t = useT()
   const cluster = useClusterId()
   const router = useRouter()
   const [plan, setPlan] = useState<RunPlan | null>(null)
+  const [isWizard] = useState(() => (findForm(runbook)?.steps.length ?? 0) > 1)
   const { formId, press, cancel } = useEditorControls(onClose)
   const blocked = plan?.checks.flatMap(({ waysOut = [] }) =>
     waysOut.flatMap((way) => (way.kind === 'field' ? (way.field ?? []) : [])),
@@ -59,13 +60,21 @@ function Content({ request, label, config, onClose }: FormDialogProps & Pick<For
       names={undefined}
       main={[...main, ...(blocked ?? [])]}
       config={config}
-      given={{ ...given, vmid: guest.id }}
+      given={{ vmid: guest.id }}
       first={{}}
     >
       {({ fields, rareFields, input }) => (
         // oxlint-disable-next-line jsx-a11y/no-static-element-interactions -- the keys come from the fields inside
         <div ref={focusFirstField} onKeyDown={press} className="-mb-3 grid grid-cols-1 gap-4">
           {fields}
+          {isWizard && (
+            <Link
+              {...paths.askRun(cluster, { runbook, vmid: guest.id })}
+              className="link-action tap justify-self-start text-sm"
+            >
+              {t('actions:moreOptions')}
+            </Link>
+          )}
           {input ? (
             <RowPlan
               runRequest={uncheckedRequest({ runbook, input })}
@@ -77,20 +86,7 @@ function Content({ request, label, config, onClose }: FormDialogProps & Pick<For
           ) : (
             <p className="-ms-2">{cancel}</p>
           )}
-          <PlanDetails
-            plan={input && plan}
-            fields={
-              <>
-                <Link
-                  {...paths.askRun(cluster, { runbook, vmid: guest.id, given })}
-                  className="link-action tap justify-self-start"
-                >
-                  {t('actions:moreOptions')}
-                </Link>
-                {rareFields}
-              </>
-            }
-          />
+          <PlanDetails plan={input && plan} fields={rareFields} />
         </div>
       )}
     </RowForm>

@@ -28,7 +28,7 @@ import { computeFieldSuggestions } from './use-run-form.ts'
 export type RowFormState = {
   fields: ReactNode
   /** With `main`: all other fields. */
-  rareFields: ReactNode
+  rareFields?: ReactNode
   /** The validated input; null while a field is invalid. */
   input: Readonly<Record<string, unknown>> | null
   /** The user has changed a field. */

@@ -1,4 +1,4 @@
-import type { RunPlan, RunbookId } from '@steward/contracts'
+import { propertiesOf, textPropertiesOf, type RunPlan, type RunbookId } from '@steward/contracts'
 import { offsetAddress } from '@steward/pve-format'
 import { type FormContext, cloneName, nextCloneNumber } from '@steward/runbooks/forms'
 
@@ -34,7 +34,7 @@ export function newGuestsOf(
   const first = text('ip') ?? (typed['network'] === 'dhcp' ? null : text('address'))
   const memory = Number(text('memory')) * 1024 ** 2 || (source?.memoryMax ?? null)
   // Only the plan knows which nodes can take spread clones.
-  const { nodes = [] }: { nodes?: string[] } = Object(planned)
+  const nodes = textPropertiesOf(propertiesOf(planned).nodes)
   return Array.from({ length: count }, (_, index) => ({
     name: cloneName({ name, count, firstNumber }, index),
     node: typed['spread'] === true ? (nodes[index] ?? null) : (text('target') ?? text('node') ?? source?.node ?? null),

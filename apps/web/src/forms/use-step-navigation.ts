@@ -1,3 +1,4 @@
+import { propertiesOf } from '@steward/contracts'
 import type { RunForm as Form } from '@steward/runbooks/forms'
 import { useNavigate, useSearch } from '@tanstack/react-router'
 
@@ -28,7 +29,7 @@ export type StepNavigation = ReturnType<typeof useStepNavigation>
 export function useUrlFieldValues(): Record<string, string> {
   const { given = '{}' } = useSearch({ strict: false })
   try {
-    const texts = Object.entries(Object(JSON.parse(given)))
+    const texts = Object.entries(propertiesOf(JSON.parse(given)))
     return Object.fromEntries(texts.filter((entry): entry is [string, string] => typeof entry[1] === 'string'))
   } catch {
     return {}

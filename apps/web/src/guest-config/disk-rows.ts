@@ -51,7 +51,9 @@ function diskRow(disk: Disk, source: RowSource): SettingRow {
     isRisky: options.includes('unsafeCache'),
     keys: [slot],
     // A template's disks are the base of its linked clones.
-    edits: guest.template ? edits.filter(({ runbook }) => /^guest-disk-(move|delete)$/.test(runbook)) : edits,
+    edits: guest.template
+      ? edits.filter(({ runbook }) => runbook === 'guest-disk-move' || runbook === 'guest-disk-delete')
+      : edits,
   }
 }
 

@@ -1,4 +1,4 @@
-import { clusterResourceKinds } from '@steward/contracts'
+import { traitsOf } from '@steward/contracts'
 import type { NavItemKey } from './nav-items.ts'
 
 const bySegment = new Map<string, NavItemKey>([
@@ -21,18 +21,6 @@ const bySegment = new Map<string, NavItemKey>([
   ['versions', 'history'],
   ['permissions', 'settings'],
 ])
-
-/** The first match wins. All other runbooks are about guests. */
-const byRunbook: readonly (readonly [RegExp, NavItemKey])[] = [
-  [/^(firewall-(?!card)|datacenter-|reading-access)/, 'cluster'],
-  [/^(template-|guest-clones$)/, 'templates'],
-  [/^(node-update|cluster-update|nodes-and-guests-update|guests?-update|packages-)/, 'updates'],
-  [/^(backup-|replication-|restore-test)/, 'backups'],
-  [/^(node-|network-|zfs-|disk-(use|wipe|make-))/, 'nodes'],
-  [/^(storage-|thin-pool-|free-space$)/, 'storage'],
-  [/^(cluster-|corosync-|qdevice-|ha-|access-|settings-)/, 'cluster'],
-  [/^pve-notifications$/, 'notifications'],
-]
 
 type Address = {
   pathname: string
@@ -59,8 +47,6 @@ export function currentNavItem({
   if (isTemplate || (place === 'guests' && detail === 'templates')) return 'templates'
   // Clones are made under Templates, and found under Guests.
   if (place === 'runs' && !isForm && runbook === 'guest-clones') return 'guests'
-  if (place === 'runs' && clusterResourceKinds.some((kind) => runbook.startsWith(`${kind}-`))) return 'cluster'
-  if (isForm || (place === 'runs' && runbook !== ''))
-    return byRunbook.find(([pattern]) => pattern.test(runbook))?.[1] ?? 'guests'
+  if (isForm || (place === 'runs' && runbook !== '')) return traitsOf(runbook).section
   return bySegment.get(place) ?? null
 }

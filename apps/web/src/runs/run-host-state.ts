@@ -9,7 +9,6 @@ export type FormRequest = {
   runbook: RunbookId
   guest: GuestRow
   main: readonly string[]
-  given?: Readonly<Record<string, string>>
   /** The result is something to pass on or to sign in to, which only its page shows. */
   opensResult?: true
 }

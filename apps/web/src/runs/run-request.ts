@@ -1,4 +1,4 @@
-import { uncheckedRequest, type RunRequest as RunbookRequest } from '@steward/contracts'
+import { propertiesOf, uncheckedRequest, type RunRequest as RunbookRequest } from '@steward/contracts'
 import type { planSearch } from '../routes/index.ts'
 import { endsWithSignInDetails } from './sign-in-details.ts'
 
@@ -83,7 +83,7 @@ export function toRunRequest({
 
 /** A password in a URL is known to the link's author. Forms only put a reference to the password there. */
 function setsPassword({ runbook, input }: { runbook: string; input: unknown }): boolean {
-  const { password, runs }: Record<string, unknown> = Object(input)
+  const { password, runs } = propertiesOf(input)
   return Array.isArray(runs) && runbook === 'many'
     ? runs.some(setsPassword)
     : typeof password === 'string' && endsWithSignInDetails(uncheckedRequest({ runbook, input }))

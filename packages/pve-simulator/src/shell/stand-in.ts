@@ -18,6 +18,6 @@ const response = await new Promise<IncomingMessage>((resolve, reject) => {
 })
 const ran: unknown = await json(response)
 const field = (name: string): unknown =>
-  typeof ran === 'object' && ran !== null && name in ran ? Object(ran)[name] : ''
+  typeof ran === 'object' && ran !== null && name in ran ? Reflect.get(ran, name) : ''
 process.stdout.write(String(field('output')))
 process.exitCode = Number(field('status')) || 0

@@ -16,7 +16,8 @@ function contextWith(values: Values): FormContext {
     if (!values.has(name)) throw new MissingValue(name)
     return values.get(name)
   }
-  const objectAt = (prefix: string) => new Proxy(Object(), { get: (_, key) => read(`${prefix}${String(key)}`) })
+  const objectAt = (prefix: string) =>
+    new Proxy(Object.create(null), { get: (_, key) => read(`${prefix}${String(key)}`) })
   return objectAt('form.')
 }
 

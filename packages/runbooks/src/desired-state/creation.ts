@@ -88,9 +88,9 @@ async function planClone(
     vmidReferences: (vmids) => pve.cluster.vmidReferences(vmids, { unlessInBatch: true }),
   }
   const readings = await guestClones.read(request, { ...pve, cluster })
-  const { input, forecast }: { input: StoredClone; forecast: CloneReadings } = Object(
-    guestClones.batch?.(request, readings).runs[0],
-  )
+  const first: unknown = guestClones.batch?.(request, readings).runs[0]
+  // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the wizard's first child run is a clone
+  const { input, forecast } = (first ?? {}) as { input: StoredClone; forecast: CloneReadings }
   return {
     template,
     // Waiting for each guest's agent would hold up the others.

@@ -1,4 +1,4 @@
-import type { RunCheck, RunPlan } from '@steward/contracts'
+import { propertiesOf, type RunCheck, type RunPlan } from '@steward/contracts'
 import { warn } from '../define-runbook.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
@@ -14,7 +14,7 @@ export const outagesOf = (children: readonly Child[]): Outage[] =>
   children.flatMap(({ child: { stage }, plan: { effects = [], input } }, position) =>
     effects.flatMap(({ kind, id: node }) =>
       node && (kind === 'stops-node' || kind === 'risks-vote')
-        ? [{ node, position, stage, staysOff: Object(input).command === 'shutdown' }]
+        ? [{ node, position, stage, staysOff: propertiesOf(input).command === 'shutdown' }]
         : [],
     ),
   )

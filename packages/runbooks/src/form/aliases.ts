@@ -1,4 +1,4 @@
-import type { RunbookId, TranslatableMessage } from '@steward/contracts'
+import { propertiesOf, type RunbookId, type TranslatableMessage } from '@steward/contracts'
 import * as z from 'zod'
 import { say } from '../say.ts'
 import { refinementError } from './form.ts'
@@ -30,7 +30,7 @@ const fullCopy: FieldGroup = {
     .transform(({ copy, storage = null, format }) =>
       copy === 'full' || storage || format ? { storage, ...(format && { format }) } : undefined,
     ),
-  split: (full) => ({ copy: 'full', ...Object(full) }),
+  split: (full) => ({ copy: 'full', ...propertiesOf(full) }),
 }
 
 const periods = ['last', 'hourly', 'daily', 'weekly', 'monthly', 'yearly'] as const
@@ -47,7 +47,7 @@ const jobRetention: FieldGroup = {
       refinementError(say('rule.storage-retention-with-rules'), 'retention'),
     )
     .transform(({ retention, ...rules }) => (retention === 'storage' ? null : rules)),
-  split: (keep) => ({ retention: keep === null ? 'storage' : 'own', ...Object(keep) }),
+  split: (keep) => ({ retention: keep === null ? 'storage' : 'own', ...propertiesOf(keep) }),
 }
 
 export const snapshotRetentionAliases: Aliases = { keepCount: 'keep-last' }

@@ -1,3 +1,4 @@
+import type { TranslatableMessage } from '@steward/contracts'
 import { text } from '../form/fields.ts'
 import {
   block,
@@ -86,8 +87,8 @@ export const poolResource = defineResource({
     columns: ['column.members'],
     async describe({ id, settings }, pve) {
       const { guests, storages, pools } = await readContents(id, pve)
-      const meaning = [
-        say<RunMessageKey>(guests.length > 0 ? 'pool.guests' : 'pool.no-guests', { count: guests.length }),
+      const meaning: TranslatableMessage[] = [
+        say(guests.length > 0 ? 'pool.guests' : 'pool.no-guests', { count: guests.length }),
       ]
       if (storages.length > 0) meaning.push(say('pool.storages', { names: listNames(storages) }))
       if (pools.length > 0) meaning.push(say('pool.nested', { names: listNames(pools) }))

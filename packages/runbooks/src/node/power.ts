@@ -1,4 +1,4 @@
-import type { RunCheck } from '@steward/contracts'
+import { propertiesOf, type RunCheck } from '@steward/contracts'
 import * as z from 'zod'
 import { pveAct } from '../acts.ts'
 import { block, defineRunbook, listChecks, ok, warn } from '../define-runbook.ts'
@@ -159,7 +159,7 @@ export function nodePowerStep({ node, command, empty }: Input, { uptime }: Pick<
 }
 
 async function cameBack(pve: PveReader, node: string, before: Json) {
-  const { uptime = 0, at = 0 } = typeof before === 'object' && before !== null ? Object(before) : {}
+  const { uptime = 0, at = 0 } = propertiesOf(before)
   const now = await pve.node.uptime(node)
   if (now === null) return say('node-power.still-away', { node })
   return now < Number(uptime) && now <= pve.now() - Number(at) + 5 ? null : say('node-power.not-yet', { node })

@@ -1,3 +1,4 @@
+import { jsonPropertiesOf } from '../text.ts'
 import type { RunCheck } from '@steward/contracts'
 import type * as z from 'zod'
 import { block, defineRunbook, listChecks, ok } from '../define-runbook.ts'
@@ -31,7 +32,7 @@ export const nodeRetire = defineRunbook<z.infer<typeof DrainInput>, Readings>({
       nodePower.read({ node: input.node, command: 'shutdown' }, pve),
     ])
     const losses = emptying.online ? withOverrides(await checkLosses(input.node, pve), overrides) : []
-    return { ...emptying, losses, shutdown: { ...Object(shutdown), guests: [], tasks: [] } }
+    return { ...emptying, losses, shutdown: { ...jsonPropertiesOf(shutdown), guests: [], tasks: [] } }
   },
   resolveInput: (input, { moves }) => ({ ...input, targets: migrationTargetsOf(moves) }),
   stored: {

@@ -5,7 +5,7 @@ import { permissionsForPlan } from '../permissions.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
 import { readingsVersionOf, upgradeReadings } from '../stored-readings.ts'
-import type { Json } from '../text.ts'
+import { jsonPropertiesOf, type Json } from '../text.ts'
 
 /** `reboot` is not in the form: a row offers it beside its fields. */
 const RebootInput = z.object({ vmid: z.number(), reboot: z.boolean().optional() })
@@ -14,7 +14,7 @@ const RebootInput = z.object({ vmid: z.number(), reboot: z.boolean().optional() 
 const version = 2
 
 /** The readings of the reboot; undefined for a run without one. */
-const rebootIn = (readings: Json): Json | undefined => Object(readings).reboot
+const rebootIn = (readings: Json): Json | undefined => jsonPropertiesOf(readings).reboot
 
 /**
  * Lets a change of a guest's settings end with a reboot, which applies what a running guest cannot take at once. The
@@ -33,7 +33,7 @@ export function withReboot(book: Runbook): Runbook {
     async read(input, pve, overrides) {
       const readings = await book.read(input, pve, overrides)
       if (!RebootInput.parse(input).reboot) return readings
-      return { ...Object(readings), reboot: await guestPower.read(power(input), pve) }
+      return { ...jsonPropertiesOf(readings), reboot: await guestPower.read(power(input), pve) }
     },
     stored: {
       version,
@@ -42,7 +42,7 @@ export function withReboot(book: Runbook): Runbook {
         const reboot = rebootIn(old)
         if (reboot === undefined) return readings
         return {
-          ...Object(readings),
+          ...jsonPropertiesOf(readings),
           reboot: upgradeReadings(guestPower, reboot, { ...from, input: power(from.input) }),
         }
       },

@@ -1,4 +1,4 @@
-import type { RunCheck } from '@steward/contracts'
+import { propertiesOf, type RunCheck } from '@steward/contracts'
 import {
   makePlan,
   permissionsForPlan,
@@ -40,7 +40,7 @@ export async function planRestoreTest(
   { clock, outside, testActorFor }: Deps,
 ): Promise<{ made: BuiltPlan; runner: Actor | null }> {
   const { cluster } = actor
-  const vmid = String(Object(input).vmid)
+  const vmid = String(propertiesOf(input).vmid)
   const need = { path: `/vms/${vmid}`, privilege: 'VM.Backup' }
   const row = actor.clusterView.view.rows('guests').find(({ id }) => id === vmid)
   const blocked = (...checks: RunCheck[]) => {

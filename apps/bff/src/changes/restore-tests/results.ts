@@ -1,4 +1,4 @@
-import type { RestoreTestRow, RestoreTestsReply, TranslatableMessage } from '@steward/contracts'
+import { propertiesOf, type RestoreTestRow, type RestoreTestsReply, type TranslatableMessage } from '@steward/contracts'
 import type { InternalRuleInput } from '@steward/diagnostics'
 import { isActive, outcomeOfTest, type RunRecord } from '@steward/runbooks'
 import { decidingTest } from '@steward/verdicts'
@@ -115,7 +115,7 @@ export function createRestoreTestResults({ clock, store, runs, executor, token, 
       const isVisible = (vmid: number, at: number) =>
         canSeeGuest(viewer, String(vmid)) && at >= clusterView.originOf(String(vmid)).since
       const run = runningIn(cluster)
-      const vmid = Number(Object(run?.input).vmid)
+      const vmid = Number(propertiesOf(run?.input).vmid)
       return {
         isSetUp: await token.isSetUp(cluster.record.id),
         tests: (await stored(cluster.record.id)).filter((test) => isVisible(test.vmid, test.at)),

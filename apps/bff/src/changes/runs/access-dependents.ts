@@ -1,4 +1,4 @@
-import type { ScheduleAction } from '@steward/contracts'
+import { propertiesOf, type ScheduleAction } from '@steward/contracts'
 import type { RunRecord, AccessDependent } from '@steward/runbooks'
 import type { Schedule } from '../../data/store/tables/schedules.ts'
 import type { Cluster } from '../../pve/clusters/cluster.ts'
@@ -32,7 +32,7 @@ function toDependent(
   cluster: Cluster,
   showsNames: boolean,
 ): AccessDependent {
-  const removal = runbook === 'permission-remove' && { removes: String(Object(input).id) }
+  const removal = runbook === 'permission-remove' && { removes: String(propertiesOf(input).id) }
   if (!recurring) return { kind: 'change', id: String(id), holder, ...removal, params: { name: `R-${run}` } }
   const { action } = recurring.definition
   const [en, zh] = actionNames[action.kind]

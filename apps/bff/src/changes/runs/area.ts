@@ -1,3 +1,4 @@
+import { traitsOf } from '@steward/contracts'
 import type { Json, ExternalClient, RunRecord, PveReader } from '@steward/runbooks'
 import type { Database } from '../../data/store/database.ts'
 import type { SecretCipher } from '../../data/store/secret-cipher.ts'
@@ -215,7 +216,7 @@ export async function createRuns(deps: Deps) {
     restoreTests.note(run).catch((error: unknown) => log.error({ err: error }, 'a restore test could not be recorded'))
     checkScheduleProblems()
     const cluster = findCluster(run.cluster)
-    if (run.runbook.startsWith('guest-update')) {
+    if (traitsOf(run.runbook).result === 'guest-update') {
       guestUpdates.check()
       cluster?.publishChange('guest-updates')
     }

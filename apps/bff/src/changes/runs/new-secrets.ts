@@ -1,3 +1,4 @@
+import { propertiesOf } from '@steward/contracts'
 import type { RunRecord } from '@steward/runbooks'
 import type { Clock } from '../../runtime/clock.ts'
 
@@ -30,6 +31,6 @@ export type NewSecrets = ReturnType<typeof createNewSecrets>
 /** The password that a call sets for a user, or the token secret in its reply. */
 export function newSecretIn(path: string, parameters: Readonly<Record<string, string>>, reply: unknown): string | null {
   if (path === '/access/users' || path === '/access/password') return parameters['password'] ?? null
-  const { value }: { value?: unknown } = Object(reply)
+  const { value } = propertiesOf(reply)
   return /^\/access\/users\/[^/]+\/token\//.test(path) && typeof value === 'string' ? value : null
 }

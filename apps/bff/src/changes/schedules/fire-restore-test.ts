@@ -1,4 +1,4 @@
-import type { GuestSelector } from '@steward/contracts'
+import type { GuestSelector, TranslatableMessage } from '@steward/contracts'
 import { findRunbook, permissionsForPlan, say } from '@steward/runbooks'
 import { requesterHas } from '../restore-tests/requester.ts'
 import type { RestoreTestResults } from '../restore-tests/results.ts'
@@ -25,7 +25,7 @@ export async function fireRestoreTest(
       ({ vmid, state }) => state !== 'unknown' && ownerHas(actor, { path: `/vms/${vmid}`, privilege: 'VM.Backup' }),
     )
     .toSorted((a, b) => (lastTest.get(a.vmid) ?? 0) - (lastTest.get(b.vmid) ?? 0))
-  let says = say('schedule.no-guests')
+  let says: TranslatableMessage = say('schedule.no-guests')
   let tried = 0
   for (const { vmid } of queue) {
     if (tried === maxCandidates) break

@@ -1,4 +1,4 @@
-import type { ScheduleResult, TranslatableMessage } from '@steward/contracts'
+import { propertiesOf, type ScheduleResult, type TranslatableMessage } from '@steward/contracts'
 import { findRunbook, isUnsupported, isUpdateFailure, outcomeOfTest, say, type RunRecord } from '@steward/runbooks'
 import { inEnglish } from '../runs/english-messages.ts'
 import { joinNames } from './guests.ts'
@@ -12,7 +12,7 @@ export type EndedRun = {
 }
 type Failure = { vmid: number; words: string }
 
-const vmidOf = ({ input }: { input: unknown }): number => Number(Reflect.get(Object(input), 'vmid'))
+const vmidOf = ({ input }: { input: unknown }): number => Number(propertiesOf(input).vmid)
 
 const isNotDue = (problem: TranslatableMessage): boolean =>
   isUnsupported(problem) || ['guest-update.is-updating', 'guest-update.not-running', 'power.gone'].includes(problem.key)

@@ -1,4 +1,4 @@
-import { isResourceKind, versionKinds, type ObjectVersion, type VersionKind } from '@steward/contracts'
+import { traitsOf, isResourceKind, versionKinds, type ObjectVersion, type VersionKind } from '@steward/contracts'
 import { canKindCause, type SettingGroup } from '@steward/diagnostics'
 import { parseDisks } from '@steward/pve-format'
 import { findRunbook, hasRunEnded, outputLookupFor, type RunRecord } from '@steward/runbooks'
@@ -101,7 +101,7 @@ export function settingsChangedByRun(run: RunRecord): VersionedObjectSelector[] 
     const subject = of === 'cluster' ? id.slice(kind.length + 1) : id
     // While changes of a network are pending, the settings in use cannot be read, so the first edit counts too.
     const isWritten =
-      kind === 'network' ? run.runbook.startsWith('network-') : acts.some((act) => canChangeSettings(act, kind))
+      kind === 'network' ? traitsOf(run.runbook).tab === 'network' : acts.some((act) => canChangeSettings(act, kind))
     return runSubjectOf(kind, subject) === `${of}/${id}` && isWritten ? [{ kind, subject }] : []
   })
 }

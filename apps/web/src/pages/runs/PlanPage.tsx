@@ -1,4 +1,4 @@
-import type { RunPlan } from '@steward/contracts'
+import { traitsOf, propertiesOf, type RunPlan } from '@steward/contracts'
 import { Link, useRouter, useSearch } from '@tanstack/react-router'
 import { type ReactNode, useMemo } from 'react'
 import { ErrorNotice, useClusterId } from '../../cluster/index.ts'
@@ -185,7 +185,8 @@ function Shown({ view, plan, runRequest, onBack, summary }: Props) {
 }
 
 /** Users open these plans to see the differences, which are in the steps. */
-const isComparison = (runbook: string): boolean => /-(wanted|put-back)$/.test(runbook)
+const isComparison = (runbook: string): boolean =>
+  traitsOf(runbook).result === 'document' || traitsOf(runbook).result === 'former-values'
 
 /** The only reason against a plan, if it is a plain sentence. */
 function headlineCheckOf({ checks }: RunPlan) {
@@ -241,7 +242,7 @@ function BackupFirst({ vmid, restores }: { vmid: string; restores: boolean }) {
 function StartAfter({ runRequest }: { runRequest: RunRequest }) {
   const t = useT()
   const { change } = useUrlSearch()
-  const input: Readonly<Record<string, unknown>> = Object(runRequest.input)
+  const input = propertiesOf(runRequest.input)
   if (typeof input['start'] !== 'boolean') return null
   return (
     <CheckField

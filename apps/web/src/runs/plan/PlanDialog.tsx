@@ -1,3 +1,4 @@
+import { traitsOf } from '@steward/contracts'
 import { Navigate } from '@tanstack/react-router'
 import { useState } from 'react'
 import { FormError, ErrorNotice, useClusterId } from '../../cluster/index.ts'
@@ -31,7 +32,7 @@ export function PlanDialog({ runRequest: first, title, onClose, onStarted }: Pro
       {plan ? (
         <>
           {view.isOther && <Notice tone="warn">{t('run:planChanged')}</Notice>}
-          <PlanSummary plan={plan} onLeave={onClose} showsValues={plan.runbook.endsWith('-put-back')} />
+          <PlanSummary plan={plan} onLeave={onClose} showsValues={traitsOf(plan.runbook).result === 'former-values'} />
           <PlanChoice runRequest={runRequest} onChange={setRunRequest} />
           <StartBar plan={plan} view={view} mayWait={scheduleSearchOf(plan) !== null} stacked hasDetails>
             {cancel}

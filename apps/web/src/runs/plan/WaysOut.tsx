@@ -1,4 +1,4 @@
-import { type RunCheck, type RunPlan, uncheckedRequest } from '@steward/contracts'
+import { textPropertiesOf, type RunCheck, type RunPlan, uncheckedRequest } from '@steward/contracts'
 import { type LinkOptions, useRouter } from '@tanstack/react-router'
 import { useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
@@ -52,11 +52,7 @@ const pages: Record<Extract<WayOut, { kind: 'page' }>['page'], (cluster: string,
 /** The form of a request, with those of its values that an address can carry. */
 function formLinkOf(cluster: string, request: { runbook: string; input: unknown }): LinkOptions {
   const { runbook, input } = uncheckedRequest(request)
-  const { vmid, ...given } = Object.fromEntries(
-    Object.entries(input).flatMap(([name, value]) =>
-      typeof value === 'string' || typeof value === 'number' ? [[name, String(value)]] : [],
-    ),
-  )
+  const { vmid, ...given } = textPropertiesOf(input)
   return paths.askRun(cluster, { runbook, ...(vmid !== undefined && { vmid }), given })
 }
 

@@ -1,4 +1,4 @@
-import type { RunCheck, RunPlan } from '@steward/contracts'
+import { traitsOf, type RunCheck, type RunPlan } from '@steward/contracts'
 
 export type CheckLine = Omit<RunCheck, 'id'> & { key: string; of: string[]; leftOut: boolean }
 
@@ -29,7 +29,7 @@ export function groupChecks(checks: readonly RunCheck[], able?: ReadonlySet<stri
 
 /** The guests that a plan changes, if it goes on without those that it cannot change. */
 export const includedGuestsOf = ({ runbook, steps }: RunPlan): { able?: ReadonlySet<string> } =>
-  runbook === 'many' || runbook.startsWith('save-point') ? { able: new Set(steps.map(({ id }) => id)) } : {}
+  traitsOf(runbook).result === 'each-guest' ? { able: new Set(steps.map(({ id }) => id)) } : {}
 
 /** A check that could not be made has not passed, even if it is no warning. */
 export const isPassed = ({ level, unchecked }: RunCheck): boolean => level === 'ok' && !unchecked

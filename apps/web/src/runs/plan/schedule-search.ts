@@ -1,8 +1,8 @@
-import type { RunPlan } from '@steward/contracts'
+import { propertiesOf, type RunPlan } from '@steward/contracts'
 import type { search } from '../../routes/index.ts'
 
 type Request = { runbook?: unknown; input?: unknown }
-const fieldOf = (input: unknown, name: string): unknown => Reflect.get(Object(input), name)
+const fieldOf = (input: unknown, name: string): unknown => propertiesOf(input)[name]
 
 function guestActionOf({ runbook, input }: Request): string | null {
   if (runbook === 'guest-snapshot') return 'snapshot'

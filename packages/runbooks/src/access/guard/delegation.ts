@@ -1,4 +1,4 @@
-import type { RunCheck } from '@steward/contracts'
+import { propertiesOf, type RunCheck } from '@steward/contracts'
 import { block, listChecks } from '../../define-runbook.ts'
 import type { PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
@@ -14,7 +14,7 @@ export async function checkDelegation(
   const { path, role } = parsePermissionId(id)
   if (kind !== 'permission' || pve.may(path, 'Permissions.Modify')) return []
   // The value of a privilege says whether it propagates.
-  const own: Record<string, number> = Object(await pve.get('/access/permissions', { path }))[path] ?? {}
+  const own = propertiesOf(propertiesOf(await pve.get('/access/permissions', { path }))[path])
   if ('Permissions.Modify' in own) return []
   const needed = role === noAccess ? ['Permissions.Modify'] : privilegesOfRole(config, role)
   const missing = needed.filter((name) => !(name in own))

@@ -1,3 +1,4 @@
+import { propertiesOf } from '@steward/contracts'
 import type { PveReader } from '../../pve-reader.ts'
 import { readEntries, type PveList } from '../../resource/entries.ts'
 import { permissionId, splitList, type AccessConfig } from './config.ts'
@@ -89,7 +90,7 @@ export const seesAllAccess = (pve: Pick<PveReader, 'may'>): boolean =>
 
 /** PVE's own answer. */
 export async function readPrivileges(userid: string, path: string, pve: Reader): Promise<Set<string>> {
-  const byPath: Record<string, object | undefined> = Object(await pve.get('/access/permissions', { userid, path }))
+  const byPath = propertiesOf(await pve.get('/access/permissions', { userid, path }))
   return new Set(Object.keys(byPath[path] ?? {}))
 }
 

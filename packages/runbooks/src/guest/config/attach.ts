@@ -1,4 +1,4 @@
-import type { TranslatableMessage } from '@steward/contracts'
+import { propertiesOf, type TranslatableMessage } from '@steward/contracts'
 import type { PveAct } from '../../acts.ts'
 import type { GuestNow, PveReader, TaskEndNow } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
@@ -81,5 +81,5 @@ function detachAct(guest: GuestNow, lines: ConfigLineChanges, digest: string | n
 
 const texts = (before: Json): Record<string, string | null> =>
   Object.fromEntries(
-    Object.entries(Object(before)).map(([key, value]) => [key, typeof value === 'string' ? value : null]),
+    Object.entries(propertiesOf(before)).map(([key, value]) => [key, typeof value === 'string' ? value : null]),
   )

@@ -1,3 +1,4 @@
+import { textPropertiesOf } from '@steward/contracts'
 import { parseScope, type FirewallConfig, type FirewallEntry } from '@steward/verdicts/firewall'
 import type { PveReader } from '../../pve-reader.ts'
 
@@ -49,7 +50,7 @@ function toEntry({
   group,
   ...row
 }: Record<string, unknown>): FirewallEntry {
-  const error = Object.values<string>(Object(errors))
+  const error = Object.values(textPropertiesOf(errors))
     .map((text) => text.trim())
     .toSorted()
     .join('; ')

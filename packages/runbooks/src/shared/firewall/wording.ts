@@ -1,4 +1,3 @@
-import type { TranslatableMessage } from '@steward/contracts'
 import { findGuest, parseScope, type FirewallEntry, type FirewallModel, type Verdict } from '@steward/verdicts/firewall'
 import { firewallPhrases as english } from '../../messages/en/firewall-phrases.ts'
 import { firewallPhrases as chinese } from '../../messages/zh-CN/firewall-phrases.ts'

@@ -1,4 +1,4 @@
-import type { ChangeTopic } from '@steward/contracts'
+import { textPropertiesOf, type ChangeTopic } from '@steward/contracts'
 import { findRunbook, mayHaveChanged, outdatedBy, type Act, type RunRecord } from '@steward/runbooks'
 import { readingDefinitions, type ReadingName } from '../../../pve/readers/reading-definitions.ts'
 import { clusterWideKey } from '../../../pve/readers/reading-store.ts'
@@ -42,7 +42,7 @@ const roundsByTopic: Partial<Record<ChangeTopic, readonly (ReadingName | 'addres
 
 /** What a runbook declares. Its acts do not show what it changes by hand or inside a guest. */
 export function readingsRepairedBy({ runbook, input }: Pick<RunRecord, 'runbook' | 'input'>): RefreshRequest[] {
-  const { node, vmid }: { node?: string; vmid?: number } = Object(input)
+  const { node, vmid } = textPropertiesOf(input)
   const rounds = findRunbook(runbook)?.changes?.flatMap((topic) => roundsByTopic[topic] ?? []) ?? []
   return rounds.map((round) => ({
     round,

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
 import PQueue from 'p-queue'
-import type { RunLock, RunPlan } from '@steward/contracts'
+import { propertiesOf, type RunLock, type RunPlan } from '@steward/contracts'
 import {
   alwaysManual,
   batchRunbookId,
@@ -243,7 +243,7 @@ async function withNotificationKey(
 ): Promise<unknown> {
   const permissions = cluster.userAccess.get(user)?.permissions ?? {}
   if (book.id !== 'pve-notifications' || !hasPrivilegeAt(permissions, '/', 'Sys.Modify')) return input
-  return { key: await keyOf(cluster.record.id), ...Object(input) }
+  return { key: await keyOf(cluster.record.id), ...propertiesOf(input) }
 }
 
 function bookOf(id: string): Runbook {

@@ -1,4 +1,4 @@
-import type { TranslatableMessage } from '@steward/contracts'
+import { textPropertiesOf, type TranslatableMessage } from '@steward/contracts'
 import { batchRunbookId, findRunbook, mayHaveChanged, type ChildRun } from '@steward/runbooks'
 import type { RunStore } from '../../../data/store/tables/runs.ts'
 import type { StoredRun } from '../../../data/store/tables/stored-run.ts'
@@ -46,7 +46,7 @@ export const subjectIdOf = ({ runbook, input }: ChildRun): string => findRunbook
 
 /** A clone may be repeated with another VMID, but keeps its name. */
 function keyOf({ request }: BatchItem): string {
-  const { name }: { name?: string } = Object(request.input)
+  const { name } = textPropertiesOf(request.input)
   return `${request.runbook} ${request.runbook === 'guest-clone' ? name : subjectIdOf(request)}`
 }
 

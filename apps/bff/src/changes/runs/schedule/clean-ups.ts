@@ -1,3 +1,4 @@
+import { propertiesOf } from '@steward/contracts'
 import { findRunbook, hasRunEnded, runbooks, say, TicketExpired, type RunRecord } from '@steward/runbooks'
 import type { RunStore } from '../../../data/store/tables/runs.ts'
 import { unixSeconds, type Clock } from '../../../runtime/clock.ts'
@@ -42,8 +43,7 @@ const keeping = 'guest-snapshot-keep'
 /** Whether a run was about what a clean-up would remove. The subject of that is a guest, or a save point's name. */
 function concerns(done: RunRecord, cleanUp: Pick<RunRecord, 'runbook' | 'input'>): boolean {
   const subjectOf = ({ runbook, input }: typeof cleanUp) => findRunbook(runbook)?.subject(input).id
-  if (done.runbook === keeping)
-    return [subjectOf(done), Reflect.get(Object(done.input), 'name')].includes(subjectOf(cleanUp))
+  if (done.runbook === keeping) return [subjectOf(done), propertiesOf(done.input).name].includes(subjectOf(cleanUp))
   return done.runbook === cleanUp.runbook && subjectOf(done) === subjectOf(cleanUp)
 }
 

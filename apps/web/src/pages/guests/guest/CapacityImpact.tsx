@@ -1,4 +1,4 @@
-import type { GuestRow } from '@steward/contracts'
+import { traitsOf, type GuestRow } from '@steward/contracts'
 import { type ConfigValues, configuredMemoryMib, parseDisk } from '@steward/pve-format'
 import { useQuery } from '@tanstack/react-query'
 import { pveQuery } from '../../../api/index.ts'
@@ -21,7 +21,7 @@ export function CapacityImpact(props: Props) {
   const { id, runbook } = props.edit
   if (id === 'memory') return <Memory {...props} />
   if (id === 'cpu') return <Cores {...props} />
-  return /^guest-disk-(add|grow|move)$/.test(runbook) ? <Space {...props} /> : null
+  return traitsOf(runbook).result === 'disk-space' ? <Space {...props} /> : null
 }
 
 const useNodeOf = (guest: GuestRow) => useNodes().rows.find(({ name }) => name === guest.node)

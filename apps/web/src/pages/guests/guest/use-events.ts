@@ -1,4 +1,4 @@
-import type { GuestRow, RunRow, TaskRow } from '@steward/contracts'
+import { type RunbookTraits, traitsOf, type GuestRow, type RunRow, type TaskRow } from '@steward/contracts'
 import type { PveTask } from '@steward/pve-format'
 import { useQuery } from '@tanstack/react-query'
 import { apiQuery, useSeesOnlyOwnGuests } from '../../../api/index.ts'
@@ -47,9 +47,8 @@ function isNews(task: PveTask): boolean {
 }
 
 /** Pool and HA are not in a guest's configuration, and versions are not kept for every connection and user. */
-const withoutVersion = /^guest-(pool|ha)$/
-const ofSettings =
-  /^guest-(pool|ha|config|cpu-limit|features|folder|container-device|disk-options|network|cloudinit-settings)$/
+const lacksVersion = ({ result }: RunbookTraits, hasVersions: boolean): boolean =>
+  result === 'membership' || (result === 'guest-setting' && !hasVersions)
 
 /** The stored versions of a guest's settings, which cost no call to PVE. */
 function useVersions(guest: GuestRow) {
@@ -74,7 +73,7 @@ export function useGuestEvents(guest: GuestRow): { events: GuestEvent[]; isLoadi
   const { backups } = useRecentBackups(guest)
   const { versions = [], settings = {} } = stored.data ?? {}
   const runs = useGuestRuns(guest).filter(
-    ({ runbook, state }) => state === 'succeeded' && (stored.data ? withoutVersion : ofSettings).test(runbook),
+    ({ runbook, state }) => state === 'succeeded' && lacksVersion(traitsOf(runbook), Boolean(stored.data)),
   )
   const change = t('guestSettings:change')
   const events = [

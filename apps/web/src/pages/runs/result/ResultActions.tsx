@@ -1,4 +1,4 @@
-import type { RunReply } from '@steward/contracts'
+import { traitsOf, textPropertiesOf, type RunReply } from '@steward/contracts'
 import { useClusterId, useGuests, useNodes, useStorages } from '../../../cluster/index.ts'
 import { readSubmittedForm, storeUnsavedInput } from '../../../forms/index.ts'
 import { useT } from '../../../messages/index.ts'
@@ -47,7 +47,7 @@ export function ResultActions({ run, guests, next }: Props) {
       {continuedBy === null && <FailureRepair run={run} />}
       <FinishButton run={run} isPrimary={unfinished.length > 0 && run.state !== 'cancelled'} />
       {(run.state === 'failed' || run.state === 'undone') && continuedBy === null && <EditValuesLink run={run} />}
-      {run.runbook.endsWith('-elsewhere') && <StrandedGuestsLink />}
+      {traitsOf(run.runbook).result === 'recovered-guest' && <StrandedGuestsLink />}
       <SubjectLink run={run} />
     </div>
   )
@@ -90,7 +90,7 @@ function SubjectLink({ run: { subject, input, runbook } }: { run: RunReply }) {
   const place = useRunNavItem()
   const nodes = useNodes().rows
   const storages = useStorages().rows
-  const { node, storage = subject.id, volid }: { node?: string; storage?: string; volid?: string } = Object(input)
+  const { node, storage = subject.id, volid } = textPropertiesOf(input)
   const open = (name: string) => t('run:openSubject', { name: sanitizeInlineName(name) })
   const storageId = volid?.split(':')[0] ?? storage
   const row = storages.find((other) => other.storage === storageId && (node === undefined || other.node === node))
@@ -113,7 +113,10 @@ function SubjectLink({ run: { subject, input, runbook } }: { run: RunReply }) {
     )
   if ((place.key === 'nodes' || runbook === 'free-space') && nodes.some(({ name }) => name === subject.id))
     return (
-      <ButtonLink wrap {...paths.node(cluster, subject.id, runbook.startsWith('network-') ? 'network' : undefined)}>
+      <ButtonLink
+        wrap
+        {...paths.node(cluster, subject.id, traitsOf(runbook).tab === 'network' ? 'network' : undefined)}
+      >
         {open(subject.id)}
       </ButtonLink>
     )

@@ -1,4 +1,4 @@
-import type { RunReply } from '@steward/contracts'
+import { propertiesOf, textPropertiesOf, type RunReply } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
 import { useEffect, useRef, useState } from 'react'
 import { absoluteUrlOf, api, usePublicUrl, useSubmit } from '../../../api/index.ts'
@@ -37,7 +37,7 @@ export function SignInDetails({ run }: { run: RunReply }) {
     tokenid,
     id: token = tokenid && `${userid}!${tokenid}`,
     password,
-  }: Input = Object(run.input)
+  }: Input = { ...textPropertiesOf(run.input), password: propertiesOf(run.input).password }
   const details: { label: string; text: string }[] = token
     ? [{ label: t('users:token'), text: token }]
     : [

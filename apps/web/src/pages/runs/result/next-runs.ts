@@ -1,4 +1,4 @@
-import { type RunReply, uncheckedRequest } from '@steward/contracts'
+import { textPropertiesOf, type RunReply, uncheckedRequest } from '@steward/contracts'
 import { paths } from '../../../routes/index.ts'
 import { toPlanSearch, useOfferedRunbooks } from '../../../runs/index.ts'
 
@@ -21,9 +21,6 @@ export const linkToNextRun = (cluster: string, { runbook, input, ask = false }: 
 
 /** The form starts with the values of the offer. */
 function givenIn(input: unknown): { vmid?: string; given?: Record<string, string> } {
-  const known = Object.entries(Object(input)).filter((entry): entry is [string, string | number] =>
-    ['string', 'number'].includes(typeof entry[1]),
-  )
-  const { vmid, ...given } = Object.fromEntries(known.map(([name, value]) => [name, String(value)]))
+  const { vmid, ...given } = textPropertiesOf(input)
   return { ...(vmid !== undefined && { vmid }), ...(Object.keys(given).length > 0 && { given }) }
 }

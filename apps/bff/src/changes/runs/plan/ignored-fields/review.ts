@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto'
-import type { RunCheck, RunPlan } from '@steward/contracts'
+import { propertiesOf, type RunCheck, type RunPlan } from '@steward/contracts'
 import {
   aliasesOf,
   apiNamesOf,
@@ -26,7 +26,7 @@ export async function reviewIgnoredFields(prepared: PreparedPlan, sent: SentInpu
   const checks = await checkInput(plan, { ...sent, parents: ['input'] }, review)
   const runs = plan.runbook === batchRunbookId && isRecord(sent.input) ? sent.input['runs'] : null
   for (const [index, child] of Array.isArray(runs) ? children.entries() : []) {
-    const input: unknown = Object(runs)[index].input
+    const input: unknown = propertiesOf(propertiesOf(runs)[index]).input
     const parents = ['input', 'runs', index, 'input']
     checks.push(...(await checkInput(child.plan, { input, unknownFields: [], parents }, review)))
   }
@@ -63,11 +63,11 @@ async function checkInput(
 
 /** Plans again without the field. It does not count if the plan then chooses the same value by itself. */
 async function hasNoEffect(plan: RunPlan, name: string, { actor, makePlan }: Deps): Promise<boolean> {
-  const { [name]: value, ...input }: Record<string, unknown> = Object(plan.input)
+  const { [name]: value, ...input } = propertiesOf(plan.input)
   if (!findRunbook(plan.runbook)?.input.safeParse(input).success) return false
   const { plan: without } = await makePlan(actor, { runbook: plan.runbook, input, override: overridesIn(plan.checks) })
   const calls = ({ steps }: RunPlan) => serializePlanIdentity(steps.map(({ act }) => act))
-  const isChosenAnyway = serializePlanIdentity([Object(without.input)[name]]) === serializePlanIdentity([value])
+  const isChosenAnyway = serializePlanIdentity([propertiesOf(without.input)[name]]) === serializePlanIdentity([value])
   return !without.blocked && !isChosenAnyway && calls(without) === calls(plan)
 }
 
