@@ -50,7 +50,7 @@ const withGuests = <Result>(count: number, work: (setting: Setting) => Promise<R
 const pathOf = (vmid: number, rest: string) => `/nodes/${node}/qemu/${vmid}/${rest}`
 
 /** `simulatedSec`: how long the task takes at the simulator's normal speed. */
-type Change = { simulatedSec?: number; run(vmid: number): RunRequest; bare(vmid: number): RawCall }
+type Change = { simulatedSec?: number; run(vmid: number): RunRequest; bare(vmid: number): RawCall | RawCall[] }
 
 const changes: Record<string, Change> = {
   memory: {
@@ -77,7 +77,10 @@ const changes: Record<string, Change> = {
       runbook: 'guest-clones',
       input: { vmid: template, name: `clone-${vmid}`, start: false, keys: [publicKey] },
     }),
-    bare: (vmid) => ({ method: 'POST', path: pathOf(template, 'clone'), args: { newid: vmid + 1000 } }),
+    bare: (vmid) => [
+      { method: 'POST', path: pathOf(template, 'clone'), args: { newid: vmid + 1000 } },
+      { method: 'PUT', path: pathOf(vmid + 1000, 'config'), args: { sshkeys: encodeURIComponent(publicKey) } },
+    ],
   },
   backup: {
     simulatedSec: 1.1,
@@ -89,33 +92,33 @@ const changes: Record<string, Change> = {
 type LoggedCall = { at: number; method: string; path: string; auth: string }
 
 /** Times some work, and counts all calls that reach PVE meanwhile, except for a task's status and log. */
-async function observe(simulator: Simulator, label: string, work: () => Promise<unknown>) {
+async function observe<Result>(simulator: Simulator, label: string, work: () => Promise<Result>) {
   await simulator.ask('/requests/reset', {})
-  const ms = await elapsedMs(work)
+  const begin = performance.now()
+  const result = await work()
+  const ms = performance.now() - begin
   const { log } = await simulator.ask<{ log: LoggedCall[] }>('/requests')
   if (isTracing)
     for (const { at, method, path, auth } of log)
       console.error(`${label} +${at - (log[0]?.at ?? 0)} ${auth} ${method} ${path.replace('/api2/json', '')}`)
-  return { ms, calls: log.filter(({ path }) => !path.includes('/tasks/UPID')).length }
+  return { result, ms, calls: log.filter(({ path }) => !path.includes('/tasks/UPID')).length }
 }
 
 async function measure({ simulator, api, client }: Setting, name: string, change: Change) {
   await simulator.event('speed', { factor: (change.simulatedSec ?? taskSec) / taskSec })
-  const samples = []
+  const samples: Record<'planMs' | 'extraMs' | 'calls' | 'bareMs', number>[] = []
   for (let round = 0; round < rounds; round += 1) {
     const vmid = firstVmid + round * 2
-    const planning = Promise.withResolvers<Awaited<ReturnType<Setting['client']['plan']>>>()
-    const plan = await observe(simulator, `${name} ${round} plan`, () =>
-      client.plan(change.run(vmid)).then(planning.resolve),
-    )
+    const plan = await observe(simulator, `${name} ${round} plan`, () => client.plan(change.run(vmid)))
     await wait(readingMs)
-    const run = await observe(simulator, `${name} ${round} run`, () => planning.promise.then(client.confirm))
-    const bareMs = await elapsedMs(() => sendBare(api, change.bare(vmid + 1), pollMs))
+    const run = await observe(simulator, `${name} ${round} run`, () => client.confirm(plan.result))
+    const bareMs = await elapsedMs(async () => {
+      for (const call of [change.bare(vmid + 1)].flat()) await sendBare(api, call, pollMs)
+    })
     samples.push({ planMs: plan.ms, extraMs: run.ms - bareMs, calls: run.calls, bareMs })
     await wait(500)
   }
-  const all = samples
-  const medianOf = (key: keyof (typeof all)[number]) => Math.round(median(all.map((sample) => sample[key])))
+  const medianOf = (key: keyof (typeof samples)[number]) => Math.round(median(samples.map((sample) => sample[key])))
   const result = { planMs: medianOf('planMs'), extraMs: medianOf('extraMs'), calls: medianOf('calls') }
   console.error(`${name}: ${JSON.stringify({ ...result, bareMs: medianOf('bareMs') })}`)
   return result

@@ -105,8 +105,15 @@ export const guestClones = defineRunbook<Wanted, Readings>({
         placement: notPlaced,
         fixes: noFixes,
       }
-    const { values } = await pve.guest.config(guest)
-    const vmids = await pve.cluster.freeVmids(count, first, { isChosen: true })
+    const readSource = async () => {
+      const { values } = await pve.guest.config(guest)
+      const inheritsDns = nameserver === undefined && values['nameserver'] === undefined
+      return { values, dns: inheritsDns ? await readNameServers(guest.node, pve) : null }
+    }
+    const [{ values, dns }, vmids] = await Promise.all([
+      readSource(),
+      pve.cluster.freeVmids(count, first, { isChosen: true }),
+    ])
     const resized = { ...values, ...(wanted.memory !== undefined && { memory: String(wanted.memory) }) }
     const names = new Set(vmids.map((_, at) => cloneName(wanted, at).toLowerCase()))
     const taken = (await pve.backup.guests()).flatMap(({ name }) => (names.has(name.toLowerCase()) ? name : []))
@@ -138,8 +145,7 @@ export const guestClones = defineRunbook<Wanted, Readings>({
       ),
       addresses: await readAddressConflicts(allCloneAddresses(wanted), pve),
       tags: wanted.tags ? await pve.cluster.storedTags(wanted.tags.join(';')) : null,
-      dns:
-        nameserver === undefined && values['nameserver'] === undefined ? await readNameServers(guest.node, pve) : null,
+      dns,
     }
   },
   stored: {

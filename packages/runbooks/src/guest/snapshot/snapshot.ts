@@ -94,10 +94,10 @@ const Take = z.object({
 type Take = z.infer<typeof Take>
 
 export async function readForSnapshot({ vmid, memory, within }: Take, pve: PveReader): Promise<Readings> {
-  const readings = await readSnapshots(vmid, pve)
+  const found = await pve.guest.find(vmid)
+  const [readings, gone] = await Promise.all([readSnapshots(vmid, pve), found ? readMissingDisks(found, pve) : []])
   const { guest } = readings
   if (!guest) return readings
-  const gone = await readMissingDisks(guest, pve)
   // PVE cannot answer this for a disk on a storage that is gone.
   if (gone.length > 0) return { ...readings, gone }
   const able = await pve.guest.canSnapshot(guest)

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { createReadCache, uncached } from './read-cache.ts'
+import { createReadCache, afresh } from './read-cache.ts'
 
 const guest = { node: 'ash', vmid: 101 }
 
@@ -29,7 +29,7 @@ test('other guests, other nodes’ views and ordered reads are sent', async () =
   await api.call('qemuPending', guest)
   await api.call('qemuPending', { ...guest, vmid: 102 })
   await api.call('qemuPending', guest, { via: 'birch' })
-  await api.call('qemuPending', guest, uncached)
+  await api.call('qemuPending', guest, afresh)
   expect(state.sent).toBe(4)
 })
 

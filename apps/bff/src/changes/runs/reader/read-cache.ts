@@ -24,8 +24,8 @@ const reusable: ReadonlySet<CallName> = new Set<CallName>([
   'storageVolume',
 ])
 
-/** For a read that must come after another one. Any option keeps a call out of the cache. */
-export const uncached: CallOptions = { timeoutMs: undefined }
+/** For a read that must come after another one. Later reads share its reply. */
+export const afresh: CallOptions = {}
 
 export type ReadCache = {
   /** The API of one user, through the cache. */
@@ -53,10 +53,12 @@ export function createReadCache(clock: Pick<Clock, 'monotonic'>): ReadCache {
     clear: () => replies.clear(),
     wrap: (api) => ({
       ...api,
-      call: (name, args, options) =>
-        reusable.has(name) && Object.keys(options ?? {}).length === 0
-          ? reuse(JSON.stringify([name, args ?? {}]), () => api.call(name, args))
-          : api.call(name, args, options),
+      call(name, args, options) {
+        if (!reusable.has(name) || Object.keys(options ?? {}).length > 0) return api.call(name, args, options)
+        const key = JSON.stringify([name, args ?? {}])
+        if (options === afresh) replies.delete(key)
+        return reuse(key, () => api.call(name, args))
+      },
     }),
   }
 }

@@ -1,7 +1,7 @@
 import { PveError } from '@steward/pve-client'
 import { ReadRefused, type ClusterReader, type GuestReader } from '@steward/runbooks'
 import { readVmidReferences, type ReferenceSources } from './vmid-references.ts'
-import { uncached, type ReferenceCache } from '../read-cache.ts'
+import { afresh, type ReferenceCache } from '../read-cache.ts'
 
 export type VmidReads = Pick<ClusterReader, 'freeVmids' | 'vmidRange' | 'vmidReferences'> & Pick<GuestReader, 'ownerOf'>
 type Deps = ReferenceSources & {
@@ -37,9 +37,11 @@ export function vmidReads(deps: Deps): VmidReads {
    * longer locks the VMID.
    */
   async function guestsNow(): Promise<Set<string>> {
-    const { data } = await api().call('clusterResources', { type: 'vm' }, uncached)
+    const { data } = await api().call('clusterResources', { type: 'vm' }, afresh)
     return new Set(data.flatMap(({ vmid }) => (vmid === undefined ? [] : [String(vmid)])))
   }
+
+  const nextVmid = async () => Number((await api().call('clusterNextId', {})).data)
 
   return {
     vmidRange,
@@ -50,14 +52,13 @@ export function vmidReads(deps: Deps): VmidReads {
       const referenced = new Set((await readReferences()).found.map(({ vmid }) => vmid))
       // The order matters: a run that ends in between has created its guests.
       const taken = await promised()
-      const made = await guestsNow()
+      const [made, begun] = await Promise.all([guestsNow(), first ?? nextVmid()])
       const { guests } = clusterState()
       const isInUse = (vmid: number) => [guests, taken, made].some((known) => known.has(String(vmid)))
       const rowFrom = (start: number) => Array.from({ length: count }, (_, at) => start + at)
       if (first !== undefined && options?.isChosen && !rowFrom(first).some(isInUse)) return rowFrom(first)
       const isTaken = (vmid: number) => isInUse(vmid) || referenced.has(vmid)
-      let from = first ?? Number((await api().call('clusterNextId', {})).data)
-      const begun = from
+      let from = begun
       for (let vmid = from; vmid < from + count; vmid += 1) if (isTaken(vmid)) from = vmid + 1
       const found = rowFrom(from)
       if (first !== undefined || (count === 1 && from === begun)) return found
