@@ -4,12 +4,12 @@ import { dirname, relative, resolve, sep } from 'node:path'
 const layers: Readonly<Record<string, string>> = {
   'apps/bff/src':
     'version.ts config.ts installation.ts < runtime < data < pve < users < changes < outbound < demo < http < *',
-  'packages/runbooks/src': `* generated messages channel reader form < shared < effects < engine < resource
-    < storage < backup-job < backup-file < replication < cloud-init < guest < hardware < settings < template < new-guest
-    < disk-import < desired-state < notifications < cluster < network < repair < node < access ha firewall system
+  'packages/runbooks/src': `* generated messages channel reader form ways-out < shared < effects < engine < resource
+    < storage < backup-job < backup-file < replication < cloud-init ha < guest < hardware < settings < template < new-guest
+    < disk-import < desired-state < notifications < cluster < network < repair < node < access firewall system
     < lists < revert < save-point
     < guest-update < restore-test < updates < space < disks < remedies < rebuild < export api-docs
-    < ad-hoc-batch.ts catalogue.ts offer-titles.ts registry.ts upgrade-run.ts forms.ts index.ts`,
+    < ad-hoc-batch.ts catalogue.ts offer-titles.ts prepared-change.ts registry.ts upgrade-run.ts forms.ts index.ts`,
 }
 
 /** Why one file may not import another, or null. Both paths are relative to the repository. */

@@ -1,6 +1,6 @@
 import { accessibilityViolations } from '../page-checks.ts'
 import { inGuestList, inMainMenu, progress } from '../locators.ts'
-import { navigate } from '../navigate.ts'
+import { navigate, openDetails } from '../navigate.ts'
 import { expect, test } from '../world.ts'
 
 test('a VM is made from an ISO image, and gets one more disk and another network card', async ({ page, signIn }) => {
@@ -22,6 +22,7 @@ test('a VM is made from an ISO image, and gets one more disk and another network
   await page.getByRole('button', { name: 'Add disk' }).click()
   const disk = page.getByRole('group', { name: 'Add disk' })
   await disk.getByLabel('Size').fill('8G')
+  await openDetails(page)
   await expect(disk).toContainText(/--scsi1 \S+:8,/)
   await disk.getByRole('button', { name: 'Add disk' }).click()
   await expect(progress(page)).toContainText('Add a disk of 8 GiB to office Done', { timeout: 60_000 })
@@ -50,7 +51,7 @@ test('a USB device is passed through with its consequences shown first, and a sn
   await page.getByRole('button', { name: 'Take snapshot' }).click()
   const dialog = page.getByRole('dialog')
   await dialog.getByRole('textbox').fill('before-upgrade')
-  await dialog.getByRole('button', { name: /before-upgrade/ }).click()
+  await dialog.getByRole('button', { name: 'Take snapshot' }).click()
   await expect(page.getByRole('region', { name: 'Snapshots' })).toContainText('before-upgrade', { timeout: 60_000 })
 })
 
@@ -65,6 +66,7 @@ test('more memory with a reboot takes three presses on the guest’s page, and i
   await expect(row.getByLabel('Leave pending')).toBeChecked()
   await page.keyboard.type('8')
   await row.getByLabel('Reboot now').check()
+  await openDetails(page)
   await expect(row).toContainText(/qm set 105 --memory 8192.*qm reboot 105/s)
   expect(await accessibilityViolations(page)).toEqual([])
   await row.getByRole('button', { name: 'Apply and reboot' }).click()

@@ -22,7 +22,10 @@ test('a user with access to two guests sees and starts them, and sees no nodes o
   await inMainMenu(page, 'Guests').click()
   const pihole = page.getByRole('listitem').filter({ hasText: 'pihole' })
   await pihole.getByRole('button', { name: 'Reboot' }).click()
-  await page.getByRole('dialog').getByRole('button', { name: 'Reboot' }).click()
+  await page
+    .getByRole('dialog')
+    .getByRole('button', { name: /^Reboot/ })
+    .click()
   await expect(page.getByRole('region', { name: 'Running changes' })).toContainText('Reboot pihole Done', {
     timeout: 60_000,
   })

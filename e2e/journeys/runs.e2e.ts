@@ -1,6 +1,6 @@
 import { fitsViewportWidth, accessibilityViolations } from '../page-checks.ts'
 import { headline, inGuestList, inMainMenu, manualStep, progress } from '../locators.ts'
-import { navigate } from '../navigate.ts'
+import { navigate, openDetails } from '../navigate.ts'
 import { expect, phone, test } from '../world.ts'
 
 test.describe('a hung shutdown, on a phone', () => {
@@ -27,6 +27,7 @@ test.describe('a hung shutdown, on a phone', () => {
         page.getByText('Task qmshutdown of lena@pve is waiting for the guest and blocks other requests'),
       ).toBeVisible()
       await expect(page.getByRole('dialog').getByText('Unsaved data in the guest is lost').first()).toBeVisible()
+      await openDetails(page)
       await expect(page.getByText('--overrule-shutdown 1')).toBeVisible()
       expect(await fitsViewportWidth(page)).toBe(true)
       await page.getByRole('button', { name: 'Force stop web' }).tap()
@@ -47,6 +48,7 @@ test.describe('a hung shutdown, on a phone', () => {
     await openSignedIn(page, '/c/hung-shutdown/guests/101', 'lena@pve')
     await page.getByRole('group', { name: 'Actions' }).getByRole('button', { name: 'Force stop' }).tap()
     await page.getByLabel('Start afterwards').check()
+    await openDetails(page)
     await expect(page.getByRole('dialog')).toContainText('qm start')
     await page.getByRole('button', { name: 'Force stop web' }).tap()
     await expect(progress(page)).toContainText('Force stop web Done', { timeout: 60_000 })
@@ -150,6 +152,7 @@ test.describe('several guests', () => {
       await page.getByLabel('Select nextcloud').check()
       await expect(page.getByText('2 selected')).toBeVisible()
       await page.getByRole('group', { name: 'Actions' }).getByRole('button', { name: act, exact: true }).click()
+      await openDetails(page)
       await expect(page.getByText('2 of 2 can be changed, 4 at a time per node')).toBeVisible()
       await page.getByRole('button', { name: title }).dblclick()
       await expect(headline(page)).toHaveText(`2 guests were ${act === 'Start' ? 'started' : 'shut down'}`, {

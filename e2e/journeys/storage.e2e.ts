@@ -1,3 +1,4 @@
+import { openDetails } from '../navigate.ts'
 import { readFile } from 'node:fs/promises'
 import { fitsViewportWidth } from '../page-checks.ts'
 import { expect, test } from '../world.ts'
@@ -51,6 +52,7 @@ test.describe('a new owner', () => {
     const key = page.waitForEvent('download')
     await page.getByRole('button', { name: 'Generate and download key' }).click()
     expect(JSON.parse(await readFile(await (await key).path(), 'utf8'))).toHaveProperty('fingerprint')
+    await openDetails(page)
     await expect(page.getByText('The ID pbs is free')).toBeVisible()
     expect(await fitsViewportWidth(page)).toBe(true)
     await page.getByRole('button', { name: 'Add storage' }).click()

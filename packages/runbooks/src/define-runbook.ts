@@ -235,6 +235,8 @@ export const vmidsOf = (runs: readonly ChildRun[]): number[] => [
 export const noImpact: RunImpact = { downtime: 'none', data: 'none', says: null }
 
 export const ok = (id: string, says: TranslatableMessage): RunCheck => ({ id, level: 'ok', says })
+/** Says what will happen. Unlike a passed check, the plan does not fold it. */
+export const inform = (id: string, says: TranslatableMessage): RunCheck => ({ ...ok(id, says), informs: true })
 export const warn = (id: string, says: TranslatableMessage): RunCheck => ({ id, level: 'warning', says })
 
 /** Only compiles if `ways-out/table.ts` has a way out for its message, or for its group. */

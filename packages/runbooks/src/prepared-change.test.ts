@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { findRunbook, runbooks } from '../registry.ts'
-import { testChecks } from '../testing/tables.ts'
-import { preparedIds } from './preparations.ts'
+import { findRunbook, runbooks } from './registry.ts'
+import { testChecks } from './testing/tables.ts'
+import { preparedIds } from './ways-out/preparations.ts'
 
 const removal = { first: 'shutdown', runbook: 'guest-delete', input: { vmid: 101 } }
 
@@ -17,5 +17,5 @@ test.each([{ first: 'disarm-ha' }, { input: { vmid: 'web' } }, { input: null }, 
 )
 
 test('no batch can be prepared, because batches do not nest', () => {
-  expect(runbooks.filter(({ id, batch }) => batch && preparedIds.some((other) => other === id))).toEqual([])
+  expect(runbooks.filter((book) => 'batch' in book && preparedIds.some((id) => id === book.id))).toEqual([])
 })

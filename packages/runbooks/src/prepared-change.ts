@@ -1,14 +1,14 @@
 import { uncheckedRequest } from '@steward/contracts'
 import { isHaDisarmed } from '@steward/verdicts'
 import * as z from 'zod'
-import { block, defineRunbook, listChecks, noImpact, warn, type ChildRun, type Runbook } from '../define-runbook.ts'
-import { needsManualZfsCheck } from '../effects/rollback.ts'
-import { leaveRuleRequest, readMoveBack, type MoveBack } from '../ha/move-back.ts'
-import type { Assumptions, GuestNow, PveReader } from '../pve-reader.ts'
-import { say } from '../say.ts'
-import { snapshotsNewerThan } from '../shared/guest/newest-snapshot.ts'
-import { displayName } from '../shared/guest/read-guest.ts'
-import { canPrepare, preparations, preparedIds, type PreparedId } from './preparations.ts'
+import { block, defineRunbook, listChecks, noImpact, warn, type ChildRun, type Runbook } from './define-runbook.ts'
+import { needsManualZfsCheck } from './effects/rollback.ts'
+import { leaveRuleRequest, readMoveBack, type MoveBack } from './ha/move-back.ts'
+import type { Assumptions, GuestNow, PveReader } from './pve-reader.ts'
+import { say } from './say.ts'
+import { snapshotsNewerThan } from './shared/guest/newest-snapshot.ts'
+import { displayName } from './shared/guest/read-guest.ts'
+import { canPrepare, preparations, preparedIds, type PreparedId } from './ways-out/preparations.ts'
 
 const Request = z.object({
   first: z.enum(preparations).describe('What to do before the change'),

@@ -14,7 +14,7 @@ import { guestFeatures } from './settings/features.ts'
 import { guestSystemDrive } from './settings/system-drive.ts'
 import { withReboot } from './settings/with-reboot.ts'
 import type { Json } from './text.ts'
-import { definePreparedChange } from './ways-out/prepared-change.ts'
+import { definePreparedChange } from './prepared-change.ts'
 
 const mayNeedReboot = [
   guestConfig,

@@ -55,7 +55,6 @@ export {
 export { emptyRootCredentials, RootFields, type RootCredentialInput, toRootCredentials } from './plan/RootFields.tsx'
 export { SavePoints, SavePointsOnStorage } from './SavePoints.tsx'
 export { PlanDialog } from './plan/PlanDialog.tsx'
-export { includedGuestsOf } from './plan/group-checks.ts'
 export { useRunNavItem } from './use-run-nav-item.ts'
 export { needsFullPlan } from './plan/needs-full-plan.ts'
 export { nextNight } from './plan/next-night.ts'

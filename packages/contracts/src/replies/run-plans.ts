@@ -100,6 +100,7 @@ export const RunCheck = z.object({
     .exactOptional()
     .describe('An alternative run that achieves the same result, or one that removes the block.'),
   waysOut: z.array(WayOut).exactOptional().describe('For a block, and for some warnings. The harmless way is first.'),
+  informs: z.literal(true).exactOptional().describe('An `ok` check that says what will happen, and is worth showing.'),
   passes: z
     .literal(true)
     .exactOptional()

@@ -1,5 +1,5 @@
 import type { RunCheck, TranslatableMessage } from '@steward/contracts'
-import { defineRunbook, listChecks, noImpact, ok, type Runbook } from '../define-runbook.ts'
+import { defineRunbook, listChecks, noImpact, inform, type Runbook } from '../define-runbook.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { sayAbout, type Resource } from '../resource/define-resource.ts'
 import type { EntryStepOptions } from '../resource/entry-step.ts'
@@ -74,7 +74,7 @@ export function defineAccessRunbook<Input, Own extends Record<string, Json> = Re
       return listChecks(
         quorateCheck(readings),
         checks,
-        changes.length > 0 ? review.checks : ok('same', say('config.same')),
+        changes.length > 0 ? review.checks : inform('same', say('config.same')),
       )
     },
     steps: (input, readings) =>

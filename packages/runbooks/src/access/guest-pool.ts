@@ -1,6 +1,6 @@
 import * as z from 'zod'
 import { readEnabledJobs } from '../backup-job/resource.ts'
-import { block, defineRunbook, listChecks, noImpact, ok, warn } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, noImpact, inform, warn } from '../define-runbook.ts'
 import { guest as guestField, pool as poolField } from '../form/fields.ts'
 import { guestExistsCheck } from '../shared/guest/checks.ts'
 import { readGuest, guestTitleParams, type GuestReadings } from '../shared/guest/read-guest.ts'
@@ -49,7 +49,7 @@ export const guestPool = defineRunbook<z.infer<typeof Input>, Readings>({
       guestExistsCheck(readings),
       quorateCheck(readings),
       !readings.isKnown && block('pool', say('setting.pool-missing', { pool: pool ?? '' })),
-      readings.from === pool && ok('same', say('config.same')),
+      readings.from === pool && inform('same', say('config.same')),
       readings.review?.checks,
       readings.jobs.length > 0 && warn('jobs', say('setting.pool-jobs', { names: readings.jobs.join(', ') })),
     ),

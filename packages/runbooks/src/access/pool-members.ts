@@ -2,7 +2,7 @@ import * as z from 'zod'
 import { readEnabledJobs } from '../backup-job/resource.ts'
 import { defineRunbook, noImpact } from '../define-runbook.ts'
 import { checklist, guests, pool } from '../form/fields.ts'
-import { block, listChecks, listNames, ok, say, warn, type PveReader } from '../resource/index.ts'
+import { block, listChecks, listNames, inform, say, warn, type PveReader } from '../resource/index.ts'
 import type { Review } from '../resource/review.ts'
 import { quorateCheck } from '../shared/quorum.ts'
 import { namePattern } from './fields.ts'
@@ -82,7 +82,7 @@ export const poolMembers = defineRunbook<Input, Readings>({
       unknown.length > 0 && block('unknown', say('access.unknown', { names: listNames(unknown) })),
       taken.length > 0 && warn('moved', say('pool.leave-others', { names: listNames(taken) })),
       jobs.length > 0 && warn('jobs', say('setting.pool-jobs', { names: listNames(jobs) })),
-      moves.length > 0 ? review.checks : ok('same', say('config.same')),
+      moves.length > 0 ? review.checks : inform('same', say('config.same')),
     )
   },
   compare: (_, { review }) => review.comparison,

@@ -4,7 +4,7 @@ import { pveshAct } from '../acts.ts'
 import type { FormContext } from '../form/field-types.ts'
 import { choice, entry, guest as guestField } from '../form/fields.ts'
 import { refinementError } from '../form/form.ts'
-import { block, listChecks, listNames, ok, readEntry, say, warn, type PveReader } from '../resource/index.ts'
+import { block, listChecks, listNames, inform, readEntry, say, warn, type PveReader } from '../resource/index.ts'
 import { timeParameter } from '../say.ts'
 import { guestExistsCheck } from '../shared/guest/checks.ts'
 import { guestTitleParams, readGuest, type GuestReadings } from '../shared/guest/read-guest.ts'
@@ -123,7 +123,7 @@ export const guestShare = defineAccessRunbook<Input, Own>({
           : expire &&
               (endsBySchedule
                 ? warn('expire', say('share.ends-by-schedule', { time }))
-                : ok('expire', say('share.ends', { id: holder, time }))),
+                : inform('expire', say('share.ends', { id: holder, time }))),
         replacementChecks(input, config, changes, endsBySchedule),
         !refusal &&
           accountEnd < (expire ?? Infinity) &&

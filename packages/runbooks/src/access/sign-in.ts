@@ -4,7 +4,7 @@ import { pveshAct } from '../acts.ts'
 import { defineRunbook, noImpact } from '../define-runbook.ts'
 import { secret } from '../form/fields.ts'
 import { subjectOfEntry } from '../resource/define-resource.ts'
-import { block, listChecks, ok, readEntry, readResource, say, warn, type EntryReadings } from '../resource/index.ts'
+import { block, listChecks, inform, readEntry, readResource, say, warn, type EntryReadings } from '../resource/index.ts'
 import { missingEntryCheck } from '../resource/operations.ts'
 import { quorateCheck } from '../shared/quorum.ts'
 import { existingUser, newPassword } from './fields.ts'
@@ -60,7 +60,7 @@ export const userPassword = defineRunbook<z.infer<typeof PasswordInput>, Session
       actor !== rootUser && !ownPassword && block('own-password', say('access.own-password-needed')),
       actor === userid
         ? warn('own', say('access.password-is-own'))
-        : [ok('sessions', say('access.signs-out', { id: userid })), ...signOutChecks(readings)],
+        : [inform('sessions', say('access.signs-out', { id: userid })), ...signOutChecks(readings)],
     )
   },
   steps: ({ userid, password, ownPassword }) => [
@@ -133,7 +133,7 @@ export const userUnlock = defineRunbook<{ userid: string }, EntryReadings & { is
   title: ({ userid }) => say('access.unlock-title', { id: userid }),
   checks: (_, readings) => [
     ...userChecks(readings),
-    readings.isLocked ? warn('guessed', say('access.unlock-risk')) : ok('same', say('config.same')),
+    readings.isLocked ? warn('guessed', say('access.unlock-risk')) : inform('same', say('config.same')),
   ],
   steps: ({ userid }) => [
     {

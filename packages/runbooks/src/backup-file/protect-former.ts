@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { block, defineRunbook, noImpact, ok, warn } from '../define-runbook.ts'
+import { block, defineRunbook, noImpact, inform, warn } from '../define-runbook.ts'
 import { ReadRefused } from '../reader/errors.ts'
 import { Vmid } from '../shared/guest/read-guest.ts'
 import type { PveReader } from '../pve-reader.ts'
@@ -24,7 +24,7 @@ export const backupProtectFormer = defineRunbook<Input, Readings>({
   checks: ({ vmid }, { backups, unlisted }) => [
     backups.length === 0
       ? block('backups', say('former.none', { vmid }))
-      : ok('backups', say('former.kept', { count: backups.length })),
+      : inform('backups', say('former.kept', { count: backups.length })),
     ...unlisted.map((storage) => warn(`unlisted-${storage}`, say('former.unlisted', { storage }))),
   ],
   steps: (_, { backups }) =>

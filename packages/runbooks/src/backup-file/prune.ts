@@ -3,7 +3,7 @@ import { formatDisplaySize } from '@steward/pve-format'
 import * as z from 'zod'
 import { isStorageActive } from '@steward/verdicts'
 import { deletionChecks, printRetention } from '../backup-job/preview.ts'
-import { block, defineRunbook, listChecks, ok, warn } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, inform, warn } from '../define-runbook.ts'
 import type { FormContext } from '../form/field-types.ts'
 import { choice, guests, node, number, storage } from '../form/fields.ts'
 import { refinementError } from '../form/form.ts'
@@ -148,7 +148,7 @@ function checksOf({ storage: name }: Input, readings: Readings): RunCheck[] {
   if (deleted.length === 0) return [block('nothing', say('prune.nothing'))]
   const size = formatDisplaySize(deleted.reduce((sum, { bytes }) => sum + (bytes ?? 0), 0))
   return listChecks(
-    ok('sum', say('prune.sum', { count: deleted.length, size, kept: readings.total - deleted.length })),
+    inform('sum', say('prune.sum', { count: deleted.length, size, kept: readings.total - deleted.length })),
     readings.left > 0 && warn('left', say('prune.left', { count: readings.left })),
     readings.guests
       .filter(({ keepsOnlyDamaged }) => keepsOnlyDamaged)

@@ -1,6 +1,6 @@
 import type { RunCheck } from '@steward/contracts'
 import { backupsToPrune, localBackupTime, parseRetentionRules, suggestCalendarEvent } from '@steward/pve-format'
-import { block, listChecks, ok, warn } from '../define-runbook.ts'
+import { block, listChecks, inform, ok, warn } from '../define-runbook.ts'
 import type { BackupFile, ListedGuest, PveReader } from '../pve-reader.ts'
 import { ReadRefused } from '../reader/errors.ts'
 import { say, timeParameter } from '../say.ts'
@@ -41,7 +41,10 @@ export function scheduleChecks(schedule: string, nextRuns: readonly number[] | n
   // PVE's manual reads `mon..fri 22` as 10 PM, but its parser does not (proxmox-time, parse_time_spec).
   const [, minute] = /(?:^|\s)(\d{1,2})(?: UTC)?$/.exec(schedule) ?? []
   return listChecks(
-    ok('schedule', second && third ? say('job.next-runs', { first, second, third }) : say('job.next-run', { first })),
+    inform(
+      'schedule',
+      second && third ? say('job.next-runs', { first, second, third }) : say('job.next-run', { first }),
+    ),
     minute !== undefined && warn('minute', say('job.schedule-minute', { minute })),
   )
 }
@@ -117,7 +120,7 @@ export function retentionChecks(guests: readonly GuestRetention[] | null, usual 
   const [count, kept] = [countDeleted(guests), guests.reduce((sum, guest) => sum + guest.kept, 0)]
   if (count === 0) return [ok('retention', say('job.retention-none'))]
   return [
-    (count > usual ? warn : ok)('retention', say('job.retention', { count, kept })),
+    (count > usual ? warn : inform)('retention', say('job.retention', { count, kept })),
     ...guests.flatMap(formerBackupChecks),
   ]
 }

@@ -1,6 +1,6 @@
 import type { RunCheck } from '@steward/contracts'
 import { isFileBasedStorage, parseProperty, withOption } from '@steward/pve-format'
-import { block, listChecks, ok, warn, type Permission } from '../define-runbook.ts'
+import { block, listChecks, inform, ok, warn, type Permission } from '../define-runbook.ts'
 import { compareNames } from '../form/suggest.ts'
 import type { PveReader, StorageNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
@@ -102,7 +102,7 @@ export function snippetChecks(snippet: SnippetReadings | null): RunCheck[] {
       ...(says.key === 'snippet.secret' && { advisory: true as const }),
     })),
     absentOn.length === 0
-      ? ok('snippet-nodes', say('snippet.on-all', place))
+      ? inform('snippet-nodes', say('snippet.on-all', place))
       : warn('snippet-nodes', say('snippet.on-some', { ...place, others: absentOn.join(', ') })),
   )
 }

@@ -2,7 +2,7 @@ import type { RunCheck, TranslatableMessage } from '@steward/contracts'
 import * as z from 'zod'
 import type { Act } from '../acts.ts'
 import { onAnyNode } from '../channel/manual-step.ts'
-import { block, defineRunbook, listChecks, noImpact, ok, warn } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, noImpact, inform, warn } from '../define-runbook.ts'
 import type { MemberNow, MembershipNow, PveReader } from '../pve-reader.ts'
 import { nodeName } from '../shared/node/node-off.ts'
 import { say } from '../say.ts'
@@ -168,7 +168,7 @@ export function corosyncEditChecks(
           quorateCheck({ quorate }),
           changesIn(wanted, members).length === 0 && block('same', say('corosync.same')),
           present >= needed
-            ? ok('votes', say('corosync.votes', { present, needed }))
+            ? inform('votes', say('corosync.votes', { present, needed }))
             : block('votes', say('corosync.votes-lost', { present, needed })),
         ),
     restart && corosyncRestartChecks(restart),

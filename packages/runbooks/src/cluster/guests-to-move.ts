@@ -1,6 +1,6 @@
 import type { RunCheck } from '@steward/contracts'
 import { isSettingEnabled, type ConfigValues, guestIdentitySettings, isDataDisk, parseDisks } from '@steward/pve-format'
-import { block, listChecks, ok, warn } from '../define-runbook.ts'
+import { block, listChecks, inform, warn } from '../define-runbook.ts'
 import { diskContentType, diskStoragesOf, restoreStorageParameters } from '../guest/backup/backup-contents.ts'
 import { readBackupProblems } from '../guest/backup/backup-start.ts'
 import type { GuestNow, PveReader, StorageSettings } from '../pve-reader.ts'
@@ -166,7 +166,7 @@ export function guestsToMoveChecks(
   return listChecks(
     storage === null
       ? block('backups', say('bring.no-storage', { node }))
-      : ok('backups', say('bring.storage', { storage, node })),
+      : inform('backups', say('bring.storage', { storage, node })),
     storage !== null &&
       room &&
       room.free < room.needed &&

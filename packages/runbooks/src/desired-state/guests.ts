@@ -1,7 +1,7 @@
 import type { RunCheck } from '@steward/contracts'
 import { normalizeAddress } from '@steward/pve-format'
 import type * as z from 'zod'
-import { block, defineRunbook, listChecks, noImpact, ok, warn } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, noImpact, inform, warn } from '../define-runbook.ts'
 import { vmidReferenceChecks } from '../guest/clone/vmid-references.ts'
 import { vmidLocks } from '../guest/clone/vmid.ts'
 import { staticAddressesIn } from '../guest/config/config.ts'
@@ -52,7 +52,7 @@ export const guestsDesiredState = defineRunbook<Input, Readings>({
     const { different, count } = readings
     if (different.length === 0) return [block('same', say('wanted.same-many', { count }))]
     return listChecks(
-      count > different.length && ok('same', say('wanted.left', { count: count - different.length })),
+      count > different.length && inform('same', say('wanted.left', { count: count - different.length })),
       conflictChecks(readings),
       referenceChecks(readings),
     )

@@ -1,6 +1,6 @@
 import type { RunCheck } from '@steward/contracts'
 import { formatDisplaySize } from '@steward/pve-format'
-import { block, listChecks, ok, warn } from '../define-runbook.ts'
+import { block, listChecks, inform, ok, warn } from '../define-runbook.ts'
 import { takesSpace, type TakesSpace } from '../effect.ts'
 import { vmidChecks } from '../guest/clone/vmid.ts'
 import { kvmChecks } from '../shared/guest/kvm.ts'
@@ -50,8 +50,8 @@ function diskChecks(input: ImportInput, readings: ImportReadings): RunCheck[] {
   const size = known.reduce((sum, bytes) => sum + bytes, 0)
   return [
     known.length < disks.length
-      ? ok('disk', say('import.disks', { name, count: disks.length }))
-      : ok('disk', say('import.sized', { name, count: disks.length, size: formatDisplaySize(size) })),
+      ? inform('disk', say('import.disks', { name, count: disks.length }))
+      : inform('disk', say('import.sized', { name, count: disks.length, size: formatDisplaySize(size) })),
   ]
 }
 
@@ -64,7 +64,7 @@ function fetchedChecks(
     bytes === null
       ? ok('disk', say('template.image-found', { name, host }))
       : ok('disk', say('template.image-sized', { name, host, size: formatDisplaySize(bytes) })),
-    via.length > 0 && ok('redirect', say('template.redirect', { hosts: [...new Set(via)].join(', ') })),
+    via.length > 0 && inform('redirect', say('template.redirect', { hosts: [...new Set(via)].join(', ') })),
     sum
       ? ok('checksum', say('template.sum', { algorithm: sum.algorithm.toUpperCase() }))
       : warn('checksum', say('template.no-sum')),

@@ -1,6 +1,6 @@
 import type { RunCheck } from '@steward/contracts'
 import type { StoredSettings } from '@steward/pve-format'
-import { block, ok, type NextRun } from '../define-runbook.ts'
+import { block, inform, type NextRun } from '../define-runbook.ts'
 import { say } from '../say.ts'
 import { nodeListOf } from '../storage/config/node-checks.ts'
 
@@ -15,7 +15,7 @@ export function storageNameChecks(
   const isSamePlace = Object.entries(place).every(([key, value]) => existing[key] === value)
   const isUsable = existing['shared'] !== '1' && existing['disable'] !== '1'
   return isSamePlace && isUsable && nodes.length > 0 && !nodes.includes(node)
-    ? [ok('name', say('disks.extends', { storage, node, nodes: nodes.join(', ') }))]
+    ? [inform('name', say('disks.extends', { storage, node, nodes: nodes.join(', ') }))]
     : [block('name', say('storage-add.taken', { storage }))]
 }
 

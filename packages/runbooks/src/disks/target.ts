@@ -1,6 +1,6 @@
 import type { RunCheck, RunLock, TranslatableMessage } from '@steward/contracts'
 import type { PhysicalDisk } from '@steward/verdicts/disks'
-import { block, ok, warn } from '../define-runbook.ts'
+import { block, inform, warn } from '../define-runbook.ts'
 import type { KnownDiskHealth, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { describeDisk, describePartitions, shortName } from './describe.ts'
@@ -24,7 +24,7 @@ export function targetChecks({ serial, disk, obstacle }: Target, { mayWipe }: { 
   const id = `disk-${serial}`
   if (!disk) return [block(id, say('disks.missing', { serial }))]
   if (obstacle) return [block(id, obstacle, 'node-disks')]
-  if (disk.used === null) return [ok(id, say('disks.empty', { disk: shortName(disk) }))]
+  if (disk.used === null) return [inform(id, say('disks.empty', { disk: shortName(disk) }))]
   const params = { disk: describeDisk(disk), partitions: describePartitions(disk).join(', ') }
   if (!mayWipe) return [block(id, say('disks.not-empty', params))]
   return [warn(id, say(hasContent(disk, /^ZFS$/) ? 'disks.holds-pool' : 'disks.holds', params))]

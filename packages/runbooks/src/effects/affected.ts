@@ -31,9 +31,9 @@ function affectedBy(effect: Effect): Affected[] {
 
 /** What certainly happens to which thing of the run's own cluster. `steps` must have all effects of their acts. */
 export function findAffected(steps: readonly Step[], ofRun: readonly Effect[]): Affected[] {
-  const certain = steps.filter(({ isNeeded, act }) => {
-    const target = callTargetOf(act)
-    return !isNeeded && (!target || 'node' in target)
+  const certain = steps.filter((step) => {
+    const target = callTargetOf(step.act)
+    return !step.isNeeded && (!target || 'node' in target)
   })
   return mergeAffected([...ofRun, ...certain.flatMap(({ effects = [] }) => effects)].flatMap(affectedBy))
 }

@@ -1,6 +1,6 @@
 import type { RunRequest, RunCheck } from '@steward/contracts'
 import { parseVolume, type Disk } from '@steward/pve-format'
-import { block, listChecks, ok, warn } from '../define-runbook.ts'
+import { block, listChecks, inform, warn } from '../define-runbook.ts'
 import type { BackupNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { EffectGuest, ReliesOnBackup } from '../effect.ts'
@@ -33,7 +33,7 @@ function backupCheck(backup: BackupNow | null, now: number): RunCheck {
   if (backup.fault) return warn('backup', say('check.backup-damaged', params))
   return now - backup.takenAt > recentDays * daySec
     ? warn('backup', say('check.backup-old', params))
-    : ok('backup', say('check.backup', params))
+    : inform('backup', say('check.backup', params))
 }
 
 /**

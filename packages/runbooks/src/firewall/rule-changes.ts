@@ -9,7 +9,7 @@ import {
   type FirewallEntry,
 } from '@steward/verdicts/firewall'
 import * as z from 'zod'
-import { block, listChecks, ok, warn } from '../define-runbook.ts'
+import { block, listChecks, inform, warn } from '../define-runbook.ts'
 import { entry, text } from '../form/fields.ts'
 import { refinementError } from '../form/form.ts'
 import { withEdits } from '../resource/entries.ts'
@@ -93,7 +93,10 @@ function changeRule(
       config: { ...config, [section]: others },
       checks: listChecks(
         former &&
-          ok('rule', sayWith('firewall.removes', { position: rules.indexOf(former), meaning: describeRule(former) })),
+          inform(
+            'rule',
+            sayWith('firewall.removes', { position: rules.indexOf(former), meaning: describeRule(former) }),
+          ),
       ),
     }
   const position =
@@ -105,7 +108,7 @@ function changeRule(
   return {
     config: { ...config, [section]: list },
     checks: listChecks(
-      ok(
+      inform(
         'rule',
         sayWith(isRuleOn(rule) ? 'firewall.becomes' : 'firewall.becomes-disabled', {
           position,

@@ -9,7 +9,7 @@ import {
   usesNftables,
   type FirewallConfig,
 } from '@steward/verdicts/firewall'
-import { listChecks, ok, warn } from '../define-runbook.ts'
+import { listChecks, inform, warn } from '../define-runbook.ts'
 import { say } from '../say.ts'
 import type { ClusterFirewall } from '../shared/firewall/read-model.ts'
 import { describeScopeIn, sayWith } from '../shared/firewall/wording.ts'
@@ -25,7 +25,7 @@ function datacenterChecks(model: ClusterFirewall, after: FirewallConfig): RunChe
       isSwitchOn(`guest/${vmid}`, model.configs[`guest/${vmid}`] ?? null) && cards?.some(({ isOn }) => isOn) !== false,
   )
   return listChecks(
-    supportsTrial(model) ? ok('trial', say('firewall.has-trial')) : warn('trial', say('firewall.no-trial')),
+    supportsTrial(model) ? inform('trial', say('firewall.has-trial')) : warn('trial', say('firewall.no-trial')),
     policyOf(after, 'in') !== 'ACCEPT' && warn('services', say('firewall.closes-nodes')),
     filtered.length > 0 &&
       warn('guests', say('firewall.filters-guests', { names: listNames(filtered.map(({ name }) => name)) })),

@@ -1,6 +1,6 @@
 import type { TranslatableMessage } from '@steward/contracts'
 import * as z from 'zod'
-import { block, defineRunbook, noImpact, ok } from '../define-runbook.ts'
+import { block, defineRunbook, noImpact, inform } from '../define-runbook.ts'
 import { Vmid } from '../form/fields.ts'
 import type { GuestNow, PveReader } from '../pve-reader.ts'
 import { PveUnreachable, ReadRefused } from '../reader/errors.ts'
@@ -49,7 +49,7 @@ export const guestUpdateCheck = defineRunbook<z.infer<typeof Input>, Readings>({
       name: guests[0]?.name ?? vmids.join(', '),
     }),
   checks: (_, { guests, leftOut }) => [
-    guests.length > 0 ? ok('guests', say('guest-update.check-only')) : block('guests', say('many.none-can')),
+    guests.length > 0 ? inform('guests', say('guest-update.check-only')) : block('guests', say('many.none-can')),
     ...skippedGuestChecks(leftOut),
   ],
   steps({ by }, { guests }) {

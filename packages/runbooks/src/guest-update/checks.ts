@@ -1,5 +1,5 @@
 import type { RunCheck } from '@steward/contracts'
-import { block, listChecks, ok, warn } from '../define-runbook.ts'
+import { block, listChecks, inform, ok, warn } from '../define-runbook.ts'
 import { excludedDiskChecks } from '../shared/guest/excluded-volumes.ts'
 import { guestExistsCheck, notTemplateChecks, unlockedChecks } from '../shared/guest/checks.ts'
 import { say } from '../say.ts'
@@ -54,7 +54,7 @@ function packageChecks({ by }: UpdateInput, { count }: UpdateReadings): RunCheck
         : block('release', say('guest-update.review-release', { release: newRelease }))),
   )
   return [
-    ok('packages', say('guest-update.packages', { count: packages.length, names: joinSome(packages) })),
+    inform('packages', say('guest-update.packages', { count: packages.length, names: joinSome(packages) })),
     ...review,
   ]
 }
@@ -67,12 +67,12 @@ function historyChecks({ by }: UpdateInput, { brokeBefore }: UpdateReadings): Ru
 }
 
 function saveChecks({ save }: UpdateReadings): RunCheck[] {
-  if (save.kind === 'snapshot') return [ok('save', say('guest-update.will-snapshot', { days: keepDays }))]
+  if (save.kind === 'snapshot') return [inform('save', say('guest-update.will-snapshot', { days: keepDays }))]
   if (save.storage === null) return [block('save', say('guest-update.no-way-back'))]
   if (save.protectedLimit !== null)
     return [block('save', say('guest-update.protected-limit', { storage: save.storage, limit: save.protectedLimit }))]
   return listChecks(
-    ok('save', say('guest-update.will-back-up', { storage: save.storage, days: keepDays })),
+    inform('save', say('guest-update.will-back-up', { storage: save.storage, days: keepDays })),
     excludedDiskChecks(save),
     save.suspends && warn('suspend', say('backup.suspends')),
   )
@@ -82,10 +82,12 @@ function recoveryChecks(readings: UpdateReadings): RunCheck[] {
   const { self, save, outsideSnapshot } = readings
   if (self) return [warn('recovery', say('guest-update.own-guest'))]
   if (!rollsBackByItself(readings))
-    return [ok('recovery', say(save.kind === 'backup' ? 'guest-update.will-offer-restore' : 'guest-update.will-ask'))]
+    return [
+      inform('recovery', say(save.kind === 'backup' ? 'guest-update.will-offer-restore' : 'guest-update.will-ask')),
+    ]
   return listChecks(
-    ok('recovery', say('guest-update.will-roll-back', { minutes: rollbackWithinSec / 60 })),
-    ok('not-rolled-back', say('guest-update.not-rolled-back')),
+    inform('recovery', say('guest-update.will-roll-back', { minutes: rollbackWithinSec / 60 })),
+    inform('not-rolled-back', say('guest-update.not-rolled-back')),
     outsideSnapshot.length > 0 &&
       warn('outside', say('guest-update.outside-snapshot', { names: outsideSnapshot.join(', ') })),
   )

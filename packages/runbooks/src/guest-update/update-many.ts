@@ -1,6 +1,6 @@
 import { updateTimeline, type RunCheck } from '@steward/contracts'
 import * as z from 'zod'
-import { block, defineRunbook, listChecks, ok, vmidsOf } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, inform, ok, vmidsOf } from '../define-runbook.ts'
 import { makePlan } from '../engine/plan.ts'
 import { joinGuestNames } from '../shared/guest/read-guest.ts'
 import type { PveReader } from '../pve-reader.ts'
@@ -97,9 +97,9 @@ function orderChecks(guests: readonly Queued[]): RunCheck[] {
     minutes: minutesOf(Math.max(0, ...down.map((entry) => entry.downSec))),
   }
   return listChecks(
-    ok('order', say('guest-update.order', { names: joinGuestNames(guests), minutes })),
-    last.length > 0 && ok('alone', say('guest-update.order-alone', { names: joinGuestNames(last) })),
-    ok('downtime', down.length > 0 ? say('guest-update.downtime', downtime) : say('guest-update.no-downtime')),
+    inform('order', say('guest-update.order', { names: joinGuestNames(guests), minutes })),
+    last.length > 0 && inform('alone', say('guest-update.order-alone', { names: joinGuestNames(last) })),
+    inform('downtime', down.length > 0 ? say('guest-update.downtime', downtime) : say('guest-update.no-downtime')),
     guests.length > maxBroken && ok('stops', say('guest-update.stops-after')),
   )
 }
@@ -110,9 +110,9 @@ function recoveryChecks(guests: readonly Queued[]): RunCheck[] {
   const backedUp = guests.filter(({ isBackedUp }) => isBackedUp)
   return listChecks(
     rolledBack.length > 0 && [
-      ok('recovery', say('guest-update.many-roll-back', { names: joinGuestNames(rolledBack) })),
-      ok('not-rolled-back', say('guest-update.not-rolled-back')),
+      inform('recovery', say('guest-update.many-roll-back', { names: joinGuestNames(rolledBack) })),
+      inform('not-rolled-back', say('guest-update.not-rolled-back')),
     ],
-    backedUp.length > 0 && ok('save', say('guest-update.many-back-up', { names: joinGuestNames(backedUp) })),
+    backedUp.length > 0 && inform('save', say('guest-update.many-back-up', { names: joinGuestNames(backedUp) })),
   )
 }

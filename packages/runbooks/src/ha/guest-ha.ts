@@ -2,7 +2,7 @@ import type { RunCheck } from '@steward/contracts'
 import { revertibleKeys, type StoredSettings } from '@steward/pve-format'
 import * as z from 'zod'
 import { pveAct, type PveAct } from '../acts.ts'
-import { defineRunbook, listChecks, noImpact, ok } from '../define-runbook.ts'
+import { defineRunbook, listChecks, noImpact, inform } from '../define-runbook.ts'
 import { guest as guestField, toggle } from '../form/fields.ts'
 import { readEntry, type EntryChange } from '../resource/entries.ts'
 import { guestExistsCheck, notTemplateChecks, unlockedChecks } from '../shared/guest/checks.ts'
@@ -92,7 +92,7 @@ export const guestHa = defineRunbook<z.infer<typeof Input>, Readings>({
 
 function haChecks(managed: boolean, readings: Readings, guest: GuestNow): RunCheck[] {
   const { resource, ha } = readings
-  if (managed === (resource !== null)) return [ok('same', say('config.same'))]
+  if (managed === (resource !== null)) return [inform('same', say('config.same'))]
   if (!managed) return listChecks(ha && removalChecks(ha, sidOf(guest)))
   return listChecks(
     notTemplateChecks(readings),

@@ -1,7 +1,7 @@
 import type { ComparisonRow, RunCheck } from '@steward/contracts'
 import { revertibleKeys, type StoredSettings } from '@steward/pve-format'
 import type { EntryChange } from '../resource/entries.ts'
-import { defineResource, listChecks, ok, say, warn } from '../resource/index.ts'
+import { defineResource, listChecks, inform, say, warn } from '../resource/index.ts'
 import { requestOf, withEntry, type HaCluster } from './cluster.ts'
 import { compareFailover, previewChecks } from './preview.ts'
 import { readHaForPlan, readUnmanaged, unmanagedScope } from './read.ts'
@@ -29,7 +29,7 @@ export function resourceChecks(ha: HaCluster, change: EntryChange): RunCheck[] {
   const isFragile = ha.nodes.length === 2 && ha.nodes.some(({ isQuorateWithout }) => isQuorateWithout === false)
   return listChecks(
     effect && warn('power', say(`ha.${effect}`, { name })),
-    !effect && !from && requestOf(to) === 'stopped' && ok('power', say('ha.stays-stopped', { name })),
+    !effect && !from && requestOf(to) === 'stopped' && inform('power', say('ha.stays-stopped', { name })),
     !from && ha.nodes.length === 1 && warn('nodes', say('setting.ha-one-node')),
     !from && isFragile && warn('nodes', say('setting.ha-two-nodes')),
     previewChecks(ha, withEntry(ha, 'resources', judged(change)), withEntry(ha, 'resources', change)),

@@ -2,7 +2,7 @@ import type { RunCheck } from '@steward/contracts'
 import { isHostPath, isZfsStorage, parseDisk } from '@steward/pve-format'
 import * as z from 'zod'
 import { pveAct, type PveAct } from '../acts.ts'
-import { block, defineRunbook, listChecks, noImpact, ok, warn } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, noImpact, inform, warn } from '../define-runbook.ts'
 import { takesSpace } from '../effect.ts'
 import { disk as diskField, guest as guestField, storage as storageField, toggle } from '../form/fields.ts'
 import { fieldValueOf } from '../form/suggest.ts'
@@ -119,7 +119,7 @@ function moveChecks({ disk, storage, keepSource }: Input, readings: Readings, gu
     disk.startsWith('tpmstate') && guest.status === 'running' && block('tpm', say('hardware.move-tpm')),
     readings.isShared && !to.shared && warn('shared', say('hardware.leaves-shared', { storage, node: guest.node })),
     from === storage && !isConversion(disk, readings) && block('same', say('hardware.move-same', { storage })),
-    keepSource && ok('source', say('hardware.source-stays', { storage: from })),
+    keepSource && inform('source', say('hardware.source-stays', { storage: from })),
     !keepSource &&
       snapshots.length > 0 &&
       block('snapshots', say('hardware.in-snapshots', { names: snapshots.join(', ') })),

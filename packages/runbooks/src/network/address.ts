@@ -3,7 +3,7 @@ import { isHostAddress, isOnLink } from '@steward/pve-format'
 import * as z from 'zod'
 import { corosyncEditChecks, readCorosyncEdit, type CorosyncEditReadings } from '../cluster/corosync.ts'
 import { membershipLock } from '../cluster/create.ts'
-import { block, defineRunbook, listChecks, ok, warn } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, inform, warn } from '../define-runbook.ts'
 import { networkInterface, node as nodeField } from '../form/fields.ts'
 import type { MemberNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
@@ -191,6 +191,6 @@ function checks(input: Input, readings: Readings): RunCheck[] {
       warn('storages', say('address.storages', { address, names: remoteStorages.join(', ') })),
     warn('others', say('address.others', { address: oldAddress })),
     !move.isProven && warn('last', say('address.last-apply', { address: oldAddress })),
-    ok('certificate', say('address.certificate')),
+    inform('certificate', say('address.certificate')),
   )
 }

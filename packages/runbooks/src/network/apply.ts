@@ -2,7 +2,7 @@ import type { RunCheck, TranslatableMessage } from '@steward/contracts'
 import { getOwnProperty, parseNetworkDiff, type NodeInterface, type InterfaceChange } from '@steward/pve-format'
 import * as z from 'zod'
 import { pveshAct } from '../acts.ts'
-import { block, defineRunbook, listChecks, noImpact, ok, warn } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, noImpact, inform, warn } from '../define-runbook.ts'
 import { node as nodeField } from '../form/fields.ts'
 import type { NetworkNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
@@ -184,7 +184,7 @@ function timerChecks(node: string, { timer, seconds }: Readings): RunCheck[] {
   return [
     timer.waits
       ? block('timer', say('network.timer-waits', { node }))
-      : ok('timer', say('network.timer', { node, seconds })),
+      : inform('timer', say('network.timer', { node, seconds })),
   ]
 }
 

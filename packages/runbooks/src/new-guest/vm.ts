@@ -3,7 +3,7 @@ import type { RunCheck } from '@steward/contracts'
 import { parseChecksum } from '@steward/images'
 import { printBootOrder } from '@steward/pve-format'
 import * as z from 'zod'
-import { defineRunbook, listChecks, noImpact, ok, warn } from '../define-runbook.ts'
+import { defineRunbook, listChecks, noImpact, inform, warn } from '../define-runbook.ts'
 import { privateHostRemark } from '../external-client.ts'
 import * as field from '../form/fields.ts'
 import type { FormContext } from '../form/field-types.ts'
@@ -235,7 +235,7 @@ export const vmCreate = defineRunbook<Input, Readings>({
       coresCheck(input, readings),
       kvmChecks({ ...input, hvm: readings.hvm, starts: input.start }),
       input.system === 'windows' &&
-        ok('drivers', say(input.drivers === undefined ? 'new.no-drivers' : 'new.with-drivers')),
+        inform('drivers', say(input.drivers === undefined ? 'new.no-drivers' : 'new.with-drivers')),
     ),
   steps: (input, readings, known) => [
     ...isoSteps(input, readings, known),

@@ -1,6 +1,6 @@
 import type { RunCheck } from '@steward/contracts'
 import * as z from 'zod'
-import { block, defineRunbook, listChecks, ok, warn, type Batch } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, inform, ok, warn, type Batch } from '../define-runbook.ts'
 import { Vmid } from '../shared/guest/read-guest.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { nodeName } from '../shared/node/node-off.ts'
@@ -75,7 +75,7 @@ export function drainChecks(node: string, { online, quorate, moves, managed, sel
   return listChecks(
     quorateCheck({ quorate }),
     able.length === 0 && managed.length === 0 && block('guests', say('empty.none', { node })),
-    managed.length > 0 && ok('ha', say('maintenance.moves', { count: managed.length, names: managed.join(', ') })),
+    managed.length > 0 && inform('ha', say('maintenance.moves', { count: managed.length, names: managed.join(', ') })),
     unmovableGuestChecks(moves),
     self && warn('self', say('empty.self', { node })),
   )

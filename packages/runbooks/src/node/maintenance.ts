@@ -1,6 +1,6 @@
 import type { TranslatableMessage } from '@steward/contracts'
 import * as z from 'zod'
-import { block, defineRunbook, ok } from '../define-runbook.ts'
+import { block, defineRunbook, inform, ok } from '../define-runbook.ts'
 import { nodeAclPath } from '../permissions.ts'
 import type { GuestNow, NodeNow, PveReader } from '../pve-reader.ts'
 import { nodeName, nodeFailedReason } from '../shared/node/node-off.ts'
@@ -56,7 +56,7 @@ export const nodeMaintenance = defineRunbook<Input, Readings>({
       : block('node', say(node ? 'node-power.away' : 'node-power.missing', { node: name })),
     quorateCheck({ quorate }),
     ...[guests, returning].flatMap((moved) =>
-      moved.length > 0 ? [ok('ha', say('maintenance.moves', { count: moved.length, names: namesOf(moved) }))] : [],
+      moved.length > 0 ? [inform('ha', say('maintenance.moves', { count: moved.length, names: namesOf(moved) }))] : [],
     ),
     ...unmovableGuestChecks(staying),
   ],

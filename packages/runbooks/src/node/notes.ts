@@ -1,6 +1,6 @@
 import * as z from 'zod'
 import { pveshAct } from '../acts.ts'
-import { defineRunbook, listChecks, noImpact, ok } from '../define-runbook.ts'
+import { defineRunbook, listChecks, noImpact, inform } from '../define-runbook.ts'
 import { Notes, notesUnchangedChecks } from '../guest/config/notes.ts'
 import { nodeAclPath } from '../permissions.ts'
 import type { PveReader } from '../pve-reader.ts'
@@ -31,7 +31,7 @@ export const nodeNotes = defineRunbook<Input, Readings>({
     listChecks(
       quorateCheck(readings),
       notesUnchangedChecks(input, readings.now),
-      isSame(readings.now, input.notes) && ok('same', say('config.same')),
+      isSame(readings.now, input.notes) && inform('same', say('config.same')),
     ),
   steps: ({ node, notes }, { now, digest }) => {
     const write = (text: string, of: string | null) =>

@@ -1,7 +1,7 @@
 import { parseAptUpdateLog } from '@steward/pve-format'
 import * as z from 'zod'
 import { pveshAct } from '../acts.ts'
-import { block, defineRunbook, listChecks, noImpact, ok, warn } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, noImpact, inform, ok, warn } from '../define-runbook.ts'
 import { node as nodeField } from '../form/fields.ts'
 import { nodeAclPath } from '../permissions.ts'
 import type { PveReader } from '../pve-reader.ts'
@@ -61,7 +61,7 @@ export const nodeFreeRepositories = defineRunbook<Input, Readings>({
         ? warn('subscription', say('sources.subscribed', { node }))
         : ok('subscription', say('sources.unsubscribed')),
       paid.some(isCeph) && warn('ceph', say('sources.ceph', { node })),
-      paid.length === 0 && free && ok('same', say('sources.same')),
+      paid.length === 0 && free && inform('same', say('sources.same')),
     )
   },
   steps: ({ node }, { paid }) => [

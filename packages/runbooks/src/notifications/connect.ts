@@ -1,7 +1,7 @@
 import type { RunCheck } from '@steward/contracts'
 import * as z from 'zod'
 import { pveshAct } from '../acts.ts'
-import { block, defineRunbook, listChecks, noImpact, ok, warn } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, noImpact, inform, warn } from '../define-runbook.ts'
 import { secret, text } from '../form/fields.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
@@ -85,7 +85,7 @@ function checksOf({ url }: Input, readings: Readings): RunCheck[] {
     isLoopback && warn('loopback', say('notify.loopback')),
     readings.trust
       ? { ...warn('certificate', say('notify.trust')), command: readings.trust }
-      : url.startsWith('https:') && ok('certificate', say('notify.certificate')),
+      : url.startsWith('https:') && inform('certificate', say('notify.certificate')),
     before !== null && before !== url && warn('before', say('notify.before', { url: before })),
     readings.matcher !== null && !readings.matcher.includes(target) && block('matcher', say('notify.taken')),
   )

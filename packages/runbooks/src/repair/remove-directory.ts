@@ -4,7 +4,7 @@ import type { Act } from '../acts.ts'
 import { commandText } from '../channel/command-text.ts'
 import { onAnyNode } from '../channel/manual-step.ts'
 import { membershipLock } from '../cluster/create.ts'
-import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
+import { block, defineRunbook, inform, warn } from '../define-runbook.ts'
 import type { ConfiguredGuest, NodeLiveness, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { quorateCheck } from '../shared/quorum.ts'
@@ -104,7 +104,7 @@ function checksFor({ node }: Input, { isMember, quorate, life, folder, keys, lef
     nodeOffCheck(node, life),
     quorateCheck({ quorate }),
     ...left.map(({ vmid, name }) => warn(`guest-${vmid}`, say('folder.guest', { vmid, name }))),
-    ...(folder?.files ?? []).map((file) => ok(file, say('folder.file', { file }))),
+    ...(folder?.files ?? []).map((file) => inform(file, say('folder.file', { file }))),
   ]
 }
 

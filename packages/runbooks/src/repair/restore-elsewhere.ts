@@ -1,7 +1,7 @@
 import type { RunCheck } from '@steward/contracts'
 import type { ConfigValues } from '@steward/pve-format'
 import * as z from 'zod'
-import { block, defineRunbook, listChecks, noImpact, ok, warn } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, noImpact, inform, warn } from '../define-runbook.ts'
 import { guest, node, storage } from '../form/fields.ts'
 import { bestNode, fieldValueOf } from '../form/suggest.ts'
 import {
@@ -137,8 +137,8 @@ function checksFor({ target: name }: Input, readings: Readings, guest: Configure
   const params = { ...ageWithUnit(readings.ageSec), storage: backup.storage }
   return listChecks(
     quorateCheck(readings),
-    ok('backup', say(`restore.backup-${params.unit}`, params)),
-    ok('vmid', say('restore.vmid', { vmid: newid })),
+    inform('backup', say(`restore.backup-${params.unit}`, params)),
+    inform('vmid', say('restore.vmid', { vmid: newid })),
     backupOwnerChecks(contents, guest.name, { isOver: false }),
     restoreStorageChecks({ contents, kind: guest.kind, node: name }),
     nodeBoundDeviceChecks(readings.nodeParts, name),

@@ -1,6 +1,6 @@
 import * as z from 'zod'
 import { formatGuestList } from '../cluster/guests-to-move.ts'
-import { block, defineRunbook, listChecks, noImpact, ok, warn } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, noImpact, inform, warn } from '../define-runbook.ts'
 import { Vmid } from '../shared/guest/read-guest.ts'
 import type { ConfiguredGuest, NodeLiveness } from '../pve-reader.ts'
 import { say } from '../say.ts'
@@ -50,7 +50,7 @@ export const nodeStartElsewhere = defineRunbook<Input, Readings>({
       // Each child run has its own warning that a missing answer is no proof.
       !seemsOff(life) && nodeOffCheck(node, life),
       startedOf(input, readings).length === 0 && block('guests', say('elsewhere.none-ran', { node })),
-      off.length > 0 && ok('off-before', say('elsewhere.were-off', { node, names: formatGuestList(off) })),
+      off.length > 0 && inform('off-before', say('elsewhere.were-off', { node, names: formatGuestList(off) })),
       unknown.length > 0 &&
         warn('unknown-before', say('elsewhere.not-known', { node, names: formatGuestList(unknown) })),
     )

@@ -5,7 +5,7 @@ import * as z from 'zod'
 import type { FormContext } from '../form/field-types.ts'
 import { guest as guestField, node as nodeField } from '../form/fields.ts'
 import type { GuestNow, PveReader } from '../pve-reader.ts'
-import { block, defineOperation, listChecks, listNames, ok, say, toEdits, warn } from '../resource/index.ts'
+import { block, defineOperation, listChecks, listNames, inform, say, toEdits, warn } from '../resource/index.ts'
 import { noImpact } from '../define-runbook.ts'
 import { jobFields, replicationResource, titleParams } from './resource.ts'
 
@@ -78,7 +78,7 @@ export const replicationCreate = defineOperation(replicationResource, 'create', 
       existing && block('job', say('replication.exists', { id: existing, target })),
       unsupported && block('volumes', say('replication.unsupported', { keys: unsupported })),
       !unsupported && !copied && block('volumes', say('replication.no-volumes', { name: guest.name })),
-      !unsupported && copied && ok('volumes', say('replication.copied', { keys: copied })),
+      !unsupported && copied && inform('volumes', say('replication.copied', { keys: copied })),
       skipped && warn('skipped', say('replication.skipped', { keys: skipped })),
       missing.length > 0 && block('storage', say('replication.no-storage', { target, storages: listNames(missing) })),
       offline.includes(target) && warn('offline', say('replication.offline', { node: target })),

@@ -2,7 +2,7 @@ import type { RunCheck, RunLock } from '@steward/contracts'
 import { formatDisplaySize, parseVolume } from '@steward/pve-format'
 import * as z from 'zod'
 import { protectionLock } from '../backup-file/backup-file.ts'
-import { block, defineRunbook, listChecks, noImpact, ok, warn } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, noImpact, inform, ok, warn } from '../define-runbook.ts'
 import { guest as guestField } from '../form/fields.ts'
 import { guestTitleParams } from '../shared/guest/read-guest.ts'
 import { guestAclPath } from '../permissions.ts'
@@ -44,7 +44,7 @@ export const restoreTest = defineRunbook<TestInput, TestReadings>({
       copy.isTokenOutdated && block('restore-test-token', say('restore-test.old-token')),
       backupCheck(backup, readings.readAt),
       !copy.isFromBackup && warn('config', say('restore-test.config-unreadable')),
-      ok('isolated', say('restore-test.isolated', { pool: testPool })),
+      inform('isolated', say('restore-test.isolated', { pool: testPool })),
       resourceChecks(guest, copy, readings),
       backupHourChecks(backup, readings),
       proofCheck(guest, copy),
@@ -95,8 +95,9 @@ function backupHourChecks({ bytes }: FileNow, { backups, readAt }: TestReadings)
 }
 
 function proofCheck({ kind }: GuestNow, { irremovable, isTemplate, hasAgent }: CopyPlan): RunCheck {
-  if (isTemplate) return ok('proof', say('restore-test.will-template'))
-  if (irremovable.length > 0) return ok('proof', say('restore-test.will-not-start', { names: irremovable.join(', ') }))
+  if (isTemplate) return inform('proof', say('restore-test.will-template'))
+  if (irremovable.length > 0)
+    return inform('proof', say('restore-test.will-not-start', { names: irremovable.join(', ') }))
   if (kind === 'lxc') return ok('proof', say('restore-test.will-list-services'))
   return ok('proof', say(hasAgent ? 'restore-test.will-ask-agent' : 'restore-test.will-take-screenshot'))
 }

@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { block, defineRunbook, noImpact, ok } from '../define-runbook.ts'
+import { block, defineRunbook, noImpact, inform } from '../define-runbook.ts'
 import { Vmid } from '../form/fields.ts'
 import { deleteSnapshotChecks, readSnapshots } from '../guest/snapshot/snapshot.ts'
 import { say } from '../say.ts'
@@ -68,7 +68,7 @@ export const savePointRemove = defineRunbook<Input, Readings>({
   checks: (_, { vmids, leftOut, later }) => [
     vmids.length === 0
       ? block('able', say('savepoint.none-there'))
-      : ok('able', say('savepoint.removed-from', { count: vmids.length })),
+      : inform('able', say('savepoint.removed-from', { count: vmids.length })),
     ...leftOut.flatMap((entry) =>
       skippedGuestChecks([entry]).map((check) =>
         later.includes(entry.vmid) ? { ...check, passes: true as const } : check,

@@ -1,6 +1,6 @@
 import type { RunCheck } from '@steward/contracts'
 import type * as z from 'zod'
-import { block, defineRunbook, listChecks, ok, vmidsOf, type ChildRun } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, inform, vmidsOf, type ChildRun } from '../define-runbook.ts'
 import { checkEffects } from '../effects/check.ts'
 import { createSafetyContext, type SafetyContext } from '../effects/result.ts'
 import { rollsBackToNewestOnly } from '../effects/rollback.ts'
@@ -155,7 +155,7 @@ function checksOf(_: Input, { able, leftOut, networks }: Readings): RunCheck[] {
   return listChecks(
     able.length === 0
       ? allSkippedChecks(leftOut, say('savepoint.none-there'))
-      : [ok('able', say('savepoint.returns', { count: able.length })), ...skippedGuestChecks(leftOut)],
+      : [inform('able', say('savepoint.returns', { count: able.length })), ...skippedGuestChecks(leftOut)],
     networks.map(changedNetworkCheck),
     able.flatMap((entry) => guestWarnings(entry.vmid, [...lossesOf(entry), ...entry.notes])),
   )

@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { defineRunbook, listChecks, ok, warn } from '../define-runbook.ts'
+import { defineRunbook, listChecks, inform, ok, warn } from '../define-runbook.ts'
 import { checkEffects, type SafetyResult } from '../effects/check.ts'
 import { createSafetyContext } from '../effects/result.ts'
 import { guests, number, text } from '../form/fields.ts'
@@ -131,7 +131,7 @@ export const savePoint = defineRunbook<Input, Readings>({
     listChecks(
       able.length === 0
         ? allSkippedChecks(leftOut, say('savepoint.none-able'))
-        : [ok('able', say('savepoint.able', { count: able.length })), ...skippedGuestChecks(leftOut)],
+        : [inform('able', say('savepoint.able', { count: able.length })), ...skippedGuestChecks(leftOut)],
       able.flatMap(({ vmid, notes }) => guestWarnings(vmid, notes)),
       able.flatMap(({ vmid, facts: readings }) =>
         readings.self ? [warn(`${vmid}/self`, say('savepoint.self-skipped'))] : [],
@@ -139,7 +139,8 @@ export const savePoint = defineRunbook<Input, Readings>({
       pauses(able) && !input.keepHours && warn('removal', say('savepoint.removal-pauses')),
       Object.keys(networks).length > 0 &&
         ok('networks', say('savepoint.networks', { nodes: Object.keys(networks).join(', ') })),
-      able.length > 0 && ok('expires', say('savepoint.expires', { moment: timeParameter(pointOf(input, name).until) })),
+      able.length > 0 &&
+        inform('expires', say('savepoint.expires', { moment: timeParameter(pointOf(input, name).until) })),
     ),
   steps: () => [],
   effects: (_, { claims }) => (claims ? spaceEffectsOf(claims) : []),

@@ -1,7 +1,7 @@
 import type { RunCheck } from '@steward/contracts'
 import { isVersionAtLeast, isHostPath, isPveTrue, parseDisk, parseDisks } from '@steward/pve-format'
 import * as z from 'zod'
-import { block, listChecks, noImpact, ok, warn } from '../define-runbook.ts'
+import { block, listChecks, noImpact, inform, ok, warn } from '../define-runbook.ts'
 import type { FormContext } from '../form/field-types.ts'
 import { choice, guest as guestField, number, text, toggle } from '../form/fields.ts'
 import { fieldValueOf } from '../form/suggest.ts'
@@ -234,7 +234,7 @@ function ownerChecks(
   return listChecks(
     (owners === 'user' || owners === 'same') && warn('idmap', say('setting.no-idmap', { node })),
     input.readOnly
-      ? ok('owners', say('setting.owners-read', params))
+      ? inform('owners', say('setting.owners-read', params))
       : writeAccessCheck(folder, directory, { ...params, gid: String(gid) }),
   )
 }

@@ -1,7 +1,7 @@
 import { forecastUsage, type RunCheck, type RunLock } from '@steward/contracts'
 import * as z from 'zod'
 import { jobResource, readEnabledJobs } from '../backup-job/resource.ts'
-import { block, defineRunbook, listChecks, noImpact, ok, warn } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, noImpact, inform, ok, warn } from '../define-runbook.ts'
 import { node as nodeField, storage as storageField } from '../form/fields.ts'
 import { powerStep } from '../guest/power/step.ts'
 import { subjectOfEntry } from '../resource/define-resource.ts'
@@ -199,11 +199,11 @@ function checksOf({ proposals }: Input, readings: Readings): RunCheck[] {
     blockedBackup && backupCheck(blockedBackup, usage.free + forecastUsage(usage, chosen).gain),
     pool !== null && !growsMetadata && warn('metadata', say('space.metadata-stays', { pool })),
     chosen.flatMap(({ id, onlyCopyWarning }) => (onlyCopyWarning ? [warn(id, onlyCopyWarning)] : [])),
-    chosen.map(({ id, title }) => ok(`ticked-${id}`, title)),
+    chosen.map(({ id, title }) => inform(`ticked-${id}`, title)),
     chosen.flatMap(({ id, detail, actions }) =>
-      actions.some(({ kind }) => kind === 'set-retention') ? [ok(`job-${id}`, detail)] : [],
+      actions.some(({ kind }) => kind === 'set-retention') ? [inform(`job-${id}`, detail)] : [],
     ),
-    paused.length > 0 && ok('paused', say('space.resumes', { names: joinGuestNames(paused) })),
+    paused.length > 0 && inform('paused', say('space.resumes', { names: joinGuestNames(paused) })),
     exposed.length > 0 && warn('containers', say('space.exposed', { names: joinGuestNames(exposed) })),
     needsQuorum && quorateCheck(readings),
   )
@@ -219,7 +219,7 @@ function backupCheck({ name, bytes }: NextBackup, free: number): RunCheck {
 function forecastCheck(usage: SpaceUsage, chosen: readonly Proposal[]): RunCheck {
   const { gain, share, isExact } = forecastUsage(usage, chosen)
   const params = { size: formatSpace(gain), before: percent(shareOf(usage)), percent: percent(share) }
-  const check = share < safeShare ? ok : warn
+  const check = share < safeShare ? inform : warn
   if (gain === 0)
     return isExact
       ? check('usage', say('space.forecast-same', params))

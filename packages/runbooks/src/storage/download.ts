@@ -8,7 +8,7 @@ import {
   isFileBasedStorage,
 } from '@steward/pve-format'
 import * as z from 'zod'
-import { block, defineRunbook, listChecks, noImpact, ok, warn, type Permission } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, noImpact, inform, ok, warn, type Permission } from '../define-runbook.ts'
 import { takesSpace } from '../effect.ts'
 import { ExternalError, externalErrorMessage, type ExternalClient, privateHostRemark } from '../external-client.ts'
 import type { FormContext } from '../form/field-types.ts'
@@ -242,7 +242,7 @@ function fileChecks(
     file !== null &&
       exists &&
       (sum
-        ? ok('there', say('storage.compared', { file, storage }))
+        ? inform('there', say('storage.compared', { file, storage }))
         : block('there', say('upload.there', { name: file }))),
     found &&
       file !== null &&
@@ -254,7 +254,7 @@ function fileChecks(
           )),
     found &&
       found.via.length > 0 &&
-      ok('redirect', say('template.redirect', { hosts: [...new Set(found.via)].join(', ') })),
+      inform('redirect', say('template.redirect', { hosts: [...new Set(found.via)].join(', ') })),
     sum
       ? ok('checksum', say('template.sum', { algorithm: sum.algorithm.toUpperCase() }))
       : warn('checksum', say('template.no-sum')),

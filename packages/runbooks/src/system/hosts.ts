@@ -2,7 +2,7 @@ import type { TranslatableMessage } from '@steward/contracts'
 import { addressesInHostsFile, findHostsFileError, normalizeAddress, normalizeHostsFile } from '@steward/pve-format'
 import * as z from 'zod'
 import { pveshAct } from '../acts.ts'
-import { block, defineRunbook, listChecks, noImpact, ok, warn } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, noImpact, inform, ok, warn } from '../define-runbook.ts'
 import { node as nodeField, text } from '../form/fields.ts'
 import { refinementError } from '../form/form.ts'
 import { nodeAclPath } from '../permissions.ts'
@@ -86,7 +86,7 @@ export const nodeHosts = defineRunbook<Input, Readings>({
     const { now, own, links } = readings
     if (!now) return [offlineNodeCheck(node)]
     const { from, to } = filesOf(input, readings)
-    if (from === to) return [ok('same', say('config.same'))]
+    if (from === to) return [inform('same', say('config.same'))]
     const [before, after] = [addressesInHostsFile(from, node), addressesInHostsFile(to, node)]
     const foreign = after.filter((address) => !own.includes(normalizeAddress(address) ?? ''))
     // An address that is already in use may be on an interface that PVE does not list.
@@ -108,7 +108,7 @@ export const nodeHosts = defineRunbook<Input, Readings>({
       moved.length > 0 && block('corosync', say('hosts.corosync', { names: listNames(moved) })),
       added.length > 0 && warn('corosync-added', say('hosts.corosync-added', { names: listNames(added) })),
       !links && warn('corosync', say('hosts.corosync-unread')),
-      /^[^\S\n]*[^\s#][^\n#]*#/m.test(input.data ?? '') && ok('comments', say('hosts.comments')),
+      /^[^\S\n]*[^\s#][^\n#]*#/m.test(input.data ?? '') && inform('comments', say('hosts.comments')),
     )
   },
   compare(input, readings) {

@@ -1,7 +1,7 @@
 import type { RunCheck } from '@steward/contracts'
 import { findImage } from '@steward/images'
 import { formatDisplaySize } from '@steward/pve-format'
-import { block, listChecks, ok, warn } from '../define-runbook.ts'
+import { block, listChecks, inform, ok, warn } from '../define-runbook.ts'
 import { vmidChecks } from '../guest/clone/vmid.ts'
 import { kvmChecks } from '../shared/guest/kvm.ts'
 import { say } from '../say.ts'
@@ -57,11 +57,11 @@ function imageChecks({ source, trouble, from }: TemplateReadings): RunCheck[] {
             size: formatDisplaySize(bytes),
           }),
     ),
-    via.length > 0 && ok('redirect', say('template.redirect', { hosts: [...new Set(via)].join(', ') })),
+    via.length > 0 && inform('redirect', say('template.redirect', { hosts: [...new Set(via)].join(', ') })),
     mirrorLacks && warn('mirror', say('template.mirror-away', { host })),
     source.isSumFromMirror && warn('mirror', say('template.mirror-sum', { host })),
-    renamed && ok('renamed', say('storage.other-sum', { storage })),
-    there && ok('there', say('storage.compared', { file: source.file, storage })),
+    renamed && inform('renamed', say('storage.other-sum', { storage })),
+    there && inform('there', say('storage.compared', { file: source.file, storage })),
     sum
       ? ok('checksum', say('template.sum', { algorithm: sum.algorithm.toUpperCase() }))
       : warn('checksum', say('template.no-sum')),

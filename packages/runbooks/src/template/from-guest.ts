@@ -1,6 +1,6 @@
 import { isAgentEnabled } from '@steward/pve-format'
 import type { RunCheck } from '@steward/contracts'
-import { block, defineRunbook, listChecks, noImpact, ok, warn, type Permission } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, noImpact, inform, warn, type Permission } from '../define-runbook.ts'
 import type { Effect } from '../effect.ts'
 import { disksToCopy, cloneSourcePermissions } from '../guest/clone/clone.ts'
 import { cloneSourceChecks, spaceForCloudInit, spaceForCopies } from '../guest/clone/clone-sources.ts'
@@ -106,7 +106,7 @@ function checksFor(input: FromGuestInput, readings: FromGuestReadings): RunCheck
       ? warn('inside', say(`convert.hand-${readings.agent ?? 'none'}`, { name }))
       : readings.agent === 'off'
         ? warn('inside', say(input.way === 'copy' ? 'convert.agent-unseen' : 'convert.agent-unseen-itself', { name }))
-        : ok('inside', say('convert.agent-cleans')),
+        : inform('inside', say('convert.agent-cleans')),
   )
 }
 
@@ -114,7 +114,7 @@ function copyChecks(input: FromGuestInput, readings: FromGuestReadings): RunChec
   const { status, name } = requireGuest(readings)
   const runs = status === 'running'
   return listChecks(
-    ok('keeps', say('convert.keeps', { name })),
+    inform('keeps', say('convert.keeps', { name })),
     cloneSourceChecks(requireGuest(readings), readings.config),
     vmidChecks(input.newid, readings.number, readings.guest?.kind),
     runs && !hasNoPackages(packagesOf(input)) && block('packages', say('convert.no-network', { name })),

@@ -1,6 +1,6 @@
 import type { RunCheck } from '@steward/contracts'
 import * as z from 'zod'
-import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
+import { block, defineRunbook, inform, ok, warn } from '../define-runbook.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { quorateCheck } from '../shared/quorum.ts'
@@ -78,7 +78,7 @@ function checksOf(_: Input, { quorate, offline, nodes, versions }: Readings): Ru
     quorateCheck({ quorate }),
     offline.length > 0
       ? block('offline', say('update.offline', { names: offline.join(', ') }))
-      : ok('order', say('update.order', { names: nodes.join(', ') })),
+      : inform('order', say('update.order', { names: nodes.join(', ') })),
     found.size > 1
       ? warn(
           'versions',

@@ -1,5 +1,5 @@
 import type { RunCheck } from '@steward/contracts'
-import { block, defineRunbook, listChecks, ok, warn } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, inform, warn } from '../define-runbook.ts'
 import { joinGuestNames } from '../shared/guest/read-guest.ts'
 import { findHaMoves, findMoves, migrationTargetsOf } from '../node/moves.ts'
 import { nodeAclPath } from '../permissions.ts'
@@ -114,10 +114,10 @@ function checksOf({ node, guests }: UpdateInput, readings: UpdateReadings): RunC
   return listChecks(
     quorateCheck({ quorate }),
     updates.length > 0
-      ? ok('packages', say('update.packages', { node, count: updates.length }))
-      : ok('packages', say('update.only-reboot', { node })),
+      ? inform('packages', say('update.packages', { node, count: updates.length }))
+      : inform('packages', say('update.only-reboot', { node })),
     !ssh && warn('ssh', say('update.by-hand', { node })),
-    moving.length > 0 && ok('moves', say('update.moves', { count: moving.length, names: joinGuestNames(moving) })),
+    moving.length > 0 && inform('moves', say('update.moves', { count: moving.length, names: joinGuestNames(moving) })),
     stopping.length > 0 &&
       warn(
         'stops',

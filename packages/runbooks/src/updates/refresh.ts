@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { block, defineRunbook, noImpact, ok } from '../define-runbook.ts'
+import { block, defineRunbook, noImpact, inform } from '../define-runbook.ts'
 import { refreshPackagesStep } from '../node/repositories.ts'
 import { say } from '../say.ts'
 
@@ -19,7 +19,7 @@ export const packagesRefresh = defineRunbook<z.infer<typeof Input>, Readings>({
   title: () => say('sources.refresh'),
   checks: (_, { nodes }) => [
     nodes.length > 0
-      ? ok('nodes', say('update.order', { names: nodes.join(', ') }))
+      ? inform('nodes', say('update.order', { names: nodes.join(', ') }))
       : block('nodes', say('empty.no-node')),
   ],
   steps: (_, { nodes }) =>

@@ -44,7 +44,7 @@ type Props = {
 export function PlanDetails({ plan, open = false, fields, steps, onOverride }: Props) {
   const t = useT()
   const cluster = useClusterId()
-  const [isRemembered] = useState(wasOpened)
+  const [isOpen, setOpen] = useState(() => open || wasOpened())
   const say = (key: string, count = 0) => translateRunMessage(t, { key: `plan.${key}`, params: { count } })
   const passed = plan?.checks.filter(isPassed) ?? []
   const acts = plan?.steps.map(({ act }) => act) ?? []
@@ -59,9 +59,18 @@ export function PlanDetails({ plan, open = false, fields, steps, onOverride }: P
     acts.length > 0 && say('steps', acts.length),
     keys && say('override'),
   ]
-  const small = command !== '' && command.length <= maxCommandLength ? command : counts.filter(Boolean).join(' · ')
+  const small =
+    !isOpen && command !== '' && command.length <= maxCommandLength ? command : counts.filter(Boolean).join(' · ')
   return (
-    <FoldedSection label={say('details')} small={small} open={open || isRemembered} onToggle={remember}>
+    <FoldedSection
+      label={say('details')}
+      small={small}
+      open={isOpen}
+      onToggle={(next) => {
+        setOpen(next)
+        remember(next)
+      }}
+    >
       <div className="grid grid-cols-1 gap-3">
         {fields}
         {passed.length > 0 && <Checks checks={passed} small />}

@@ -1,4 +1,4 @@
-import { traitsOf } from '@steward/contracts'
+import type { RunPlan } from '@steward/contracts'
 import { Navigate } from '@tanstack/react-router'
 import { useState } from 'react'
 import { FormError, ErrorNotice, useClusterId } from '../../cluster/index.ts'
@@ -17,6 +17,9 @@ import { PlanDetails } from './PlanDetails.tsx'
 
 type Props = { runRequest: RunRequest; title: string; onClose: () => void; onStarted: (id: number) => void }
 
+/** A dialog without fields must show the values that it writes, unless they only say that a guest stops. */
+const impactSaysAll = ({ impact: { affected = [] } }: RunPlan): boolean => affected.some(({ how }) => how !== 'started')
+
 /** Confirms a change where its button was pressed. */
 export function PlanDialog({ runRequest: first, title, onClose, onStarted }: Props) {
   const t = useT()
@@ -32,7 +35,7 @@ export function PlanDialog({ runRequest: first, title, onClose, onStarted }: Pro
       {plan ? (
         <>
           {view.isOther && <Notice tone="warn">{t('run:planChanged')}</Notice>}
-          <PlanSummary plan={plan} onLeave={onClose} showsValues={traitsOf(plan.runbook).result === 'former-values'} />
+          <PlanSummary plan={plan} onLeave={onClose} showsValues={!impactSaysAll(plan)} />
           <PlanChoice runRequest={runRequest} onChange={setRunRequest} />
           <StartBar plan={plan} view={view} mayWait={scheduleSearchOf(plan) !== null} stacked hasDetails>
             {cancel}

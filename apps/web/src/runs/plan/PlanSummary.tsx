@@ -19,7 +19,7 @@ export function PlanSummary({ showsValues = false, showsComparison = true, ...pl
       {showsValues && !plan.comparison && values.length > 0 && (
         <ul className="grid gap-0.5 wrap-anywhere">
           {values.map(({ what, from, to }) => (
-            <li key={what}>
+            <li key={`${what} ${from} ${to}`}>
               <span className="text-ink-3">{sanitizeInlineName(what, 40)}</span> {sanitizeInlineName(from ?? '–', 80)} →{' '}
               <b className="font-medium">{sanitizeInlineName(to ?? '–', 80)}</b>
             </li>

@@ -31,5 +31,5 @@ export function groupChecks(checks: readonly RunCheck[], able?: ReadonlySet<stri
 export const includedGuestsOf = ({ runbook, steps }: RunPlan): { able?: ReadonlySet<string> } =>
   traitsOf(runbook).result === 'each-guest' ? { able: new Set(steps.map(({ id }) => id)) } : {}
 
-/** A check that could not be made has not passed, even if it is no warning. */
-export const isPassed = ({ level, unchecked }: RunCheck): boolean => level === 'ok' && !unchecked
+/** Whether a check has nothing to tell. One that could not be made has not passed, even if it is no warning. */
+export const isPassed = ({ level, unchecked, informs }: RunCheck): boolean => level === 'ok' && !unchecked && !informs

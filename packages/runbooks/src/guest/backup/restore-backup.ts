@@ -1,7 +1,7 @@
 import type { RunCheck } from '@steward/contracts'
 import { parseBackupName } from '@steward/pve-format'
 import * as z from 'zod'
-import { block, defineRunbook, listChecks, noImpact, ok, warn } from '../../define-runbook.ts'
+import { block, defineRunbook, listChecks, noImpact, inform, warn } from '../../define-runbook.ts'
 import type { FormContext } from '../../form/field-types.ts'
 import { backup as backupField, freeVmid, guestName, node, storage, toggle } from '../../form/fields.ts'
 import { fieldValueOf } from '../../form/suggest.ts'
@@ -160,7 +160,7 @@ export const backupRestore = defineRunbook<Input, Readings>({
               ? say('rule.vmid-taken', { vmid: readings.vmid, name: readings.takenBy })
               : say('clone.taken', { vmid: readings.vmid }),
           )
-        : ok('vmid', say('restore.as', { vmid: readings.vmid })),
+        : inform('vmid', say('restore.as', { vmid: readings.vmid })),
       contentChecks({ archive, target: name }, readings),
       vmidReferenceChecks(readings.references, ownerOf(archive)?.kind ?? 'qemu'),
       identityChecks(readings),
@@ -219,7 +219,7 @@ export const backupRestore = defineRunbook<Input, Readings>({
 /** Two guests with the same MAC address disconnect each other. */
 function identityChecks({ unique, owner }: Readings): RunCheck[] {
   if (unique === null) return []
-  if (unique) return [ok('identity', say('restore.new-identity'))]
+  if (unique) return [inform('identity', say('restore.new-identity'))]
   return owner ? [warn('identity', say('restore.old-identity', { name: owner }))] : []
 }
 
@@ -239,7 +239,7 @@ function backupChecks(target: string, { isInReach, isThere, ageSec }: Readings):
   if (!isThere) return [block('backup', say('restore.gone'))]
   if (ageSec === null) return []
   const { unit, count } = ageWithUnit(ageSec)
-  return [ok('backup', say(`restore.age-${unit}`, { count }))]
+  return [inform('backup', say(`restore.age-${unit}`, { count }))]
 }
 
 /** The guest after the restore. */

@@ -2,7 +2,7 @@ import type { RunCheck } from '@steward/contracts'
 import { isSettingEnabled, isPveTrue, isSameGuest } from '@steward/pve-format'
 import * as z from 'zod'
 import { pveAct } from '../../acts.ts'
-import { block, defineRunbook, listChecks, noImpact, ok, warn } from '../../define-runbook.ts'
+import { block, defineRunbook, listChecks, noImpact, inform, warn } from '../../define-runbook.ts'
 import { takesSpace, type StartsGuest } from '../../effect.ts'
 import type { FileNow, GuestNow, PveReader } from '../../pve-reader.ts'
 import { ageWithUnit } from '../../shared/age.ts'
@@ -138,8 +138,8 @@ export const guestRestore = defineRunbook<Input, Readings>({
       over
         ? overChecks(readings)
         : [
-            ok('vmid', say('restore.vmid', { vmid: readings.newid })),
-            ok('identity', say('restore.new-identity')),
+            inform('vmid', say('restore.vmid', { vmid: readings.newid })),
+            inform('identity', say('restore.new-identity')),
             ...restoredCopyChecks(readings),
           ],
     ),
@@ -201,7 +201,7 @@ export function restoredCopyChecks(readings: Twin): RunCheck[] {
   if (!startsToo(readings)) return twice
   return [
     ...twice,
-    disablesStartAtBoot(readings) ? ok('boot', say('restore.stays-off')) : warn('boot', say('restore.starts-too')),
+    disablesStartAtBoot(readings) ? inform('boot', say('restore.stays-off')) : warn('boot', say('restore.starts-too')),
   ]
 }
 
@@ -230,7 +230,7 @@ function backupChecks({ backup, ageSec, isInReach, guest }: Readings): RunCheck[
   if (!isInReach) return [block('backup', say('restore.not-in-reach', { node: guest?.node ?? '' }))]
   if (!backup) return [block('backup', say('restore.gone'))]
   const { unit, count } = ageWithUnit(ageSec)
-  return backup.takenAt === null ? [] : [ok('backup', say(`restore.age-${unit}`, { count }))]
+  return backup.takenAt === null ? [] : [inform('backup', say(`restore.age-${unit}`, { count }))]
 }
 
 async function readLostSnapshots(

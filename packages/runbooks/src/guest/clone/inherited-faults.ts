@@ -2,7 +2,7 @@ import type { RunCheck } from '@steward/contracts'
 import type { ConfigValues } from '@steward/pve-format'
 import { hasOnlyAgentFile } from '../config/detach-agent-file.ts'
 import { findDriveMove, moveDrivePermissions, type DriveMove } from '../config/move-cloud-init-drive.ts'
-import { ok } from '../../define-runbook.ts'
+import { inform } from '../../define-runbook.ts'
 import type { GuestNow, PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import { privilegeForKey } from '../config/config-keys.ts'
@@ -46,6 +46,6 @@ export function findCloneFixes(
 
 export const fixChecks = ({ rules }: CloneFixes): RunCheck[] =>
   rules.map((rule) => ({
-    ...ok(`fixed-${rule}`, say('clone.fixed', { rule })),
+    ...inform(`fixed-${rule}`, say('clone.fixed', { rule })),
     problem: { id: null, rule, params: {} },
   }))

@@ -1,7 +1,7 @@
 import type { RunCheck, TranslatableMessage } from '@steward/contracts'
 import { configuredMemoryMib, type ConfigValues } from '@steward/pve-format'
 import { hasSnippet, snippetVolumes } from '../../cloud-init/snippet.ts'
-import { block, listChecks, ok, warn } from '../../define-runbook.ts'
+import { block, listChecks, inform, warn } from '../../define-runbook.ts'
 import { checkEffect } from '../../effects/check.ts'
 import { createSafetyContext } from '../../effects/result.ts'
 import type { GuestNow, PveReader } from '../../pve-reader.ts'
@@ -99,7 +99,7 @@ export function placementChecks({ spread }: ClonesRequest, { nodes, leftOut, sho
     return listChecks(block('spread', say('clone.spread-none')), obstacle && warn('obstacle', obstacle))
   const shown = [...Map.groupBy(nodes, (node) => node)].map(([node, { length }]) => `${node} (${length})`)
   return listChecks(
-    ok('spread', say('clone.spread-over', { nodes: shown.join(', ') })),
+    inform('spread', say('clone.spread-over', { nodes: shown.join(', ') })),
     leftOut.length > 0 && warn('left-out', say('clone.spread-left-out', { nodes: leftOut.join(', ') })),
     short.length > 0 && warn('memory', say('clone.spread-short', { nodes: short.join(', ') })),
   )

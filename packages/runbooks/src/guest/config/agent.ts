@@ -1,7 +1,7 @@
 import { isAgentEnabled, parseAgent, parseDisks, printProperty } from '@steward/pve-format'
 import type { RunCheck } from '@steward/contracts'
 import * as z from 'zod'
-import { block, defineRunbook, listChecks, noImpact, ok, warn } from '../../define-runbook.ts'
+import { block, defineRunbook, listChecks, noImpact, inform, ok, warn } from '../../define-runbook.ts'
 import type { GuestNow, PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import { quorateCheck } from '../../shared/quorum.ts'
@@ -98,7 +98,7 @@ function checksFor(readings: Readings, guest: GuestNow): RunCheck[] {
     notTemplateChecks(readings),
     quorateCheck(readings),
     unlockedChecks(readings),
-    agent === 'answers' ? ok('agent', say('agent.answers')) : ok('agent', say('agent.plan')),
+    agent === 'answers' ? inform('agent', say('agent.answers')) : ok('agent', say('agent.plan')),
     restarts && warn('restart', say('agent.restart')),
   )
 }

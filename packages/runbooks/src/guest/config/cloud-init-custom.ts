@@ -8,7 +8,7 @@ import {
   printProperty,
 } from '@steward/pve-format'
 import * as z from 'zod'
-import { block, defineRunbook, listChecks, noImpact, ok, warn } from '../../define-runbook.ts'
+import { block, defineRunbook, listChecks, noImpact, inform, warn } from '../../define-runbook.ts'
 import { guest as guestField, toggle } from '../../form/fields.ts'
 import { quorateCheck } from '../../shared/quorum.ts'
 import {
@@ -107,10 +107,10 @@ function checksFor(readings: Readings): RunCheck[] {
     quorateCheck(readings),
     unlockedChecks(readings),
     snippetChecks(snippet),
-    changesNothing(readings) && !snippet?.problem && ok('same', say('config.same')),
+    changesNothing(readings) && !snippet?.problem && inform('same', say('config.same')),
     dropped.length > 0 && warn('dropped', say('snippet.dropped', { files: dropped.join(', ') })),
     userFile !== undefined && warn('user-file', say('snippet.user-wins', { file: userFile })),
-    guest?.template ? ok('when', say('snippet.new-clones')) : whenApplied(readings),
+    guest?.template ? inform('when', say('snippet.new-clones')) : whenApplied(readings),
   )
 }
 

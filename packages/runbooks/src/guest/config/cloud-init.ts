@@ -1,7 +1,7 @@
 import type { RunCheck } from '@steward/contracts'
 import * as z from 'zod'
 import { pveAct } from '../../acts.ts'
-import { block, defineRunbook, listChecks, noImpact, ok, warn } from '../../define-runbook.ts'
+import { block, defineRunbook, listChecks, noImpact, inform, ok, warn } from '../../define-runbook.ts'
 import { guestAclPath } from '../../permissions.ts'
 import type { GuestNow, GuestLocation, PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
@@ -48,7 +48,7 @@ function checksFor(readings: Readings, guest: GuestNow): RunCheck[] {
     ...unlockedChecks(readings),
     waiting.length === 0
       ? ok('waiting', say('cloudinit.none-waits', { drive }))
-      : ok('waiting', say('cloudinit.waits', { drive, keys: waiting.join(', ') })),
+      : inform('waiting', say('cloudinit.waits', { drive, keys: waiting.join(', ') })),
     warn('instance', say('cloudinit.new-instance')),
   ]
 }

@@ -1,6 +1,6 @@
 import type { GuestKind, RunCheck, RunImpact, RunLock, TranslatableMessage } from '@steward/contracts'
 import { configuredMemoryMib, parseProperty, normalizeAddress, type ConfigValues } from '@steward/pve-format'
-import { listChecks, noImpact, ok, warn, type NextRun, type Permission } from '../../define-runbook.ts'
+import { listChecks, noImpact, inform, warn, type NextRun, type Permission } from '../../define-runbook.ts'
 import type { ConfigNow, GuestNow, PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import { addressChecks, addressLocks, readAddressConflicts, type AddressReadings } from '../clone/addresses.ts'
@@ -143,7 +143,7 @@ export const configChecks = (readings: ConfigReadings): RunCheck[] =>
     editableGuestChecks(readings),
     Object.keys(readings.wanted).some(isHotplugged) && qemuRespondsChecks(readings),
     impossibleChecks(readings),
-    changesNothing(readings) && ok('same', say('config.same')),
+    changesNothing(readings) && inform('same', say('config.same')),
     lineWarnings(readings),
     readings.losesBootOrder && { ...warn('boot-order', say('config.boot-not-undone')), advisory: true },
     memoryCheck(readings),

@@ -1,6 +1,6 @@
 import { type RunRequest, shutdownHangAfterSec, type RunCheck } from '@steward/contracts'
 import { hasCrashed } from '@steward/verdicts'
-import { block, listChecks, ok, warn } from '../../define-runbook.ts'
+import { block, listChecks, inform, ok, warn } from '../../define-runbook.ts'
 import type { GuestNow, LiveTask } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import { configLockChecks, lockFileChecks, notTemplateChecks } from '../../shared/guest/checks.ts'
@@ -90,8 +90,8 @@ function stateFits(action: PowerAction, readings: Readings, guest: GuestNow): Ru
     return [block('state', say('power.is-off'))]
   if (readings.state && readings.state.devices.length > 0)
     return [block('devices', say('power.passthrough', { devices: readings.state.devices.join(', ') }))]
-  if (isOffAlready(action, guest)) return [ok('state', say('power.off-already'))]
-  if ((action === 'start' || action === 'resume') && isRunning(guest)) return [ok('state', say('power.on-already'))]
+  if (isOffAlready(action, guest)) return [inform('state', say('power.off-already'))]
+  if ((action === 'start' || action === 'resume') && isRunning(guest)) return [inform('state', say('power.on-already'))]
   const busy = busyChecks(action, readings, guest)
   if (busy.length > 0) return busy
   if (status === 'running' && !guest.qemuAnswers) return frozen(action, guest)

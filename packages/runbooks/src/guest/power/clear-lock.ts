@@ -1,7 +1,7 @@
 import type { RunCheck, TranslatableMessage } from '@steward/contracts'
 import * as z from 'zod'
 import { pveAct, type Act } from '../../acts.ts'
-import { block, defineRunbook, listChecks, noImpact, ok, warn, type NextRun } from '../../define-runbook.ts'
+import { block, defineRunbook, listChecks, noImpact, inform, warn, type NextRun } from '../../define-runbook.ts'
 import type { GuestNow, NodeLiveness, PveReader } from '../../pve-reader.ts'
 import { nodesOffDeclaration, seemsOff, nodeOffCheck } from '../../shared/node/node-off.ts'
 import { say, type RunMessageKey } from '../../say.ts'
@@ -142,7 +142,7 @@ function checksFor(readings: LockReadings, guest: GuestNow): RunCheck[] {
   if (lock === null) return [block('lock', say('lock.none'))]
   const { verdict, params, missing } = readings.stuck ?? { verdict: 'cannot-tell', params: {}, missing: [] }
   if (lock === 'suspended') return [block('lock', say('lock.hibernated'))]
-  if (lock === 'mounted') return [ok('lock', say('lock.mounted')), quorateCheck(readings)]
+  if (lock === 'mounted') return [inform('lock', say('lock.mounted')), quorateCheck(readings)]
   const off = offNodesOf(readings)
   if (off.length > 0 && !readings.elsewhere)
     return [
@@ -281,7 +281,7 @@ function ownerChecks(
 ): RunCheck[] {
   const task = { type: String(params['type'] ?? '?'), user: String(params['user'] ?? '?') }
   if (verdict === 'held-by-task') return [block('owner', say('lock.held', { lock, ...task }))]
-  if (verdict === 'left-over-lock' || verdict === 'half-made') return [ok('owner', say('lock.proven', { lock }))]
+  if (verdict === 'left-over-lock' || verdict === 'half-made') return [inform('owner', say('lock.proven', { lock }))]
   if (missing.length === 0) return [block('owner', say('lock.not-proven', { lock }))]
   return missing.flatMap((part) => (isUnseen(part) ? block(part, say(`lock.unseen-${part}`, { lock })) : []))
 }

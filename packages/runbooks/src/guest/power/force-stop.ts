@@ -3,7 +3,7 @@ import { isAgentEnabled, isVersionAtLeast } from '@steward/pve-format'
 import { hasCrashed } from '@steward/verdicts'
 import * as z from 'zod'
 import { pveAct } from '../../acts.ts'
-import { block, defineRunbook, listChecks, ok, warn } from '../../define-runbook.ts'
+import { block, defineRunbook, listChecks, inform, ok, warn } from '../../define-runbook.ts'
 import { guestAclPath } from '../../permissions.ts'
 import type { GuestNow, LiveTask, PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
@@ -122,7 +122,7 @@ function checksFor(readings: Readings, guest: GuestNow): RunCheck[] {
   if (!waiting && !isBeyondShutdown(guest))
     return [{ ...block('task', say('rescue.no-task')), instead: stopRequestFor(guest.vmid) }]
   return listChecks(
-    waiting && ok('task', say('rescue.waits', { type: waiting.type, user: waiting.user })),
+    waiting && inform('task', say('rescue.waits', { type: waiting.type, user: waiting.user })),
     others.map((task) => block(`task-${task.type}`, say('rescue.other-task', { type: task.type, user: task.user }))),
     guest.lock && block('lock', say('check.lock', { lock: guest.lock })),
     lockFileChecks(readings),

@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { defineRunbook, listChecks, noImpact, ok } from '../../define-runbook.ts'
+import { defineRunbook, listChecks, noImpact, inform } from '../../define-runbook.ts'
 import { guestAclPath } from '../../permissions.ts'
 import type { PveReader, SnapshotNow } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
@@ -66,7 +66,7 @@ export const guestSnapshotRotate = defineRunbook<Input, Readings>({
     const { expired } = readings
     return listChecks(
       takeSnapshotChecks(snapshotOf(input), { ...readings, snapshots }),
-      expired.length > 0 && ok('expired', say('snapshot.expired', { names: expired.join(', ') })),
+      expired.length > 0 && inform('expired', say('snapshot.expired', { names: expired.join(', ') })),
     )
   },
   steps(input, readings) {

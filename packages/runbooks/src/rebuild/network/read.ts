@@ -6,7 +6,7 @@ import {
   parsePortList,
   type NodeInterface,
 } from '@steward/pve-format'
-import { listChecks, ok, warn } from '../../define-runbook.ts'
+import { listChecks, inform, warn } from '../../define-runbook.ts'
 import type { NetworkNow } from '../../pve-reader.ts'
 import { withEdits } from '../../resource/entries.ts'
 import { interfaceChanges, interfaceChangeChecks, type InterfaceEdit } from '../../revert/network.ts'
@@ -138,7 +138,7 @@ export async function readNetworkPlan(context: Context): Promise<Part<NetworkPla
     checks: listChecks(
       interfaceChangeChecks(node, changes, present).filter(({ level }) => level !== 'ok'),
       hasPending && warn('network-pending', say('rebuild.network-pending')),
-      pairs.length > 0 && ok('cards', say('rebuild.cards', { names: listNames(pairs) })),
+      pairs.length > 0 && inform('cards', say('rebuild.cards', { names: listNames(pairs) })),
     ),
     todo: [
       !isRestored && needed?.length !== 0 && say('rebuild.todo-network'),

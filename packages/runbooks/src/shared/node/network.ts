@@ -7,7 +7,7 @@ import {
   type NodeInterface,
 } from '@steward/pve-format'
 import { pveshAct, type PveAct } from '../../acts.ts'
-import { block, listChecks, ok, warn, type RequiredPrivilege, type NextRun } from '../../define-runbook.ts'
+import { block, listChecks, inform, ok, warn, type RequiredPrivilege, type NextRun } from '../../define-runbook.ts'
 import { nodeAclPath } from '../../permissions.ts'
 import type { NetworkNow, PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
@@ -178,6 +178,6 @@ export function interfaceSettingsChecks(
     type === 'bond' && ports.length === 0 && block('ports', say('network.no-slaves')),
     twice && block('gateway', say('network.gateway-twice', { name: twice.name })),
     isBridged && block('bridged', say('network.bridged', { name })),
-    readings.changes !== null && ok('pending', say('network.others-wait')),
+    readings.changes !== null && inform('pending', say('network.others-wait')),
   )
 }

@@ -1,7 +1,7 @@
 import type { RunCheck } from '@steward/contracts'
 import { isPveTrue, parseRetentionRules, shortFingerprint, type StoredSettings } from '@steward/pve-format'
 import * as z from 'zod'
-import { block, listChecks, ok, warn } from '../../define-runbook.ts'
+import { block, listChecks, inform, warn } from '../../define-runbook.ts'
 import type { FormContext } from '../../form/field-types.ts'
 import { number, secret, text, toggle } from '../../form/fields.ts'
 import { changedKeys, withEdits, type SettingEdits } from '../../resource/entries.ts'
@@ -218,7 +218,7 @@ function checksOf(input: Input, readings: Readings): RunCheck[] {
     ...new Set([...unchecked, ...(input.nodes ?? []).filter((node) => !nodeListOf(current).includes(node))]),
   ]
   return listChecks(
-    keys.length === 0 && ok('same', say('config.same')),
+    keys.length === 0 && inform('same', say('config.same')),
     unsupported.length > 0 && block('type', say('storage-edit.unsupported', { type, keys: unsupported.join(', ') })),
     listed.length > 0 && nodeListChecks(nodes, listed),
     shorter !== null && warn('retention', say('storage-edit.keeps-less', { rules: shorter })),

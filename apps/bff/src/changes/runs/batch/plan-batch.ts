@@ -48,6 +48,7 @@ export function planBatch(
     : {
         id: 'many',
         level: 'ok',
+        ...(isLoose && changed.length < children.length && { informs: true }),
         says: isLoose && isSingleAndClean(children) && same === 0 ? say('many.can-only') : canBeChanged,
       }
   const checks: RunCheck[] = [

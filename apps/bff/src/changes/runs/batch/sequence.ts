@@ -6,7 +6,7 @@ export function asSequence(batch: RunPlan, own: RunPlan, children: readonly Chil
   const plans = children.map(({ plan }) => plan)
   // A check that has passed on an assumption would describe a state that does not exist yet.
   const checks = children.flatMap(({ child, plan }) =>
-    plan.checks.filter(({ level }) => !child.assumes || level !== 'ok'),
+    plan.checks.filter(({ level, informs }) => !child.assumes || informs || level !== 'ok'),
   )
   const declares = plans.find((plan) => plan.declares)?.declares ?? null
   const confirms = new Set(plans.flatMap(({ confirm }) => confirm ?? []))

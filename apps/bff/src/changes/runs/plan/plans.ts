@@ -80,15 +80,8 @@ type Deps = PlanReaderDeps & {
 const childPlansAtOnce = 4
 
 export function createPlanner(deps: Deps): Planner {
-  const { clock, store, secrets, channel, outside, testActorFor } = deps
+  const { clock, store, secrets, outside, testActorFor } = deps
   const referenceCacheOf = createShownReferences(clock)
-
-  async function waysFor(actor: Actor): Promise<ShellModeOf> {
-    const run = { user: actor.user, actor }
-    if (!mayUseSsh(ownerOf(run))) return alwaysManual
-    const proven = await channel.provenNodes(actor.cluster.record.id)
-    return (node) => (proven.has(node) && mayUseSshOn(run, node) ? 'ssh' : 'hand')
-  }
 
   type Making = { made: BuiltPlan; input: Json; shared?: SharedGuests | undefined }
   /** Adds what currently keeps this user from starting the plan. */
@@ -135,9 +128,11 @@ export function createPlanner(deps: Deps): Planner {
     // A hidden guest looks missing to the user.
     const find = () => Promise.resolve(null)
     const seen = kind === 'guest' && isGuestHidden(actor, id) ? { ...pve, guest: { ...pve.guest, find } } : pve
-    const made = await makePlan(book, parsed, seen, { readWays: () => waysFor(actor), overrides, ...options }).catch(
-      (error: unknown) => planUnread(book, parsed, { error, pve: seen }),
-    )
+    const made = await makePlan(book, parsed, seen, {
+      readWays: () => waysFor(deps, actor),
+      overrides,
+      ...options,
+    }).catch((error: unknown) => planUnread(book, parsed, { error, pve: seen }))
     const settled: Json = JSON.parse(JSON.stringify(made.settled))
     const plan = await finish(actor, book, { made, shared, input: settled })
     for (const { act } of plan.steps) if (act.kind === 'pve' && act.at && 'cluster' in act.at) await reach(act.at)
@@ -172,7 +167,7 @@ export function createPlanner(deps: Deps): Planner {
     )
     const plan = await finish(actor, book, {
       input,
-      made: planFromReadings(book, input, child.forecast, { wayOf: await waysFor(actor), siblings }),
+      made: planFromReadings(book, input, child.forecast, { wayOf: await waysFor(deps, actor), siblings }),
       shared,
     })
     return { plan, input, readings: child.forecast }
@@ -232,6 +227,13 @@ export function createPlanner(deps: Deps): Planner {
     const checks = withWaysOut(bookOf(plan.runbook), plan)
     return { ...made, plan: withOverrideOffer({ ...plan, checks }, actor), since }
   }
+}
+
+async function waysFor({ channel }: Deps, actor: Actor): Promise<ShellModeOf> {
+  const run = { user: actor.user, actor }
+  if (!mayUseSsh(ownerOf(run))) return alwaysManual
+  const proven = await channel.provenNodes(actor.cluster.record.id)
+  return (node) => (proven.has(node) && mayUseSshOn(run, node) ? 'ssh' : 'hand')
 }
 
 /** Users who may not change the cluster do not get the key, not even encrypted. */

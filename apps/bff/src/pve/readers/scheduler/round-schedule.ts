@@ -192,12 +192,7 @@ export function createRoundSchedule(deps: Deps): RoundSchedule {
         }
       }),
     hurry,
-    readNow(requests) {
-      // A batch outdates readings for each of its guests. Counting those would stop the detection of failures.
-      const isAfterChange = requests.every(({ withinMs }) => withinMs === 0)
-      const closeBudget = isAfterChange ? deps.budget.open() : undefined
-      return targets.readNow(requests).finally(closeBudget)
-    },
+    readNow: freeAfterChanges(deps.budget, targets.readNow),
     isHurried: () => hurried.size > 0,
     firstLook: () => firstLook(),
     forget: (target) => targets.forget(target),
@@ -207,6 +202,14 @@ export function createRoundSchedule(deps: Deps): RoundSchedule {
     },
   }
 }
+
+/** A batch outdates readings for each of its guests. Counting those would stop the detection of failures. */
+const freeAfterChanges =
+  (budget: RequestBudget, readNow: RoundSchedule['readNow']): RoundSchedule['readNow'] =>
+  (requests) => {
+    const closeBudget = requests.every(({ withinMs }) => withinMs === 0) ? budget.open() : undefined
+    return readNow(requests).finally(closeBudget)
+  }
 
 const ofKind = (kind: RoundKind) =>
   pollingRounds.filter((round) => !round.urgent && (round.slow ? 'slow' : 'quick') === kind)
