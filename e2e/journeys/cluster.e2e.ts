@@ -50,7 +50,6 @@ test('a standalone node becomes a cluster, and another one joins it with its gue
   await page.getByLabel('Password of root@pam in the cluster').fill(password)
   await page.getByRole('button', { name: 'Show plan' }).click()
   await expect(page.getByText('The name second is free in the cluster')).toBeVisible()
-  await page.getByRole('button', { name: /^Steps/ }).click()
   await expect(page.getByText('Back up pihole to local')).toBeVisible()
   expect(await fitsViewportWidth(page)).toBe(true)
   await page.getByLabel('Type second to confirm').fill('second')

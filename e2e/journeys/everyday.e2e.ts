@@ -13,6 +13,7 @@ test('a running container’s disk is moved, and a template is cloned, each in a
   simulator,
 }) => {
   const dialog = page.getByRole('dialog')
+  await simulator.event('storage-set', { storage: 'nas', content: 'backup,images,iso,rootdir' })
   await openSignedIn(page, '/c/home-lab/guests/102/hardware?edit=rootfs-move')
   await page.getByRole('combobox', { name: /storage/i }).selectOption('nas')
   await page.getByRole('button', { name: 'Shut down, move and start' }).click()
