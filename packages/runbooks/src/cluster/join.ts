@@ -145,6 +145,9 @@ type Joining = {
   isManual: boolean
 }
 
+/** The command may wait on the page for hours, and `--force` would discard the guests that were created meanwhile. */
+const ifWithoutGuests = `! grep '"type"' /etc/pve/.vmlist && `
+
 /** PVE asks for a second factor only on a terminal (pve-apiclient: src/PVE/APIClient/LWP.pm). */
 function joinAct(input: JoinInput, { node, peer, links, force, isManual }: Joining): Act {
   const [hostname, fingerprint] = [peer.address ?? '', peer.fingerprint ?? '']
@@ -154,7 +157,9 @@ function joinAct(input: JoinInput, { node, peer, links, force, isManual }: Joini
       kind: 'person',
       says: say('join.by-hand', { node }),
       // Not `onNodes`: the cluster cannot open the terminal of a node that has yet to join.
-      commands: [{ on: node, lines: [shellLine([...shell, '--fingerprint', fingerprint])] }],
+      commands: [
+        { on: node, lines: [`${force ? ifWithoutGuests : ''}${shellLine([...shell, '--fingerprint', fingerprint])}`] },
+      ],
       touches: [touched.cluster],
       noEffects: 'adds a vote, and the node has no guests',
     }
