@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { guest } from './guest/testing/guest.ts'
 import { findRunbook, runbooks } from './registry.ts'
 import { testChecks } from './testing/tables.ts'
 import { preparedIds } from './ways-out/preparations.ts'
@@ -19,3 +20,18 @@ test.each([{ first: 'disarm-ha' }, { input: { vmid: 'web' } }, { input: null }, 
 test('no batch can be prepared, because batches do not nest', () => {
   expect(runbooks.filter((book) => 'batch' in book && preparedIds.some((id) => id === book.id))).toEqual([])
 })
+
+const unlockedStart = { first: 'unlock', runbook: 'guest-power', input: { vmid: 101, action: 'start' } }
+
+testChecks('prepared-change', { input: unlockedStart, guest: { lock: 'backup' } }, [
+  ['a rollback was interrupted', { guest: { lock: 'rollback' } }, 'prepared.half-rolled-back'],
+  ['such a guest is removed', { guest: { lock: 'rollback' }, input: { ...removal, first: 'unlock' } }, null],
+])
+
+const disarmedReboot = { first: 'disarm-ha', runbook: 'node-power', input: { node: 'alder', command: 'reboot' } }
+const haGuest = { ...guest, status: 'running', ha: { managed: true, state: 'started' } }
+
+testChecks('prepared-change', { input: disarmedReboot, 'node.guests': [] }, [
+  ['an HA guest runs on the node', { 'node.guests': [haGuest] }, 'prepared.ha-guests'],
+  ['its HA guest is off', { 'node.guests': [{ ...haGuest, status: 'stopped' }] }, null],
+])

@@ -7,8 +7,8 @@ import { leaveRuleRequest, readMoveBack, type MoveBack } from './ha/move-back.ts
 import type { Assumptions, GuestNow, PveReader } from './pve-reader.ts'
 import { say } from './say.ts'
 import { snapshotsNewerThan } from './shared/guest/newest-snapshot.ts'
-import { displayName } from './shared/guest/read-guest.ts'
-import { canPrepare, preparations, preparedIds, type PreparedId } from './ways-out/preparations.ts'
+import { displayName, joinGuestNames } from './shared/guest/read-guest.ts'
+import { canPrepare, mayFollowUnlock, preparations, preparedIds, type PreparedId } from './ways-out/preparations.ts'
 
 const Request = z.object({
   first: z.enum(preparations).describe('What to do before the change'),
@@ -24,6 +24,8 @@ type Readings = {
   needsZfsCheck: boolean
   moveBack: MoveBack | null
   isHaArmed: boolean
+  /** The running HA guests of the node, which disarmed HA cannot take down (docs/dev/pve-behaviour.md §14.7). */
+  haGuests: string
   at: number
 }
 
@@ -37,12 +39,14 @@ const MainFields = z.object({
 })
 
 async function read({ first, input }: Input, pve: PveReader): Promise<Readings> {
-  const { vmid, name, target } = MainFields.parse(input)
+  const { vmid, node, name, target } = MainFields.parse(input)
   const guest = first === 'disarm-ha' ? null : await pve.guest.find(vmid)
   const newer = guest && first === 'delete-snapshots' ? snapshotsNewerThan(name, await pve.guest.snapshots(guest)) : []
   const moveBack = guest && first === 'leave-ha-rule' ? await readMoveBack(guest, target, pve) : null
+  const onNode = first === 'disarm-ha' ? await pve.node.guests(node) : []
   return {
     guest,
+    haGuests: joinGuestNames(onNode.filter(({ status, ha }) => status === 'running' && ha.managed)),
     newer,
     needsZfsCheck: guest !== null && newer.length > 0 && (await needsManualZfsCheck(guest, name, pve)),
     moveBack: moveBack === 'unknown' ? null : moveBack,
@@ -90,7 +94,8 @@ function partsOf(request: Input, { guest, newer, needsZfsCheck, moveBack, isHaAr
       }
     case 'disarm-ha':
       return {
-        before: isHaArmed ? [{ runbook: 'ha-disarm', input: {} }] : [],
+        // A node only shuts down the HA guests that HA ignores (pve-manager: PVE/API2/Nodes.pm, stopall).
+        before: isHaArmed ? [{ runbook: 'ha-disarm', input: { mode: 'ignore' } }] : [],
         assumes: { isHaDisarmed: true },
         afterwards: !armsLater(request) && { runbook: 'ha-arm', input: {}, after: ['main'] },
       }
@@ -130,6 +135,10 @@ export const definePreparedChange = (bookOf: (id: PreparedId) => Runbook): Runbo
           ...block('needed', say('prepared.needless')),
           instead: { runbook: request.runbook, input: request.input },
         },
+        request.first === 'unlock' &&
+          !mayFollowUnlock(request.runbook, readings.guest?.lock) &&
+          block('rollback', say('prepared.half-rolled-back')),
+        readings.haGuests && block('ha-guests', say('prepared.ha-guests', { names: readings.haGuests })),
         armsLater(request) && warn('arm', say('prepared.arms-later')),
       ),
     steps: () => [],
@@ -158,6 +167,9 @@ export const definePreparedChange = (bookOf: (id: PreparedId) => Runbook): Runbo
     permissions: [],
     cleanUp: (request, { at }, state) =>
       armsLater(request) && state === 'succeeded' ? { runbook: 'ha-arm', input: {}, at: at + armAfterSec } : null,
-    alternatives: ({ first }) =>
-      first === 'disarm-ha' ? [{ runbook: 'ha-arm', input: {}, title: say('ha.arm') }] : [],
+    alternatives({ first }, { guest }) {
+      if (first === 'disarm-ha') return [{ runbook: 'ha-arm', input: {}, title: say('ha.arm') }]
+      if (first !== 'shutdown' || !guest) return []
+      return [{ runbook: 'guest-power', input: { vmid: guest.vmid, action: 'start' }, title: say('way.start') }]
+    },
   })

@@ -9,7 +9,7 @@ import { useT } from '../messages/index.ts'
 import { paths } from '../routes/index.ts'
 import { RowPlan, useEditorControls } from '../row-editor/index.ts'
 import { type FormRequest, PlanDetails, translateRunMessage } from '../runs/index.ts'
-import { Dialog } from '../ui/index.ts'
+import { Dialog, sanitizeInlineName } from '../ui/index.ts'
 import { RowForm } from './RowForm.tsx'
 
 export type FormDialogProps = { request: FormRequest; label: string; onClose: () => void }
@@ -20,9 +20,10 @@ export function FormDialog(props: FormDialogProps) {
   const { runbook, guest } = props.request
   const [form] = useState(() => findForm(runbook))
   if (!form) throw new Error(`the runbook ${runbook} has no form`)
-  const title = translateRunMessage(t, { key: form.title, params: { name: guest.name ?? guest.id } })
+  const name = sanitizeInlineName(guest.name ?? guest.id, 63)
+  const title = translateRunMessage(t, { key: form.title, params: { name } })
   return (
-    <Dialog open onClose={props.onClose} title={title}>
+    <Dialog open onClose={props.onClose} title={title} lead={title.includes(name) ? undefined : name}>
       {needsConfig(form) ? <WithConfig {...props} guest={guest} /> : <Content {...props} config={null} />}
     </Dialog>
   )

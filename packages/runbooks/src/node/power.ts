@@ -10,6 +10,8 @@ import type { Step } from '../step.ts'
 import type { WithOptional } from '../stored-readings.ts'
 import { type Json } from '../text.ts'
 import { cephChecks, cephSteps, readCephBefore, upgradeCeph, type CephBeforeReboot } from './ceph.ts'
+import { readDisarmedMode } from '../ha/arming.ts'
+import { nullIfUnreadable } from '../reader/errors.ts'
 
 const Input = z.object({
   node: z.string().regex(/^[A-Za-z0-9][A-Za-z0-9-]{0,62}$/),
@@ -28,6 +30,8 @@ type Readings = {
   uptime: number | null
   /** The state of Ceph; only read for a reboot. */
   ceph: CephBeforeReboot | null
+  /** Set if HA is disarmed, and has running guests on the node. */
+  disarmed?: 'freeze' | 'ignore'
 }
 
 /**
@@ -54,8 +58,11 @@ export const nodePower = defineRunbook<Input, Readings>({
       pve.node.uptime(name),
       readShutdownPolicy(pve),
     ])
+    const hasHaGuests = guests.some(({ status, ha }) => status === 'running' && ha.managed)
+    const disarmed = hasHaGuests && (await readDisarmedMode(pve).catch(nullIfUnreadable))
     return {
       node: { ...node },
+      ...(disarmed && { disarmed }),
       guests: [...guests],
       tasks: [...tasks],
       policy,
@@ -79,8 +86,8 @@ export const nodePower = defineRunbook<Input, Readings>({
     const { before, after } = cephSteps(input.node, readings.ceph)
     return [...before, nodePowerStep(input, readings), ...after]
   },
-  impact: ({ command }, { node, guests, policy }) => {
-    const movesAway = haFate({ command, policy, node }) === 'moves'
+  impact: ({ command }, { node, guests, policy, disarmed }) => {
+    const movesAway = !disarmed && haFate({ command, policy, node }) === 'moves'
     const stops = guests.some((guest) => guest.status === 'running' && !(guest.ha.managed && movesAway))
     return {
       downtime: !stops ? 'none' : command === 'reboot' ? 'restart' : 'off',
@@ -112,7 +119,10 @@ function haFate({ command, policy, node }: Pick<Input, 'command'> & Pick<Reading
   return policy === 'freeze' || (policy === 'conditional' && command === 'reboot') ? 'waits' : 'recovers'
 }
 
-function forecast({ node: name, command }: Input, { node, guests, tasks, policy, allSeen }: Readings): RunCheck[] {
+function forecast(
+  { node: name, command }: Input,
+  { node, guests, tasks, policy, allSeen, disarmed }: Readings,
+): RunCheck[] {
   const running = guests.filter((guest) => guest.status === 'running')
   const stays = running.filter((guest) => !guest.ha.managed)
   const byHa = running.filter((guest) => guest.ha.managed)
@@ -125,7 +135,7 @@ function forecast({ node: name, command }: Input, { node, guests, tasks, policy,
     byHa.length > 0 &&
       warn(
         'ha',
-        say(`node-power.ha-${haFate({ command, policy, node })}`, {
+        say(`node-power.ha-${disarmed ?? haFate({ command, policy, node })}`, {
           count: byHa.length,
           names: joinGuestNames(byHa),
         }),

@@ -48,7 +48,7 @@ export const restoreTest = defineRunbook<TestInput, TestReadings>({
       resourceChecks(guest, copy, readings),
       backupHourChecks(backup, readings),
       proofCheck(guest, copy),
-      copy.isAltered && ok('altered', say('restore-test.altered')),
+      copy.isAltered && inform('altered', say('restore-test.altered')),
     )
   },
   locks: (_, { backup }) => (backup ? [protectionLock(backup.volid)] : []),
@@ -99,5 +99,5 @@ function proofCheck({ kind }: GuestNow, { irremovable, isTemplate, hasAgent }: C
   if (irremovable.length > 0)
     return inform('proof', say('restore-test.will-not-start', { names: irremovable.join(', ') }))
   if (kind === 'lxc') return ok('proof', say('restore-test.will-list-services'))
-  return ok('proof', say(hasAgent ? 'restore-test.will-ask-agent' : 'restore-test.will-take-screenshot'))
+  return inform('proof', say(hasAgent ? 'restore-test.will-ask-agent' : 'restore-test.will-take-screenshot'))
 }

@@ -1,6 +1,6 @@
 import type { InputOf, RunbookId, RunCheck, TranslatableMessage } from '@steward/contracts'
 import { say, type RunMessageKey } from '../say.ts'
-import { canPrepare, type Preparation } from './preparations.ts'
+import { canPrepare, mayFollowUnlock, type Preparation } from './preparations.ts'
 
 export type WayOut = NonNullable<RunCheck['waysOut']>[number]
 type Page = Extract<WayOut, { kind: 'page' }>['page']
@@ -96,7 +96,7 @@ export const steps =
   (first: Preparation, otherwise: Offer): Offer =>
   (blocked) => {
     const { runbook, input, params } = blocked
-    if (!canPrepare(first, runbook)) return otherwise(blocked)
+    if (!canPrepare(first, runbook) || !mayFollowUnlock(runbook, params['lock'])) return otherwise(blocked)
     const label = say(`way.${first}-first`, { context: runbook, count: Number(params['newer'] ?? 1) })
     return { kind: 'steps', label, runbook: 'prepared-change', input: { first, runbook, input } }
   }

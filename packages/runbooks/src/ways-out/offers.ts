@@ -19,6 +19,7 @@ export const resume = power('resume')
 export const shutDown = steps('shutdown', power('shutdown'))
 export const unlock = steps('unlock', orGuests(plan('way.unlock', 'guest-clear-lock', ofGuest({}))))
 export const unprotect = orGuests(plan('way.unprotect', 'guest-config', ofGuest({ protection: false })))
+export const disableKvm = plan('way.disable-kvm', 'guest-config', ofGuest({ kvm: false }))
 export const removeRemains = orGuests(plan('way.remove-guest', 'guest-delete', ofGuest({ halfMade: true })))
 export const discardMemory = plan('way.discard-memory', 'guest-discard-hibernation', ofGuest({}))
 export const clearHaError = either(
@@ -30,10 +31,11 @@ export const backUp = either(form('way.backup', 'guest-backup', ofGuest({})), pa
 export const deleteNewerSnapshots = steps('delete-snapshots', page('guest-snapshots'))
 
 export const wake = orNodes(plan('way.wake', 'node-wake', ofNode))
+export const emptyNode = plan('way.empty-node', 'node-empty', ofNode)
 export const discardNetwork = orNodes(plan('way.discard-network', 'network-discard', ofNode))
 export const disarmHa = steps(
   'disarm-ha',
-  plan('way.disarm-ha', 'ha-disarm', () => ({})),
+  plan('way.disarm-ha', 'ha-disarm', () => ({ mode: 'ignore' })),
 )
 export const armHa = plan('way.arm-ha', 'ha-arm', () => ({}))
 export const leaveHaRule = steps('leave-ha-rule', page('ha'))

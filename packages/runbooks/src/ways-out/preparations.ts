@@ -25,3 +25,7 @@ export type PreparedId = (typeof prepared)[Preparation][number]
 export const preparedIds: PreparedId[] = [...new Set(Object.values(prepared).flat())]
 
 export const canPrepare = (first: Preparation, runbook: string): boolean => prepared[first].some((id) => id === runbook)
+
+/** After an interrupted rollback, the guest's disks may be from different moments. */
+export const mayFollowUnlock = (runbook: string, lock: unknown): boolean =>
+  lock !== 'rollback' || runbook === 'guest-rollback' || runbook === 'guest-delete'

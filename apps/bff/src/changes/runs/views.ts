@@ -216,7 +216,10 @@ function nextOf(record: RunRecord) {
   // A process that holds the lock file would block the alternatives too.
   const isLocked =
     remarks.has('engine.lock-file') || record.steps.some(({ problem }) => problem?.params?.['cause'] === 'guest-busy')
-  const otherwise = hasFailed && !isLocked ? book?.alternatives?.(record.input, record.facts, remarks) : []
+  // A cancel also skips the last part of a sequence, which restores what the first has changed.
+  const isCutShort = record.state === 'cancelled' && book?.batch?.(record.input, record.facts).isSequence
+  const otherwise =
+    (hasFailed || isCutShort) && !isLocked ? book?.alternatives?.(record.input, record.facts, remarks) : []
   return [...litter, ...(otherwise ?? [])]
 }
 

@@ -159,7 +159,7 @@ function Shown({ view, plan, runRequest, onBack, summary }: Props) {
           plan={plan}
           view={view}
           hasDetails
-          mayWait={plan.runbook !== 'save-point' && !endsWithSignInDetails(plan)}
+          mayWait={plan.runbook !== 'save-point' && plan.runbook !== 'prepared-change' && !endsWithSignInDetails(plan)}
         >
           {onBack && <Button onClick={onBack}>{t('run:editValues')}</Button>}
           {again}

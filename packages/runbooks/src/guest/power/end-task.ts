@@ -1,7 +1,7 @@
 import type { RunCheck, RunImpact, TranslatableMessage } from '@steward/contracts'
 import * as z from 'zod'
 import { pveAct, type PveAct } from '../../acts.ts'
-import { block, defineRunbook, listChecks, ok, warn, type NextRun } from '../../define-runbook.ts'
+import { block, defineRunbook, listChecks, inform, ok, warn, type NextRun } from '../../define-runbook.ts'
 import type { GuestNow, LiveTask, PveReader } from '../../pve-reader.ts'
 import { say, type RunMessageKey } from '../../say.ts'
 import { stopTaskAct } from '../../shared/stop-task.ts'
@@ -111,7 +111,7 @@ function checksFor({ vmid }: Input, readings: Readings): RunCheck[] {
     ok('task', say('end.lives', { type, user })),
     warning && warn('leaves', say(warning)),
     task.id === '' && warn('many', say('end.job-of-many')),
-    work === 'backup' && ok('way', say(politely ? 'end.politely' : 'end.by-signal')),
+    work === 'backup' && inform('way', say(politely ? 'end.politely' : 'end.by-signal')),
     own && ok('own', say('rescue.own')),
     notOwnGuestChecks(readings),
   )

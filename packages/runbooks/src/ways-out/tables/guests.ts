@@ -11,6 +11,7 @@ import {
   type OfferTable,
 } from '../builders.ts'
 import {
+  disableKvm,
   discardMemory,
   otherNode,
   otherStorage,
@@ -76,7 +77,7 @@ export const guests = {
   'hardware.root': [unsupported],
   'hibernation.no-state': [unlock],
   'hibernation.none': [needless],
-  'kvm.missing': [field('kvm'), page('guest-hardware')],
+  'kvm.missing': [field('kvm'), disableKvm, manual],
   'lock.elsewhere': [page('tasks')],
   'lock.half-made': [removeRemains],
   'lock.held': [page('tasks')],
@@ -132,6 +133,7 @@ export const guests = {
   'power.shutdown-waits': [instead('way.force-stop'), temporary],
   'power.stands-still': [resume],
   'power.task-holds': [page('tasks')],
+  'prepared.half-rolled-back': [page('guest-snapshots')],
   'prepared.needless': [instead('way.continue')],
   'repair-start.debug-ha': [manual],
   'repair-start.outdated': [page('problems')],

@@ -1,4 +1,4 @@
-import type { RunPlan } from '@steward/contracts'
+import type { RunCheck, RunPlan } from '@steward/contracts'
 import type { ChildPlan } from './plan-batch.ts'
 
 /** Shows a batch as one change: a child run's block is its own, and the user types the same name as for that run. */
@@ -8,12 +8,18 @@ export function asSequence(batch: RunPlan, own: RunPlan, children: readonly Chil
   const checks = children.flatMap(({ child, plan }) =>
     plan.checks.filter(({ level, informs }) => !child.assumes || informs || level !== 'ok'),
   )
+  // The batch's title does not say which disk, snapshot or action is meant.
+  const named = children.flatMap(({ child, plan }): RunCheck[] =>
+    child.id === 'main' ? [{ id: 'main', level: 'ok', says: plan.title, informs: true }] : [],
+  )
   const declares = plans.find((plan) => plan.declares)?.declares ?? null
   const confirms = new Set(plans.flatMap(({ confirm }) => confirm ?? []))
   const restarts = batch.impact.affected?.some(({ how }) => how === 'restarted')
   return {
     ...batch,
-    checks: [...new Map([...own.checks, ...checks].map((check) => [JSON.stringify(check.says), check])).values()],
+    checks: [
+      ...new Map([...own.checks, ...named, ...checks].map((check) => [JSON.stringify(check.says), check])).values(),
+    ],
     confirm: confirms.size > 0 ? [...confirms].join(' ') : null,
     declares,
     impact: restarts ? { ...batch.impact, downtime: 'restart' } : batch.impact,

@@ -112,6 +112,8 @@ export function createCleanUps({ clock, log, store, service, scheduler, makePlan
       return running
     },
     note(ended) {
+      // A retried child run can turn its batch into a success.
+      if (ended && ended.parent !== null && handled.delete(ended.parent)) dueAtMs = 0
       if (ended && !(hasRunEnded(ended) && [...leaving, ...cleaning, keeping].includes(ended.runbook))) return
       if (ended && [...cleaning, keeping].includes(ended.runbook) && ended.planned?.follows === undefined)
         doneByHand.push(ended)

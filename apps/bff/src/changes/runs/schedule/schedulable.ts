@@ -18,8 +18,10 @@ export function assertSchedulable(
       reason: { key: 'schedule-override' },
     })
   const erasesDisk = plan.effects?.some(({ kind }) => kind === 'erases-disk')
+  // A schedule only compares the list of a batch's child runs, so it would miss that one of them now deletes more.
+  const { together, isSequence } = findRunbook(runbook)?.batch?.(input, readings) ?? {}
   // A new token's secret can only be fetched for an hour.
-  if (erasesDisk || runbook === 'api-token-create' || findRunbook(runbook)?.batch?.(input, readings).together)
+  if (erasesDisk || runbook === 'api-token-create' || together || isSequence)
     throw new AppError('bad-input', 'This change cannot be scheduled. Start it now.', {
       reason: { key: 'schedule-impossible' },
     })

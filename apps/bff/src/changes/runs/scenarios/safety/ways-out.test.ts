@@ -48,6 +48,9 @@ test('a guest with a stale lock is unlocked and removed, but only with its typed
   const plan = await withOfferedSteps('guest-delete', { vmid: 101 })
   expect(plan).toMatchObject({ confirm: 'web', impact: { data: 'lost' } })
   await expect(world.start(plan.runbook, plan.input, { confirm: '2' })).rejects.toThrow(/to confirm/)
+  const from = Math.floor(world.steward.clock.now() / 1000) + 600
+  const later = { confirm: 'web', planned: { from, until: from + 600 } }
+  await expect(world.start(plan.runbook, plan.input, later)).rejects.toThrow(/cannot be scheduled/)
   expect(await succeed(plan)).toEqual(['guest-clear-lock', 'guest-delete'])
   expect(await guestNow()).toBeUndefined()
 })
@@ -89,7 +92,14 @@ test('HA is disarmed for a reboot that loses quorum, and armed again', async () 
   await openWithHa(false)
   const plan = await withOfferedSteps('node-power', { node: 'pve2', command: 'reboot' })
   expect(plan.confirm).toBe('pve2')
+  expect(plan.steps[0]?.act).toMatchObject({ parameters: { 'resource-mode': 'ignore' } })
+  const withGuest = { node: 'pve1', command: 'reboot' }
+  const prepared = await world.plan('prepared-change', { first: 'disarm-ha', runbook: 'node-power', input: withGuest })
+  expect(failedChecksOf(prepared)).toContain('block prepared.ha-guests')
   expect(await succeed(plan)).toEqual(['ha-disarm', 'node-power', 'ha-arm'])
+
+  await world.run('ha-disarm', { mode: 'freeze' })
+  expect(failedChecksOf(await world.plan('node-power', withGuest))).toContain('warning node-power.ha-freeze')
 })
 
 test('after a shutdown, HA is armed again once the node is back', async () => {
