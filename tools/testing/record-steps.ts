@@ -64,7 +64,8 @@ export const apiClientSteps: readonly ApiRequestStep[] = [
   get(`${at}/nodes`, { until: 'rows.*.kernel' }),
   get(`${at}/storages`),
   get(`${at}/tasks`, { until: 'rows.0' }),
-  get(`${at}/findings`, { until: 'rows.0', keep: { finding: 'rows.0.id' } }),
+  // With only the first problem, the fields of its kind of repair would look mandatory.
+  get(`${at}/findings`, { until: 'rows.1', keep: { finding: 'rows.0.id' } }),
   get(`${at}/guests/101/stuck`),
   get(`${at}/history`),
   get(`${at}/permissions`),

@@ -1,5 +1,5 @@
 /** All that the definition of a resource usually needs. */
-export { block, inform, listChecks, ok, warn, type Permission } from '../define-runbook.ts'
+export { block, inform, listChecks, warn, type Permission } from '../define-runbook.ts'
 export type { PveReader } from '../pve-reader.ts'
 export { say } from '../say.ts'
 export { listNames } from '../shared/list-names.ts'
