@@ -61,7 +61,7 @@ export class NodeUnresponsiveError extends Error {
   }
 }
 
-/** For this long after a response, a node is known to work, and takes more than one call at a time. */
+/** For this long after a response, calls marked `together` are sent without waiting. */
 const freshMs = 30
 /** After this long without a response, a cheap probe is sent before any call that may be slow. */
 const staleMs = 2_000
@@ -70,17 +70,8 @@ const lateMs = 1_000
 /** A call whose caller gave up early counts as hung after this time. */
 const patienceMs = 8_000
 const lookAgainMs = 100
-/** Leaves one of the three workers free if the node hangs at that very moment. */
-const maxOverlapping = 2
 
-type ActiveCall = {
-  way: CallRoute
-  isQuick: boolean
-  together: boolean
-  atMs: number
-  at: number
-  silentFromMs: number
-}
+type ActiveCall = { way: CallRoute; isQuick: boolean; atMs: number; at: number; silentFromMs: number }
 type Place = { flights: Set<ActiveCall>; answeredMs: number | null; heldSince: number | null }
 
 /** @param now the transport's clock, for reporting; waiting times are measured with the process's own clock */
@@ -125,12 +116,6 @@ export function createNodeGate(now: () => number): NodeGate {
   const isBusy = (node: string, by: CallRouteKind) => against(node, by).some(({ isQuick }) => isQuick)
   const hasJustAnswered = (node: string, by: CallRouteKind) =>
     performance.now() - (placeOf(node).answeredMs ?? -Infinity) < freshMs && !isLateAt(node, by)
-  function mayOverlap(node: string, by: CallRouteKind, together: boolean): boolean {
-    // A direct call does not wait for proxied ones, so two of those and one direct call would take all workers.
-    const hasFreeWorker = by === 'direct' && against(node, 'handed-on').length < maxOverlapping
-    const hasRoom = hasFreeWorker || (together && against(node, by).every((call) => call.together))
-    return hasRoom && hasJustAnswered(node, by)
-  }
 
   return {
     silentSince,
@@ -156,11 +141,11 @@ export function createNodeGate(now: () => number): NodeGate {
           if (since !== null) throw new NodeUnresponsiveError(node, since)
         }
         if (hasChoice && isLateAt(entry, 'direct')) throw new NodeUnresponsiveError(entry, now())
-        if (!doors.some((door) => isBusy(...door) && !mayOverlap(...door, together))) break
+        if (!doors.some((door) => isBusy(...door) && !(together && hasJustAnswered(...door)))) break
         await Promise.race([changed.promise, new Promise((done) => setTimeout(done, lookAgainMs))])
       }
       const atMs = performance.now()
-      const flight: ActiveCall = { way, isQuick, together, atMs, at: now(), silentFromMs: Infinity }
+      const flight: ActiveCall = { way, isQuick, atMs, at: now(), silentFromMs: Infinity }
       for (const [node] of doors) placeOf(node).flights.add(flight)
       return {
         leave(hasWaited) {

@@ -12,7 +12,7 @@ export type TransportRequest = WireRequest & {
   /** Whether the request depends on disks, a storage or a guest, and may be slow even when the API is healthy. */
   slow: boolean
   purpose?: string | undefined
-  /** Marks one of several reads that must be simultaneous. A node takes at most two other reads at a time. */
+  /** Marks one of several reads that must be simultaneous. All other requests to a node are sent one at a time. */
   together?: boolean | undefined
   via?: string | undefined
   signal?: AbortSignal | undefined

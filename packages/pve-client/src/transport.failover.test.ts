@@ -218,7 +218,7 @@ describe('a node that does not answer', () => {
   })
 
   it.each([
-    { together: false, what: 'one call at first, and never three at a time' },
+    { together: false, what: 'one call at a time' },
     { together: true, what: 'the calls of one moment together' },
   ])('gets $what', async ({ together }) => {
     let open = 0
@@ -236,8 +236,7 @@ describe('a node that does not answer', () => {
       { kind: 'none' },
     )
     expect(await Promise.all(Array.from({ length: 12 }, () => api.call('version')))).toHaveLength(12)
-    expect(seen.slice(0, 2)).toEqual([1, 1])
-    expect(Math.max(...seen) > 2).toBe(together)
+    expect(Math.max(...seen) > 1).toBe(together)
   })
 
   it('gets a harmless call before one that may take long, if it has not answered recently', async () => {
