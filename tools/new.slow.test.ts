@@ -48,10 +48,11 @@ test('a cause is one entry in the file of its area', () => {
   expect(() => newCause(changes, ['tried-here', 'nowhere'])).toThrow('Areas: ')
 })
 
-test('a runbook with a form is five files: itself, the catalogue, its strings in both languages, and a test world', () => {
+test('a runbook with a form is six files: itself, the catalogue, its traits, its strings in both languages, and a test world', () => {
   const changes = createSourceEditor(copy)
   newRunbook(changes, ['guest-tried-here'])
-  expect(changes.save()).toHaveLength(5)
+  expect(changes.save()).toHaveLength(6)
+  expect(textOf('packages/contracts/src/runbook-traits.ts')).toContain("'guest-tried-here': { section: 'guests' }")
   expect(textOf('packages/runbooks/src/catalogue.ts')).toContain(
     "export { guestTriedHere } from './guest/config/tried-here.ts'",
   )
