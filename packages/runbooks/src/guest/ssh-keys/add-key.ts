@@ -68,7 +68,8 @@ export const guestsSshKey = defineRunbook<Input, Readings>({
       ),
     ),
   steps({ keys, user = 'root' }, { targets }) {
-    const { qemu = [], lxc = [] } = Object.groupBy(targets, ({ kind }) => kind)
+    const qemu = targets.filter(({ kind }) => kind === 'qemu')
+    const lxc = targets.filter(({ kind }) => kind === 'lxc')
     return [
       ...qemu.map((target) => agentStep(target, keys)),
       ...[...Map.groupBy(lxc, ({ node }) => node)].map(([node, guests]) =>
