@@ -37,7 +37,7 @@ export type UnconnectedPve = {
   fingerprint: string
   user: string
   password: Secret
-  /** The node's own connection in Steward. The user's sign-in there stands in for a second factor. */
+  /** The node's own connection in Steward. The user's sign-in there has already passed the second factor. */
   connection?: string
 }
 

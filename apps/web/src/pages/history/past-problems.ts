@@ -12,7 +12,7 @@ export const isEvent = ({ rule, severity, at, endedAt }: HistoryProblem): boolea
   severity === 'critical' ||
   (severity === 'warning' && (endedAt ?? Infinity) - at >= passingSec)
 
-/** Whether the problem already tells of this reboot or outage of a node, and says more about it. */
+/** Whether the problem already describes this reboot or outage of a node, in more detail. */
 export function tellsOf({ rule, params, at, endedAt }: HistoryProblem, intent: Intent): boolean {
   if (!('change' in intent) || intent.change.id !== params['node']) return false
   const { what, to } = intent.change

@@ -12,7 +12,7 @@ export type RecentEvent = { at: number; user: string | null } & (
   | { change: HistoryEvent }
 )
 
-/** Stands in for the user of what HA did by itself. User IDs have a realm, so none is equal to it. */
+/** The placeholder user for HA's own actions. User IDs have a realm, so none is equal to it. */
 export const haUser = 'HA'
 
 const verbs = [
@@ -44,7 +44,7 @@ type Sources = {
   guests: readonly Pick<GuestRow, 'id' | 'ha'>[]
 }
 
-/** Whether HA may have run this task. It does so as root@pam, whoever has asked for it. */
+/** Whether HA may have run this task. HA always runs its tasks as root@pam. */
 function isRunByHa({ user, token, subject, startedAt }: TaskRow, { guests, versions }: Sources): boolean {
   const isAddedLater = (version: ObjectVersion) =>
     version.kind === 'ha' &&

@@ -4,7 +4,7 @@ import { translateRunMessage } from '../run-strings.ts'
 
 const losses = new Set(['removed', 'overwritten', 'rolled-back', 'disk-deleted'])
 
-/** What happens to which thing. A general sentence only stands in for a loss or an outage that nothing else names. */
+/** What happens to which thing. A general sentence is only used for a loss or an outage that nothing else names. */
 export function impactLines(t: T, { affected = [], data, downtime, irreversible, says }: RunImpact): string[] {
   const groups = [...new Set(affected.map(({ how }) => how))].filter((how) => how !== 'started')
   const named = groups.map((how) => {
