@@ -20,6 +20,8 @@ test('a cloud image becomes a tested template, without a shell', { tag: '@main' 
   await page.getByRole('button', { name: /First boot/ }).click()
   await page.getByLabel('Install the guest agent').uncheck()
   await page.getByRole('button', { name: 'Show plan' }).click()
+  // The form's preview has the same sentences, so wait for the plan.
+  await expect(page.getByRole('button', { name: 'Create template debian-13' })).toBeVisible()
   await expect(page.getByText('Debian 13 (20261026-2643) from cloud.debian.org, 419 MiB')).toBeVisible()
   await expect(page.getByText('Sign in as debian with 1 SSH key')).toBeVisible()
   expect(await fitsViewportWidth(page)).toBe(true)

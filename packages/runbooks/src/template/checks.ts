@@ -44,10 +44,10 @@ function imageChecks({ source, trouble, from }: TemplateReadings): RunCheck[] {
   if (!source) return []
   const { name, build, url, bytes, via, sum, there, renamed, mirrorLacks } = source
   const storage = from?.storage ?? ''
-  if (url === null) return [ok('image', say('template.image-there', { name }))]
+  if (url === null) return [inform('image', say('template.image-there', { name }))]
   const host = /^https?:\/\/([^/]+)/.exec(url)?.[1] ?? url
   return listChecks(
-    ok(
+    inform(
       'image',
       bytes === null
         ? say('template.image-found', { name, host })
@@ -100,7 +100,7 @@ function cpuChecks({ image: id, node }: TemplateInput, { cpus }: TemplateReading
 
 function accessCheck({ keys, password, user }: TemplateInput, readings: TemplateReadings): RunCheck {
   const count = keys.length + readings.keys.length
-  if (user === undefined) return ok('access', say('template.by-own-user'))
-  if (count === 0) return ok('access', say('template.by-password', { user }))
-  return ok('access', say(password ? 'template.by-both' : 'template.by-key', { user, count }))
+  if (user === undefined) return inform('access', say('template.by-own-user'))
+  if (count === 0) return inform('access', say('template.by-password', { user }))
+  return inform('access', say(password ? 'template.by-both' : 'template.by-key', { user, count }))
 }
