@@ -14,6 +14,7 @@ const page = z.enum([
   'node-system',
   'node-updates',
   'node-shell',
+  'storage',
   'guests',
   'nodes',
   'storages',
@@ -53,7 +54,7 @@ export const WayOut = z
       .describe('Another value of this input field helps; null if it can be any of them.'),
     z
       .object({ kind: z.literal('page'), label: TranslatableMessage, page, id: z.string().nullable() })
-      .describe('A page on which the user chooses what to change first. `id` is its VMID or node.'),
+      .describe('A page on which the user chooses what to change first. `id` is its VMID, node or `NODE/STORAGE`.'),
     z
       .object({
         kind: z.literal('none'),

@@ -143,6 +143,7 @@ export const userRemove = defineOperation(userResource, 'remove', {
     listChecks(
       entry?.['enable'] !== '0' && {
         ...warn('disable', say('access.disable-instead')),
+        group: 'disable-user',
         instead: { runbook: 'user-edit', input: { userid, enable: false } },
       },
     ),

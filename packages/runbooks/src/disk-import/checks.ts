@@ -62,8 +62,8 @@ function fetchedChecks(
   const host = /^https?:\/\/([^/]+)/.exec(url)?.[1] ?? url
   return listChecks(
     bytes === null
-      ? ok('disk', say('template.image-found', { name, host }))
-      : ok('disk', say('template.image-sized', { name, host, size: formatDisplaySize(bytes) })),
+      ? inform('disk', say('template.image-found', { name, host }))
+      : inform('disk', say('template.image-sized', { name, host, size: formatDisplaySize(bytes) })),
     via.length > 0 && inform('redirect', say('template.redirect', { hosts: [...new Set(via)].join(', ') })),
     sum
       ? ok('checksum', say('template.sum', { algorithm: sum.algorithm.toUpperCase() }))

@@ -57,9 +57,8 @@ export async function checkQuorum(
 const votesOf = (node: string, { ofNode }: VotesNow): number => getOwnProperty(ofNode, node) ?? 1
 
 async function checkReset(node: string, stopping: readonly string[], pve: PveReader): Promise<EffectResult> {
-  const others = (await pve.cluster.nodes()).flatMap(({ name, online }) =>
-    online && name !== node && !stopping.includes(name) ? [name] : [],
-  )
+  const all = await pve.cluster.nodes()
+  const others = all.flatMap(({ name, online }) => (online && name !== node && !stopping.includes(name) ? [name] : []))
   if (others.length === 0) return { checks: [] }
   const ha = await pve.safety.ha()
   if (ha === null) return { checks: [overridableBlock('ha-reset', node, say('safety.ha-unknown'), quorumRules)] }
@@ -73,8 +72,10 @@ async function checkReset(node: string, stopping: readonly string[], pve: PveRea
     running.length === 0
       ? say('safety.ha-resets-empty', names)
       : say('safety.ha-resets', { ...names, names: joinGuestNames(running) })
+  const offline = all.find(({ online }) => !online)
+  const wake = offline && { instead: { runbook: 'node-wake' as const, input: { node: offline.name } } }
   return {
-    checks: [overridableBlock('ha-reset', node, says, quorumRules)],
+    checks: [{ ...overridableBlock('ha-reset', node, says, quorumRules), ...wake }],
     impact: {
       downtime: 'restart',
       data: running.length > 0 ? 'unsaved-work' : 'none',

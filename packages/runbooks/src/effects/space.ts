@@ -93,7 +93,7 @@ const leastFreeFor = (use: SpaceUse): number => (use === 'unattended-snapshot' ?
 /** A full thin pool stops all its guests; another storage only refuses the new data. */
 function fillChecks({ node, storage, use }: TakesSpace, filled: number, isThin: boolean): SafetyCheck[] {
   const id = `room-${storage}`
-  const params = { storage, free: percentOf(1 - filled), least: percentOf(leastFreeFor(use)) }
+  const params = { node, storage, free: percentOf(1 - filled), least: percentOf(leastFreeFor(use)) }
   if (1 - filled >= leastFreeFor(use)) return []
   if (!isThin && use !== 'unattended-snapshot')
     return [{ ...warn(id, say('safety.nearly-full', params)), rules: dataRules }]
@@ -102,7 +102,7 @@ function fillChecks({ node, storage, use }: TakesSpace, filled: number, isThin: 
 
 function metadataChecks({ node, storage, use }: TakesSpace, filled: number): SafetyCheck[] {
   const id = `metadata-${storage}`
-  const params = { storage, free: percentOf(1 - filled), least: percentOf(leastFreeFor(use)) }
+  const params = { node, storage, free: percentOf(1 - filled), least: percentOf(leastFreeFor(use)) }
   if (1 - filled >= reservedShare) return []
   if (1 - filled >= leastFreeFor(use))
     return [{ ...warn(id, say('safety.metadata-low', params)), rules: metadataRules }]
@@ -123,7 +123,8 @@ function forecastChecks(
 
 function amountChecks({ node, storage, use, bytes }: TakesSpace, row: StorageWithUsage | undefined): RunCheck[] {
   const free = row?.free ?? null
-  if (free !== null) return amounts[use]({ storage, name: row?.shared ? storage : `${storage} (${node})`, free }, bytes)
+  if (free !== null)
+    return amounts[use]({ node, storage, name: row?.shared ? storage : `${storage} (${node})`, free }, bytes)
   const unchecked = { ...warn(`room-${storage}`, say('safety.space-unchecked', { storage })), unchecked: true as const }
   if (use === 'unattended-snapshot') return row ? [] : [unchecked]
   if (bytes === null) return []
@@ -134,7 +135,7 @@ function amountChecks({ node, storage, use, bytes }: TakesSpace, row: StorageWit
 }
 
 /** The free space on a storage. `name` includes the node, for plans that span several nodes. */
-type Room = { storage: string; name: string; free: number }
+type Room = { node: string; storage: string; name: string; free: number }
 type AmountCheck = (room: Room, bytes: number | null) => RunCheck[]
 
 const inGib = (bytes: number): number => Math.round((bytes / gibibyte) * 10) / 10
@@ -163,18 +164,19 @@ const amounts: Readonly<Record<SpaceUse, AmountCheck>> = {
       ? [warn('disk', say('template.tight', { storage }))]
       : [ok('disk', say('template.room', { storage, gib: (bytes ?? 0) / gibibyte }))],
   growth: ({ storage, free }, bytes) => ((bytes ?? 0) > free ? [warn('room', say('disk.tight', { storage }))] : []),
-  copy: ({ storage, free }, bytes) => {
-    if (free < leastBytes) return [block('room', say('clone.storage-full', { storage }))]
+  copy: ({ node, storage, free }, bytes) => {
+    if (free < leastBytes) return [block('room', say('clone.storage-full', { node, storage }))]
     if (bytes === null) return []
     const params = { storage, gib: Math.ceil(bytes / gibibyte) }
     return [bytes > free ? warn('room', say('clone.room-tight', params)) : ok('room', say('clone.room', params))]
   },
   // A linked clone writes to its own volume, and its cloud-init drive is a new file from the start.
-  'linked-copy': ({ storage, free }) => {
-    if (free < leastBytes) return [block('room', say('clone.storage-full', { storage }))]
+  'linked-copy': ({ node, storage, free }) => {
+    if (free < leastBytes) return [block('room', say('clone.storage-full', { node, storage }))]
     return free < gibibyte ? [warn('room', say('clone.room-tight', { storage, gib: 1 }))] : []
   },
-  file: ({ storage, free }, bytes) => ((bytes ?? 0) > free ? [block('room', say('template.full', { storage }))] : []),
+  file: ({ node, storage, free }, bytes) =>
+    (bytes ?? 0) > free ? [block('room', say('template.full', { node, storage }))] : [],
   // The size is that of the last backup, if there is one.
   backup: ({ storage, free }, last) => {
     const params = {

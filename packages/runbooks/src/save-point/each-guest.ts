@@ -74,7 +74,7 @@ export function allSkippedChecks(leftOut: readonly SkippedGuest[], says: Transla
   const overridable = leftOut.filter(isOverridable)
   if (overridable.length === 0) return [block('able', says, 'other-guests'), ...skippedGuestChecks(leftOut)]
   return [
-    ...skippedGuestChecks(overridable).map((check): RunCheck => ({ ...check, level: 'block' })),
+    ...skippedGuestChecks(overridable).map((check) => ({ ...check, ...block(check.id, check.says, 'other-guests') })),
     ...skippedGuestChecks(leftOut.filter((entry) => !isOverridable(entry))),
   ]
 }

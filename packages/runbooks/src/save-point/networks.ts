@@ -6,6 +6,7 @@ import type { PveReader } from '../pve-reader.ts'
 import { interfaceNamesIn, isAddressMethodKey, linesOfNetwork } from '../revert/network.ts'
 import type { SettingLines } from '../shared/revert-input.ts'
 import { say } from '../say.ts'
+import type { BlockGroup } from '../ways-out/table.ts'
 
 /** The settings of each node's network. */
 export type NetworksByNode = Readonly<Record<string, StoredSettings>>
@@ -55,10 +56,11 @@ export const suggestNetworkRevert = (input: ChangedNetwork): NextRun => ({
   title: say('put-back.title-network', { node: input.node }),
 })
 
-export const changedNetworkCheck = (input: ChangedNetwork): RunCheck => ({
+export const changedNetworkCheck = (input: ChangedNetwork): RunCheck & { group: BlockGroup } => ({
   ...warn(
     `network-${input.node}`,
     say('savepoint.network-changed', { node: input.node, names: interfaceNamesIn(input.lines).join(', ') }),
   ),
+  group: 'network-changed',
   instead: { runbook: 'network-put-back', input },
 })

@@ -4,7 +4,9 @@ import { findRunbook } from '../registry.ts'
 
 /** A declared way out may not apply to every runbook that has the check, and its request must be a valid one. */
 export function expectWaysOut(id: string, checks: readonly RunCheck[]): void {
-  for (const { level, says, waysOut = [] } of checks) {
+  for (const { level, says, instead, waysOut = [] } of checks) {
+    const isOffered = waysOut.some((way) => 'runbook' in way && way.runbook === instead?.runbook)
+    assert(!instead || isOffered, `${says.key} names ${instead?.runbook}, but does not offer it`)
     assert(level !== 'block' || waysOut.length > 0, `${says.key} has no way out in ${id}`)
     for (const way of waysOut) {
       if (!('runbook' in way)) continue

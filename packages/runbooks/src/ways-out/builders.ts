@@ -56,7 +56,7 @@ export const anyField = ({ hasForm }: Blocked): WayOut => ({
 
 /** The page of a guest or node falls back to their list. */
 export const page =
-  (name: Page): Offer =>
+  (name: Exclude<Page, 'storage'>): Offer =>
   (blocked) => {
     const [owner] = name.split('-')
     if (owner !== 'guest' && owner !== 'node')
@@ -66,6 +66,13 @@ export const page =
       ? page(`${owner}s`)(blocked)
       : { kind: 'page', page: name, id: String(id), label: say(`way.page-${name}`) }
   }
+
+/** A storage's page proposes what to delete. */
+export const freeUpSpace: Offer = (blocked) => {
+  const { node, params } = blocked
+  if (node === null || params['storage'] === undefined) return page('storages')(blocked)
+  return { kind: 'page', page: 'storage', id: `${node}/${params['storage']}`, label: say('way.page-storage') }
+}
 
 export const plan =
   <Id extends RunbookId>(label: RunMessageKey, runbook: Id, inputOf: (blocked: Blocked) => InputOf<Id> | null): Offer =>
@@ -82,7 +89,7 @@ export const form =
   ): Offer =>
   (blocked) => {
     const input = inputOf(blocked)
-    return input === null ? null : { kind: 'form', label: say(label), runbook, input }
+    return input === null ? null : { kind: 'form', label: say(label, blocked.params), runbook, input }
   }
 
 /** The request that the check itself names, because it takes more than the check's parameters. */

@@ -59,3 +59,41 @@ export const usersOfEntry: Offer = (blocked) => {
   const { fields } = blocked
   return page(fields.includes('poolid') ? 'pools' : fields.includes('group') ? 'ha' : 'users')(blocked)
 }
+
+/** A check that lists several things offers the first; the next plan then offers the second. */
+const firstOf = (list: unknown): string | null => (typeof list === 'string' && list.split(', ')[0]) || null
+
+export const editStorage = either(
+  form('way.edit-storage', 'storage-edit', ({ params }) => {
+    const storage = firstOf(params['storage'] ?? params['storages'])
+    return storage === null ? null : { storage }
+  }),
+  page('storages'),
+)
+export const addStorage = form('way.add-storage', 'storage-add')
+export const wakeOffline = orNodes(
+  plan('way.wake', 'node-wake', ({ params }) => {
+    const node = firstOf(params['names'])
+    return node === null ? null : { node }
+  }),
+)
+export const moveDisk = either(form('way.move-disk', 'guest-disk-move', ofGuest({})), page('guests'))
+export const addDisk = either(form('way.add-disk', 'guest-disk-add', ofGuest({})), page('guests'))
+export const addCloudInitDrive = orGuests(
+  form('way.add-cloud-init', 'guest-system-drive', ofGuest({ drive: 'cloudinit' })),
+)
+export const removeDevice = plan('way.remove-device', 'guest-device-remove', ({ vmid, params: { device } }) =>
+  vmid !== null && /^(usb|hostpci)\d+$/.test(String(device)) ? { vmid, key: String(device) } : null,
+)
+export const deleteSnapshot = plan('way.delete-snapshot', 'guest-snapshot-delete', ({ vmid, params }) => {
+  const name = firstOf(params['snapshots'] ?? params['names'])
+  return vmid === null || name === null ? null : { vmid, name }
+})
+export const updateAlone = plan('way.update-alone', 'guest-update', ofGuest({}))
+export const updateNode = either(form('way.page-node-updates', 'node-update', ofNode), page('nodes'))
+export const editInterface = either(
+  form('way.page-node-network', 'network-edit', ({ node, params: { name } }) =>
+    node === null ? null : { node, name: String(name) },
+  ),
+  page('nodes'),
+)

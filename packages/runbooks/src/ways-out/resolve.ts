@@ -12,7 +12,7 @@ type Planned = { checks: readonly (RunCheck & { group?: string })[]; input: unkn
 
 /** Gives each block its ways out, and each warning that asks for them with a `group`. */
 export function withWaysOut(
-  book: Pick<Runbook, 'id' | 'input' | 'form'>,
+  book: Pick<Runbook, 'form'> & { id: string; input: z.ZodType },
   { checks, subject, input: given }: Planned,
 ): RunCheck[] {
   return checks.map(({ group, ...check }) => {
@@ -39,3 +39,9 @@ export function withWaysOut(
     return { ...check, waysOut: helpful.length > 0 ? helpful : [...found.values()] }
   })
 }
+
+const noRunbook = { id: '', input: z.unknown() }
+
+/** For the checks of a request that no runbook plans, such as a schedule. */
+export const withGeneralWaysOut = (checks: readonly RunCheck[]): RunCheck[] =>
+  withWaysOut(noRunbook, { checks, input: {}, subject: { kind: 'bulk', id: '' } })

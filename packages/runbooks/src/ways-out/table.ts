@@ -1,5 +1,5 @@
-import { anyField, field, page, type Offers } from './builders.ts'
-import { backUp, leaveHaRule, otherNode } from './offers.ts'
+import { anyField, field, instead, page, type Offers } from './builders.ts'
+import { backUp, leaveHaRule, moveDisk, otherNode } from './offers.ts'
 import { access } from './tables/access.ts'
 import { backups } from './tables/backups.ts'
 import { cluster } from './tables/cluster.ts'
@@ -16,10 +16,12 @@ const byGroup = {
   'guest-updates': [page('guest-updates')],
   'other-guests': [page('guests')],
   'node-disks': [page('node-disks')],
-  'no-snapshot': [backUp, page('guest-hardware')],
+  'no-snapshot': [backUp, moveDisk],
   'guest-backups': [page('guest-backups')],
   firewall: [page('firewall')],
   'ha-rule': [leaveHaRule],
+  'disable-user': [instead('way.disable-user')],
+  'network-changed': [instead('way.put-back')],
 } satisfies Record<string, Offers>
 
 export const waysOut = { ...byMessage, ...byGroup }

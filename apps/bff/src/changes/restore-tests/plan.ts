@@ -9,6 +9,7 @@ import {
   type Json,
   type Permission,
   type Runbook,
+  block,
 } from '@steward/runbooks'
 import type { Clock } from '../../runtime/clock.ts'
 import { hasPrivilegeAt } from '../../pve/permissions/visibility.ts'
@@ -23,16 +24,8 @@ type Request = { actor: Actor; book: Runbook; input: Json; overrides: readonly s
 type Deps = { clock: Clock; outside: ExternalClient; testActorFor: RestoreTestToken['actorFor'] }
 
 /** The web app offers to create the token where a plan has this check. */
-export const missingTokenCheck: RunCheck = {
-  id: 'restore-test-token',
-  level: 'block',
-  says: say('restore-test.no-token'),
-}
-export const noReadingTokenCheck: RunCheck = {
-  id: 'reading-token',
-  level: 'block',
-  says: say('schedule.no-reading-token'),
-}
+export const missingTokenCheck: RunCheck = block('restore-test-token', say('restore-test.no-token'))
+export const noReadingTokenCheck: RunCheck = block('reading-token', say('schedule.no-reading-token'))
 
 /** Plans a restore test with its own token. The token reads nothing for a user who may not back up the guest. */
 export async function planRestoreTest(
@@ -73,8 +66,5 @@ export async function planRestoreTest(
   }
 }
 
-const deniedCheck = (actor: Actor, { path, privilege }: Permission): RunCheck => ({
-  id: 'permission',
-  level: 'block',
-  says: say('schedule.permission-lost', { user: ownerOf({ user: actor.user, actor }), path, privilege }),
-})
+const deniedCheck = (actor: Actor, { path, privilege }: Permission): RunCheck =>
+  block('permission', say('schedule.permission-lost', { user: ownerOf({ user: actor.user, actor }), path, privilege }))

@@ -1,5 +1,5 @@
 import type { GuestRow, RunCheck, ScheduleAction } from '@steward/contracts'
-import { say } from '@steward/runbooks'
+import { block, say, warn } from '@steward/runbooks'
 import type { RecurringSchedule } from '../../data/store/tables/schedules.ts'
 import type { Cluster } from '../../pve/clusters/cluster.ts'
 import type { UpdateRecords } from '../guest-updates/records.ts'
@@ -52,11 +52,7 @@ export function guestUpdateChecks(
     containers.length > 0 &&
       (mayUseSsh(actor.user)
         ? { id: 'containers', level: 'ok', says: say('schedule.confirms-containers', { names }) }
-        : {
-            id: 'containers',
-            level: 'vmids' in action.guests ? 'block' : 'warning',
-            says: say('schedule.containers-root-only', { names }),
-          }),
+        : ('vmids' in action.guests ? block : warn)('containers', say('schedule.containers-root-only', { names }))),
     off.length > 0 && { id: 'off', level: 'warning', says: say('schedule.updates-off', { names: joinNames(off) }) },
   ]
   return checks.filter((check) => check !== false)

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
 import type { GuestRow, RunCheck, ScheduleAction, SchedulePlan } from '@steward/contracts'
 import { parseDisks } from '@steward/pve-format'
-import { listChecks, say } from '@steward/runbooks'
+import { block, listChecks, ok, say, warn, withGeneralWaysOut } from '@steward/runbooks'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import { refreshUserAccess } from '../../users/access/permission-refresher.ts'
 import type { SshAccessService } from '../channel/service.ts'
@@ -37,10 +37,6 @@ export type PlanDeps = {
   makePlan: Planner
 }
 
-const check =
-  (level: RunCheck['level']) =>
-  (id: string, says: RunCheck['says']): RunCheck => ({ id, level, says })
-const [ok, warn, block] = [check('ok'), check('warning'), check('block')]
 const isBlock = ({ level }: RunCheck): boolean => level === 'block'
 
 /** `* 3 * * *` is a common slip for `0 3 * * *`. */
@@ -77,7 +73,7 @@ export async function planSchedule(actor: Actor, request: ScheduleRequest, deps:
   const plan = {
     title: titleOf(action, viewer),
     times,
-    checks,
+    checks: withGeneralWaysOut(checks),
     token,
     blocked: checks.some(isBlock),
     hash: hash.slice(0, 32),

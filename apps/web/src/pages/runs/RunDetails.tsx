@@ -37,7 +37,12 @@ export function RunDetails({ run, children }: { run: RunReply; children?: ReactN
         {!isRunning && taskLog}
         {run.checks.length > 0 && (
           <FoldedSection label={t('run:checksThen')} small={checks.join(' · ')} open>
-            <Checks small checks={run.checks} {...(run.runbook === 'many' ? { able: guestsIn(run.input) } : {})} />
+            <Checks
+              small
+              place={null}
+              checks={run.checks}
+              {...(run.runbook === 'many' ? { able: guestsIn(run.input) } : {})}
+            />
           </FoldedSection>
         )}
         {run.log.length > 0 && (

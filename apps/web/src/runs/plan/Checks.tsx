@@ -1,24 +1,25 @@
-import { type RunCheck, uncheckedRequest } from '@steward/contracts'
+import type { RunCheck } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
 import { useState } from 'react'
 import { useClusterId, useGuests } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { ButtonLink, CodeLine, cx, Icon, StatusIcon, UntrustedText } from '../../ui/index.ts'
-import { bulkPlanSearch, toPlanSearch, type RunRequest } from '../run-request.ts'
+import { CodeLine, cx, Icon, StatusIcon, UntrustedText } from '../../ui/index.ts'
 import { CheckText } from './CheckText.tsx'
 import { type CheckLine, groupChecks } from './group-checks.ts'
 import { type PlanPlace, WaysOut } from './WaysOut.tsx'
 
 const marks = { warning: 'warn', block: 'critical' } as const
 
+const besideFields: PlanPlace = { isPage: true, onEdit: null }
+
 type Props = {
   checks: readonly RunCheck[]
   /** In a bulk run: the guests that are included. */
   able?: ReadonlySet<string>
   small?: boolean
-  /** Given for a plan that can still be changed, whose checks then offer their ways out. */
-  place?: PlanPlace
+  /** null for the checks of a run that has started, which offer no ways out. */
+  place?: PlanPlace | null
 }
 
 /** A manual step has not failed: its command is shown below. */
@@ -29,7 +30,7 @@ function wordOf({ leftOut, level, command, overridden }: CheckLine) {
 }
 
 /** The checks of a plan with their reasons, blocking ones first. */
-export function Checks({ checks, able, small = false, place }: Props) {
+export function Checks({ checks, able, small = false, place = besideFields }: Props) {
   return (
     <ul className={cx('grid max-w-[74ch]', small ? 'gap-1 text-sm' : 'gap-2 text-base')}>
       {groupChecks(checks, able).map((line) => (
@@ -39,11 +40,9 @@ export function Checks({ checks, able, small = false, place }: Props) {
   )
 }
 
-function Check({ line, place }: { line: CheckLine; place: PlanPlace | undefined }) {
+function Check({ line, place }: { line: CheckLine; place: PlanPlace | null }) {
   const t = useT()
-  const { level, command, instead, of } = line
-  const ways = place && of.length <= 1 ? (line.waysOut ?? []) : []
-  const isOffered = ways.some((way) => 'runbook' in way && way.runbook === instead?.runbook)
+  const { level, command, of, waysOut = [] } = line
   return (
     <li
       className={cx(
@@ -63,63 +62,9 @@ function Check({ line, place }: { line: CheckLine; place: PlanPlace | undefined 
         <CheckText check={line} />
         {of.length > 0 && <SaidOf ids={of} />}
         {command !== undefined && <CodeLine command={command} />}
-        {place && <WaysOut ways={ways} place={place} />}
-        {instead && !isOffered && <Instead runRequest={uncheckedRequest(instead)} of={of} />}
+        {place && <WaysOut ways={waysOut} place={place} />}
       </span>
     </li>
-  )
-}
-
-const acts = new Map<
-  string,
-  | 'rescue'
-  | 'stop'
-  | 'put-back'
-  | 'restore-beside'
-  | 'remove-qdevice'
-  | 'change-address'
-  | 'discard-network'
-  | 'eject'
-  | 'add-firewall-rule'
-  | 'disable-user'
-  | 'delete'
-  | 'clear-ha-error'
->([
-  ['guest-restore', 'restore-beside'],
-  ['user-edit', 'disable-user'],
-  ['ha-clear-error', 'clear-ha-error'],
-  ['guest-delete', 'delete'],
-  ['firewall-rule-create', 'add-firewall-rule'],
-  ['guest-fix', 'eject'],
-  ['guest-rescue', 'rescue'],
-  ['guest-power', 'stop'],
-  ['network-put-back', 'put-back'],
-  ['node-address', 'change-address'],
-  ['network-discard', 'discard-network'],
-  ['qdevice-remove', 'remove-qdevice'],
-])
-
-/** Offers an alternative run where this one is blocked. In a bulk run, it covers all guests that failed this check. */
-function Instead({ runRequest, of }: { runRequest: RunRequest; of: readonly string[] }) {
-  const t = useT()
-  const cluster = useClusterId()
-  const act = acts.get(runRequest.runbook) ?? null
-  if (act === null) return null
-  return (
-    <span className="block pt-1">
-      <ButtonLink
-        size="small"
-        {...paths.planRun(
-          cluster,
-          of.length > 0 && (act === 'rescue' || act === 'stop')
-            ? bulkPlanSearch(act, of.map(Number))
-            : toPlanSearch(runRequest),
-        )}
-      >
-        {t(`actions:${act}`)}
-        <Icon name="arrow" size={14} />
-      </ButtonLink>
-    </span>
   )
 }
 

@@ -1,3 +1,4 @@
+import type { RunPlan } from '@steward/contracts'
 import { cx, sanitizeInlineName } from '../../ui/index.ts'
 import { PlanComparison } from './BeforeAndAfter.tsx'
 import { Checks } from './Checks.tsx'
@@ -5,7 +6,7 @@ import { includedGuestsOf, isPassed } from './group-checks.ts'
 import { PlanImpact, PlanNotes } from './PlanNotes.tsx'
 import type { PlanPlace } from './WaysOut.tsx'
 
-type Props = PlanPlace & { showsValues?: boolean; showsComparison?: boolean }
+type Props = PlanPlace & { plan: RunPlan; showsValues?: boolean; showsComparison?: boolean }
 
 /** What a user must read before the button: the impact, and the checks that have not passed. */
 export function PlanSummary({ showsValues = false, showsComparison = true, ...place }: Props) {

@@ -1,4 +1,4 @@
-import { textPropertiesOf, type RunCheck, type RunPlan, uncheckedRequest } from '@steward/contracts'
+import { textPropertiesOf, type RunPlan, uncheckedRequest } from '@steward/contracts'
 import { type LinkOptions, useRouter } from '@tanstack/react-router'
 import { useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
@@ -7,12 +7,11 @@ import { Button, ButtonLink } from '../../ui/index.ts'
 import { confirmRun } from '../run-host-state.ts'
 import { toPlanSearch } from '../run-request.ts'
 import { translateRunMessage } from '../run-strings.ts'
-
-type WayOut = NonNullable<RunCheck['waysOut']>[number]
+import type { WayOut } from './common-ways-out.ts'
 
 /** Where a plan is shown. */
 export type PlanPlace = {
-  plan: RunPlan
+  plan?: RunPlan
   isPage?: boolean
   /** Returns to the plan's fields; null if they are beside it. */
   onEdit?: (() => void) | null | undefined
@@ -33,6 +32,10 @@ const pages: Record<Extract<WayOut, { kind: 'page' }>['page'], (cluster: string,
   'node-system': (cluster, id) => paths.node(cluster, id, 'system'),
   'node-updates': (cluster, id) => paths.node(cluster, id, 'updates'),
   'node-shell': paths.shell,
+  storage(cluster, id) {
+    const [node = '', storage = ''] = id.split('/')
+    return paths.storage(cluster, node, storage)
+  },
   guests: paths.guests,
   nodes: paths.nodes,
   storages: paths.storages,
@@ -78,7 +81,7 @@ function Way({ way, place: { plan, isPage, onEdit, onLeave } }: { way: WayOut; p
   if (way.kind === 'page') return link(pages[way.page](cluster, way.id ?? ''))
   if (way.kind === 'field') {
     if (onEdit === null) return null
-    if (!onEdit && way.hasForm) return link(formLinkOf(cluster, plan))
+    if (!onEdit && plan && way.hasForm) return link(formLinkOf(cluster, plan))
     return <Button onClick={onEdit ?? onLeave ?? (() => router.history.back())}>{label}</Button>
   }
   if (way.kind === 'form') return link(formLinkOf(cluster, way))

@@ -34,3 +34,26 @@ test('a guest that is left out of a batch is marked so, even if others get the s
     [['101'], false],
   ])
 })
+
+test('guests that fail the same check get one batch as their way out, and no link to a single guest', () => {
+  const locked = (vmid: number): Parameters<typeof groupChecks>[0][number] => ({
+    id: `${vmid}/lock`,
+    level: 'warning',
+    says: { key: 'check.lock' },
+    waysOut: [
+      { kind: 'page', label: { key: 'way.page-guest' }, page: 'guest', id: String(vmid) },
+      { kind: 'page', label: { key: 'way.page-tasks' }, page: 'tasks', id: null },
+      {
+        kind: 'steps',
+        label: { key: 'way.unlock-first' },
+        runbook: 'prepared-change',
+        input: { first: 'unlock', input: { vmid } },
+      },
+    ],
+  })
+  const runs = [101, 102].map((vmid) => ({ runbook: 'guest-clear-lock', input: { vmid } }))
+  expect(groupChecks([locked(101), locked(102)])[0]?.waysOut).toMatchObject([
+    { page: 'tasks' },
+    { label: { key: 'way.unlock' }, runbook: 'many', input: { runs } },
+  ])
+})

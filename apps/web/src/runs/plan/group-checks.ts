@@ -1,4 +1,5 @@
 import { traitsOf, type RunCheck, type RunPlan } from '@steward/contracts'
+import { commonWaysOut, type WayOut } from './common-ways-out.ts'
 
 export type CheckLine = Omit<RunCheck, 'id'> & { key: string; of: string[]; leftOut: boolean }
 
@@ -10,6 +11,7 @@ const weight = { block: 0, warning: 1, ok: 2 } as const
  */
 export function groupChecks(checks: readonly RunCheck[], able?: ReadonlySet<string>): CheckLine[] {
   const lines = new Map<string, CheckLine>()
+  const ways = new Map<string, WayOut[][]>()
   for (const { id, ...check } of checks) {
     // That all of a wizard's child runs are possible goes without saying.
     if (check.level === 'ok' && check.says.key === 'many.can-wizard' && checks.length > 1) continue
@@ -21,7 +23,10 @@ export function groupChecks(checks: readonly RunCheck[], able?: ReadonlySet<stri
     const line = lines.get(key) ?? { ...check, key, of: [], leftOut }
     if (of !== undefined) line.of.push(of)
     lines.set(key, line)
+    if (check.waysOut) ways.set(key, [...(ways.get(key) ?? []), check.waysOut])
   }
+  for (const line of lines.values())
+    if (line.waysOut && line.of.length > 1) line.waysOut = commonWaysOut(ways.get(line.key) ?? [])
   return [...lines.values()].toSorted(
     (a, b) => weight[a.level] - weight[b.level] || Number(b.leftOut) - Number(a.leftOut),
   )

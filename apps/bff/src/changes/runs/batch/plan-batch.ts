@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
 import type { PlannedAction, PlannedStep, PlannedText, RunCheck, RunPlan } from '@steward/contracts'
-import { batchRunbookId, say, worstImpact, type ChildRun, type Json, type Runbook } from '@steward/runbooks'
+import { batchRunbookId, block, say, worstImpact, type ChildRun, type Json, type Runbook } from '@steward/runbooks'
 import { isHeldUp } from './busy-guests.ts'
 import { batchStepId } from './steps-done.ts'
 
@@ -44,7 +44,7 @@ export function planBatch(
   const isHeld = children.length > 0 && children.every(({ plan }) => !plan.blocked && plan.busyWith !== null)
   const noneCan = say(isHeld ? 'many.busy' : 'many.none-can')
   const summary: RunCheck = blocked
-    ? { id: 'many', level: 'block', says: first && confirmations.length < 2 ? canBeChanged : noneCan }
+    ? block('many', first && confirmations.length < 2 ? canBeChanged : noneCan, 'input')
     : {
         id: 'many',
         level: 'ok',

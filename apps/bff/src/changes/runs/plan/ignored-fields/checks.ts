@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import type { RunCheck, RunSubject } from '@steward/contracts'
-import { runbooks, say } from '@steward/runbooks'
+import { block, runbooks, say, withGeneralWaysOut } from '@steward/runbooks'
 import { limitNamedBy, nearestName, normalize, type Limit } from './names.ts'
 import { isRecord, type IgnoredField } from './unknown.ts'
 
@@ -21,10 +21,11 @@ export const isIgnoredFieldBlock = ({ id, level }: RunCheck): boolean => level =
 /** Names each field: with a block if it would have limited the change, otherwise with a warning. */
 export function ignoredFieldChecks(fields: readonly IgnoredField[], scope: ChangeScope): RunCheck[] {
   const judged = fields.map((field) => ({ field, isLimit: wouldLimit(field, scope) }))
-  return judged
+  const checks = judged
     .toSorted((a, b) => Number(b.isLimit) - Number(a.isLimit))
     .slice(0, maxChecks)
     .map(({ field, isLimit }) => toCheck(field, isLimit))
+  return withGeneralWaysOut(checks)
 }
 
 function toCheck({ name, parents, validNames }: IgnoredField, isLimit: boolean): RunCheck {
@@ -34,10 +35,10 @@ function toCheck({ name, parents, validNames }: IgnoredField, isLimit: boolean):
   const nearest = nearestName(name, validNames)
   if (nearest === null || nearest === name)
     return isLimit
-      ? { id, level: 'block', says: say('engine.field-no-effect-limit', { field }) }
+      ? block(id, say('engine.field-no-effect-limit', { field }))
       : { id, level: 'warning', says: say('engine.field-no-effect', { field }) }
   return isLimit
-    ? { id, level: 'block', says: say('engine.field-unknown-limit', { field, nearest }) }
+    ? block(id, say('engine.field-unknown-limit', { field, nearest }))
     : { id, level: 'warning', says: say('engine.field-unknown', { field, nearest }) }
 }
 
