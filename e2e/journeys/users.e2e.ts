@@ -6,6 +6,7 @@ test('a friend gets one VM and opens its console', async ({ page, signIn, browse
   await page.getByRole('button', { name: /(More|Actions).*jellyfin/ }).click()
   await page.getByRole('menuitem', { name: 'Share' }).click()
   await page.getByLabel('User name').fill('sam')
+  await openDetails(page)
   await expect(page.getByRole('row', { name: 'Open the console no yes' })).toBeVisible()
   await page.getByRole('button', { name: 'Share', exact: true }).click()
   const details = page.getByRole('region', { name: 'Details to pass on' })

@@ -1,5 +1,5 @@
 import { findForm, needsConfig, type RunForm as Form } from '@steward/runbooks/forms'
-import type { GuestRow, RunbookId } from '@steward/contracts'
+import { type GuestRow, type RunbookId, traitsOf } from '@steward/contracts'
 import { parseNodeInterface, storableSettingsOf } from '@steward/pve-format'
 import { useQuery } from '@tanstack/react-query'
 import { Link, useNavigate, useSearch } from '@tanstack/react-router'
@@ -62,7 +62,7 @@ export function RunForm({ runbook, vmid, Plan }: Props) {
   return (
     <>
       {gone && <Notice tone="warn">{t('run:draftGone')}</Notice>}
-      {runbook === 'storage-edit' ? (
+      {needsConfig(form) && traitsOf(runbook).section === 'storage' ? (
         <WithStorage {...shared} />
       ) : needsConfig(form) && guestFieldName(form) === null ? (
         <WithInterface {...shared} />

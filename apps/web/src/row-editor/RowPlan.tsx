@@ -86,7 +86,7 @@ export function RowPlan({
         onEdit={null}
         onLeave={onClose}
         showsValues={view.isOther && !onPlan}
-        showsComparison={!onPlan || isInDialog}
+        showsComparison={!onPlan}
       />
       {renderDetails?.(plan)}
       {isPreview ? (

@@ -10,6 +10,7 @@ import { formatPlannedText, translateRunMessage } from '../run-strings.ts'
 import { StepCall } from '../StepCall.tsx'
 import { Checks } from './Checks.tsx'
 import { groupChecks, isPassed } from './group-checks.ts'
+import { PlanComparison } from './BeforeAndAfter.tsx'
 
 const storageKey = 'steward.plan-details'
 const maxCommandLength = 44
@@ -33,7 +34,7 @@ function remember(isOpen: boolean): void {
 type Props = {
   plan: RunPlan | null
   open?: boolean
-  /** The rare fields of a dialog. */
+  /** The rare fields of a dialog, which also has its table of before and after here. */
   fields?: ReactNode
   /** On the plan's page, in place of the commands. */
   steps?: ReactNode
@@ -73,6 +74,7 @@ export function PlanDetails({ plan, open = false, fields, steps, onOverride }: P
     >
       <div className="grid grid-cols-1 gap-3">
         {fields}
+        {fields && plan && <PlanComparison plan={plan} />}
         {passed.length > 0 && <Checks checks={passed} small />}
         {keys && onOverride && (
           <p>

@@ -13,6 +13,7 @@ import { nextNight } from './next-night.ts'
 import { emptyRootCredentials, RootFields, type RootCredentialInput, toRootCredentials } from './RootFields.tsx'
 import { scheduleSearchOf } from './schedule-search.ts'
 import type { PlanView } from './use-plan.ts'
+import { useEarlyPress } from './use-early-press.ts'
 
 const LaterFields = lazy(() => import('./ScheduleFields.tsx').then((module) => ({ default: module.ScheduleFields })))
 
@@ -60,20 +61,29 @@ export function StartBar({
   const isOverridden = plan.checks.some(({ overridden }) => overridden)
   const off =
     whyNot(plan, { typed, root, frozen: frozen !== null, signedIn }, t) ?? (problem ? t(`run:${problem}`) : null)
+  function start() {
+    if (off !== null || view.busy) return
+    view.start({
+      ...(plan.confirm === null ? {} : { confirm: typed.trim() }),
+      ...(plan.needsRoot ? { root: toRootCredentials(root) } : {}),
+      ...(startAt && { planned: startAt }),
+      ...(planned ? { planned } : {}),
+    })
+    setRoot(emptyRootCredentials)
+  }
+  const keepPress = useEarlyPress({ ...view, plan }, start)
+  function pressEarly() {
+    keepPress()
+    view.settle()
+  }
   return (
     <form
       id={formId}
       className="grid max-w-160 gap-3"
       onSubmit={(event) => {
         event.preventDefault()
-        if (off !== null || view.busy) return
-        view.start({
-          ...(plan.confirm === null ? {} : { confirm: typed.trim() }),
-          ...(plan.needsRoot ? { root: toRootCredentials(root) } : {}),
-          ...(startAt && { planned: startAt }),
-          ...(planned ? { planned } : {}),
-        })
-        setRoot(emptyRootCredentials)
+        if (view.isOutdated) pressEarly()
+        else start()
       }}
     >
       {plan.confirm !== null && !plan.blocked && (
@@ -102,7 +112,14 @@ export function StartBar({
         <FormError error={view.startError} />
       )}
       <div className={stacked ? 'grid gap-2 *:[span]:grid' : 'flex flex-wrap items-center gap-2'}>
-        <Button type="submit" variant="primary" wrap busy={view.busy} off={off}>
+        <Button
+          type="submit"
+          variant="primary"
+          wrap
+          busy={view.busy}
+          off={off}
+          onClickCapture={view.isOutdated ? pressEarly : undefined}
+        >
           {planned
             ? t('run:laterGo', { time: formatDateTime(planned.from, locale) })
             : (label ?? translateRunMessage(t, plan.title))}

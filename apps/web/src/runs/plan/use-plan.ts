@@ -33,7 +33,7 @@ type Given = {
  */
 export function usePlan(latest: RunRequest, onStarted: (id: number) => void) {
   const cluster = useClusterId()
-  const { runRequest, isTyping } = useSettled(latest)
+  const { runRequest, isTyping, settle } = useSettled(latest)
   const [override, setOverride] = useState<string[] | null>(null)
   const request = override ? { ...runRequest, override } : runRequest
   const query = useQuery({
@@ -107,6 +107,10 @@ export function usePlan(latest: RunRequest, onStarted: (id: number) => void) {
     },
     start: (given: Given) => submit.run(given),
     busy: submit.busy || isAskedAgain || isOutdated,
+    isOutdated,
+    inputText: JSON.stringify(latest),
+    /** Requests the plan of the latest input without waiting for more keystrokes. */
+    settle,
     startError: submit.error,
     /** Steward was unreachable at the press, is back, and has no such run. */
     nothingStarted: began === 'nothing',
@@ -114,7 +118,7 @@ export function usePlan(latest: RunRequest, onStarted: (id: number) => void) {
 }
 
 /** Debounces the input, because each plan reads from PVE. */
-function useSettled(latest: RunRequest): { runRequest: RunRequest; isTyping: boolean } {
+function useSettled(latest: RunRequest): { runRequest: RunRequest; isTyping: boolean; settle: () => void } {
   const [runRequest, setRunRequest] = useState(latest)
   const text = JSON.stringify(latest)
   const isTyping = text !== JSON.stringify(runRequest)
@@ -124,7 +128,7 @@ function useSettled(latest: RunRequest): { runRequest: RunRequest; isTyping: boo
     return () => clearTimeout(timer)
     // oxlint-disable-next-line react/exhaustive-deps -- the text stands for the input
   }, [text, isTyping])
-  return { runRequest, isTyping }
+  return { runRequest, isTyping, settle: () => setRunRequest(latest) }
 }
 
 type Pressed = { plan: RunPlan | undefined; pressed: { first: number; last: number }; isAsked: boolean }
