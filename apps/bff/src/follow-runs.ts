@@ -1,4 +1,4 @@
-import { traitsOf } from '@steward/contracts'
+import { propertiesOf, traitsOf } from '@steward/contracts'
 import { changesMembership, nodesJoinedByRun, type RunRecord } from '@steward/runbooks'
 import type { SshAccessService } from './changes/channel/service.ts'
 import type { Runs } from './changes/runs/area.ts'
@@ -6,9 +6,10 @@ import { followNodeAddress } from './changes/runs/execute/follow-address.ts'
 import { refreshAfterRun } from './changes/runs/execute/refresh-after.ts'
 import type { ClusterRegistry } from './pve/clusters/registry.ts'
 import type { ConnectionService } from './pve/connections/service.ts'
-import type { SettingsVersionRecorder } from './pve/versions/recorder.ts'
+import type { SettingsVersionRecorder, VersionedObjectSelector } from './pve/versions/recorder.ts'
 import { settingsChangedByRun } from './pve/versions/related.ts'
 import type { Log } from './runtime/log.ts'
+import type { Cluster } from './pve/clusters/cluster.ts'
 
 type Deps = {
   log: Log
@@ -26,11 +27,16 @@ export function followRuns({ log, runs, registry, service, channel, versionKeepe
     await followNodeAddress(run, { registry, channel, service })
   }
   const progressOf = new WeakMap<RunRecord, string>()
-  function readSettings(run: RunRecord) {
+  function readSettings(run: RunRecord, isBefore = false) {
     const cluster = registry.find(run.cluster)
     const read = async () => {
       const objects = settingsChangedByRun(run)
-      if (cluster && objects.length > 0) await versionKeeper.refresh(cluster, objects, 0)
+      if (cluster && objects.length > 0)
+        await versionKeeper.refresh(
+          cluster,
+          isBefore ? objects.filter((object) => !isPolledAsPlanned(object, run, cluster)) : objects,
+          0,
+        )
       // What its plan has read must be stored before the next reading replaces it.
       else if (traitsOf(run.runbook).tab === 'firewall') await versionKeeper.flush()
     }
@@ -38,7 +44,7 @@ export function followRuns({ log, runs, registry, service, channel, versionKeepe
       log.warn({ err: error, run: run.id }, 'the settings of a change could not be read'),
     )
   }
-  runs.executor.onBegin(readSettings)
+  runs.executor.onBegin((run) => readSettings(run, true))
   runs.executor.onSettled((run) => {
     // A run that waits is woken every few seconds, but has only written something new if a step has moved on.
     const progress = run.steps.map(({ state }) => state).join()
@@ -55,4 +61,10 @@ export function followRuns({ log, runs, registry, service, channel, versionKeepe
       log.warn({ err: error, run: run.id }, 'the connection to a node that has joined or moved could not be updated')
     })
   })
+}
+
+/** The plan's digest proves that nobody has edited the guest since the last poll. */
+function isPolledAsPlanned({ kind, subject = '' }: VersionedObjectSelector, run: RunRecord, cluster: Cluster): boolean {
+  const polled = cluster.sharedPoller()?.gathered().inputs.guestConfigs.read.get(subject)?.value.values['digest']
+  return kind === 'guest' && polled !== undefined && polled === propertiesOf(run.facts)['digest']
 }

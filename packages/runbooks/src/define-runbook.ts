@@ -245,6 +245,9 @@ export const block = (
   ...[says, group]: [says: Message<BlockKey>] | [says: TranslatableMessage, group: BlockGroup]
 ): RunCheck => ({ id, level: 'block', says, ...(group && { group }) })
 
+/** Lets a warning offer the ways out of a group. */
+export const offering = (group: BlockGroup): { group: BlockGroup } => ({ group })
+
 /** One condition per argument: `listChecks(quorateCheck(readings), isTaken && block(…), diskChecks(readings))`. */
 export const listChecks = (
   ...entries: (RunCheck | readonly RunCheck[] | false | '' | 0 | null | undefined)[]

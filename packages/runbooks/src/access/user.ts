@@ -19,6 +19,7 @@ import { reviewerFor } from './guard/review.ts'
 import { realmOf, splitList } from './model/config.ts'
 import { userList } from './model/read.ts'
 import { userListView } from './user-list.ts'
+import { offering } from '../define-runbook.ts'
 
 /** PVE also accepts the privilege on a group of the user. */
 export function modifyPermission(settings: StoredSettings | null): Permission {
@@ -143,7 +144,7 @@ export const userRemove = defineOperation(userResource, 'remove', {
     listChecks(
       entry?.['enable'] !== '0' && {
         ...warn('disable', say('access.disable-instead')),
-        group: 'disable-user',
+        ...offering('disable-user'),
         instead: { runbook: 'user-edit', input: { userid, enable: false } },
       },
     ),

@@ -1,12 +1,11 @@
 import type { RunCheck } from '@steward/contracts'
 import type { StoredSettings } from '@steward/pve-format'
-import { warn, type NextRun } from '../define-runbook.ts'
+import { offering, warn, type NextRun } from '../define-runbook.ts'
 import { readNetwork } from '../shared/node/network.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { interfaceNamesIn, isAddressMethodKey, linesOfNetwork } from '../revert/network.ts'
 import type { SettingLines } from '../shared/revert-input.ts'
 import { say } from '../say.ts'
-import type { BlockGroup } from '../ways-out/table.ts'
 
 /** The settings of each node's network. */
 export type NetworksByNode = Readonly<Record<string, StoredSettings>>
@@ -56,11 +55,11 @@ export const suggestNetworkRevert = (input: ChangedNetwork): NextRun => ({
   title: say('put-back.title-network', { node: input.node }),
 })
 
-export const changedNetworkCheck = (input: ChangedNetwork): RunCheck & { group: BlockGroup } => ({
+export const changedNetworkCheck = (input: ChangedNetwork): RunCheck => ({
   ...warn(
     `network-${input.node}`,
     say('savepoint.network-changed', { node: input.node, names: interfaceNamesIn(input.lines).join(', ') }),
   ),
-  group: 'network-changed',
+  ...offering('network-changed'),
   instead: { runbook: 'network-put-back', input },
 })

@@ -25,6 +25,7 @@ import { createRunStarter, type StarterDeps } from './starter.ts'
 import { readRebuildDetails } from './rebuild-details.ts'
 import { toRunReply, toRunRow } from './views.ts'
 import { maskRunReply, maskRunRow } from './masking.ts'
+import { createReadCache, type ReadCache } from './reader/read-cache.ts'
 
 type ClientRequest = PlanRequest & {
   /** Set for requests over HTTP. Only those are checked for ignored fields, so that stored inputs keep working. */
@@ -72,11 +73,20 @@ export function createRunService(deps: Deps): RunService {
   const { clock, store, executor, tokens, scheduler, scheduled, makePlan } = deps
   const begin = createRunStarter(deps)
   const { decideOnSchedule, decideOnRun } = createDecider(deps)
+  /** Nothing is written between a batch's confirmation and the plan of its first child run, so they share replies. */
+  let confirmed: { key: string; user: string; cluster: string; cache: ReadCache } | null = null
+  function takeConfirmedReplies({ user, cluster }: Actor, parent: number): ReadCache | undefined {
+    if (confirmed?.user !== user || confirmed.cluster !== cluster.record.id) return undefined
+    const { key, cache } = confirmed
+    confirmed = null
+    return executor.live(parent)?.key === key ? cache : undefined
+  }
 
   /** Reads again if another run has changed the objects during the reading. */
   async function planNow(actor: Actor, { unknownFields, ...wanted }: ClientRequest): Promise<PreparedPlan> {
     const made = await makePlan(actor, wanted).catch(throwUnavailable)
     const other = await store.touchedBy(actor.cluster.record.id, made.locks, made.since)
+    if (other !== null) wanted.cache?.clear()
     const current = other === null ? made : await makePlan(actor, wanted).catch(throwUnavailable)
     if (!unknownFields) return current
     return reviewIgnoredFields(current, { input: wanted.input, unknownFields }, { actor, makePlan }).catch(
@@ -111,18 +121,21 @@ export function createRunService(deps: Deps): RunService {
       if (continues !== undefined) await find(actor, continues)
       const { freeze } = actor.cluster
       if (freeze) throw new AppError('frozen', `Changes to this cluster are stopped: ${freeze.reason}`)
-      const made = await planNow(actor, { ...wanted, isConfirmation: true })
+      const cache = createReadCache(clock)
+      const made = await planNow(actor, { ...wanted, isConfirmation: true, cache })
       assertMayStart(made.plan, { hash, confirm })
       if (planned) {
         assertSchedulable(made, planned, unixSeconds(clock))
         return { id: await scheduled.create(actor, made, { key, window: planned, follows: null, root }) }
       }
       await tokens.keep(actor)
+      if (made.children) confirmed = { key, user: actor.user, cluster: actor.cluster.record.id, cache }
       return begin(actor, made, { key, parent: null, root, ...(continues !== undefined && { continues }) })
     },
     async startChild(actor, { key, parent, shared, forecast, onPlanned, ...wanted }) {
+      const cache = takeConfirmedReplies(actor, parent)
       // The calls depend on whether the guest is running, and PVE's list may still show the state before its last task.
-      const made = await makePlan(actor, wanted, { ...shared, guest: null })
+      const made = await makePlan(actor, { ...wanted, cache }, { ...shared, guest: null })
       if (made.plan.blocked) throw blockedError(made)
       if (forecast !== undefined) refuseOtherForm(made, forecast)
       await onPlanned?.()

@@ -51,6 +51,8 @@ export type RoundResults = {
   lastKnownGuests: Map<string, { name: string | null; values?: ConfigValues; readAt: number }>
   /** Why each guest's configuration was due when it was read. A newer reason makes the reading outdated. */
   configReadAs: Map<string, string>
+  /** The configuration with which a run has just verified its last step. It saves the reading that follows the run. */
+  verifiedConfigs: Map<string, { rows: CallReply<'qemuPending'>; readAt: number }>
   /**
    * When a guest's configuration last became outdated without a task that says so (Unix seconds): it appeared, perhaps
    * under the number of another one, was being made, or was restarted with pending changes.
@@ -120,6 +122,7 @@ export const emptyRoundResults = (
   guestConfigs: new Map(),
   lastKnownGuests: new Map(),
   configReadAs: new Map(),
+  verifiedConfigs: new Map(),
   outdatedAt: new Map(),
   changedAt: new Map(),
   reportedAddresses: new Map(),

@@ -333,9 +333,12 @@ const parts = (line: string): string =>
     .toSorted()
     .join(',')
 
+/** PVE only stores these, so nothing can take long enough to need a task. */
+const storedOnly: ReadonlySet<string> = new Set(['tags', 'description', 'onboot', 'protection'])
+
 /**
- * The call that writes configuration lines. For a VM it starts a task, which may also hot-plug devices; a container is
- * changed at once.
+ * The call that writes configuration lines. For a VM's hardware it starts a task, which may hot-plug devices; a container
+ * is changed at once.
  */
 export function writeConfigAct(
   { node, kind, vmid }: GuestNow,
@@ -344,14 +347,16 @@ export function writeConfigAct(
   reverts: readonly string[] = [],
 ): PveAct {
   const set = Object.entries(wanted).flatMap(([key, line]): [string, ActText][] => (line === null ? [] : [[key, line]]))
-  const gone = Object.keys(wanted).filter((key) => wanted[key] === null)
+  const keys = Object.keys(wanted)
+  const gone = keys.filter((key) => wanted[key] === null)
   const removals = {
     delete: gone.filter((key) => !reverts.includes(key)),
     revert: gone.filter((key) => reverts.includes(key)),
   }
-  for (const [how, keys] of Object.entries(removals)) if (keys.length > 0) set.push([how, keys.join(',')])
+  for (const [how, some] of Object.entries(removals)) if (some.length > 0) set.push([how, some.join(',')])
   const parameters = { ...Object.fromEntries(set), ...(digest !== null && { digest }) }
   const isVm = kind === 'qemu'
+  const hasTask = isVm && !(keys.length > 0 && keys.every((key) => storedOnly.has(key)))
   const options = set.flatMap(([key, line]) => [`--${key}`, line])
   const to = path`/nodes/${node}/${kind}/${vmid}/config`
   // `qm set` reads keys from a file; `pvesh` accepts the same values as the API.
@@ -359,11 +364,11 @@ export function writeConfigAct(
     'sshkeys' in wanted
       ? ['pvesh', isVm ? 'create' : 'set', to, ...options]
       : [isVm ? 'qm' : 'pct', 'set', String(vmid), ...options]
-  return pveAct(isVm ? 'POST /nodes/{node}/qemu/{vmid}/config' : 'PUT /nodes/{node}/{kind}/{vmid}/config', {
+  return pveAct(hasTask ? 'POST /nodes/{node}/qemu/{vmid}/config' : 'PUT /nodes/{node}/{kind}/{vmid}/config', {
     path: { node, kind, vmid },
     node,
     parameters,
     shell,
-    task: isVm ? { types: ['qmconfig'], id: String(vmid) } : null,
+    task: hasTask ? { types: ['qmconfig'], id: String(vmid) } : null,
   })
 }

@@ -2,7 +2,7 @@ import type { RunCheck } from '@steward/contracts'
 import { isVersionAtLeast, getOwnProperty } from '@steward/pve-format'
 import * as z from 'zod'
 import { pveAct } from '../../acts.ts'
-import { block, defineRunbook, listChecks, ok, warn } from '../../define-runbook.ts'
+import { block, defineRunbook, listChecks, ok, offering, warn } from '../../define-runbook.ts'
 import { guest, node, storage } from '../../form/fields.ts'
 import { guestAclPath } from '../../permissions.ts'
 import type { GuestNow, MigrationNow, NodeNow } from '../../pve-reader.ts'
@@ -202,7 +202,7 @@ const moveBackParams = ({ rule, nodes }: MoveBack, { name }: GuestNow) => ({ nam
 function moveBackCheck(moveBack: MoveBack | 'unknown', guest: GuestNow): RunCheck {
   if (moveBack === 'unknown') return { ...warn('ha-rule', say('migrate.ha-unchecked')), unchecked: true }
   const check = warn('ha-rule', say('migrate.ha-moves-back', moveBackParams(moveBack, guest)))
-  return { ...check, advisory: true, ...(leaveRuleRequest(moveBack) && { group: 'ha-rule' }) }
+  return { ...check, advisory: true, ...(leaveRuleRequest(moveBack) && offering('ha-rule')) }
 }
 
 function deviceChecks({ allowed }: Readings, guest: GuestNow): RunCheck[] {

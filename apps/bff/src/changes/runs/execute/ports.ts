@@ -47,6 +47,7 @@ import { responseText, callText, shellText, type WireLog } from './wire-log.ts'
 import type { AccessChanges } from '../../../users/access/access-changes.ts'
 import type { Sessions } from '../../../users/sessions/sessions.ts'
 import { hasLostSecret } from '../../../data/store/sealed-json.ts'
+import { createVerifiedConfig } from './verified-config.ts'
 
 export type PortDeps = {
   clock: Clock
@@ -91,7 +92,11 @@ export function createPorts(deps: PortDeps, taken: Taken): EnginePorts {
   const cluster = deps.findCluster(record.cluster)
   if (!cluster) throw new PveUnreachable('this cluster is not connected any more')
   const ways = waysOf(deps, cluster, taken)
-  const { proof, pve, seen, forget } = readersOf(deps, cluster, { taken, ways })
+  const { proof, pve, seen, verified, endPhase } = readersOf(deps, cluster, { taken, ways })
+  function forget() {
+    endPhase()
+    verified.forget()
+  }
   const publishRun = () => deps.findCluster(record.cluster)?.publishRun(record)
   return {
     now: () => unixSeconds(clock),
@@ -103,9 +108,9 @@ export function createPorts(deps: PortDeps, taken: Taken): EnginePorts {
     },
     proof,
     pve,
-    forgetReads: forget,
+    forgetReads: endPhase,
     async save(run) {
-      forget()
+      endPhase()
       overtaken.throwIfAborted()
       await store.save(run)
       publishRun()
@@ -118,6 +123,7 @@ export function createPorts(deps: PortDeps, taken: Taken): EnginePorts {
         for (const { vmid, status, qmp } of seen.values())
           cluster.noteGuest({ vmid, status: status === 'running' ? (qmp ?? status) : status })
       if (line.kind === 'state' && hasRunEnded(run) && line.text === run.state) {
+        verified.handOver(run)
         await deps.onEnd(run)
         await recountBatchResult(run, deps)
       }
@@ -217,6 +223,7 @@ function readersOf(deps: PortDeps, cluster: Cluster, { taken, ways }: { taken: T
   /** The last reading of each guest. */
   const seen = new Map<number, GuestNow>()
   const cache = createReadCache(clock)
+  const verified = createVerifiedConfig(clock, cluster)
   const reader = {
     ...own,
     cache,
@@ -234,13 +241,20 @@ function readersOf(deps: PortDeps, cluster: Cluster, { taken, ways }: { taken: T
     },
     promised: () => store.heldGuests(record.cluster),
     hide: secrets.hide,
+    onConfig: verified.note,
     onGuest: (guest: GuestNow) => void seen.set(guest.vmid, guest),
   }
   const proof = createPveReader(reader)
   const { parent } = record
   // A guard reads its guest itself: the list that a batch shares can lag ten seconds behind a task.
   const shared = parent === null ? null : { ...deps.sharedOf(parent, record), guest: null }
-  return { seen, proof, pve: shared ? createPveReader({ ...reader, shared }) : proof, forget: () => cache.clear() }
+  return {
+    seen,
+    verified,
+    proof,
+    pve: shared ? createPveReader({ ...reader, shared }) : proof,
+    endPhase: () => cache.clear(),
+  }
 }
 
 type Sending = { run: RunRecord; act: Act; taken: Taken; ways: Ways }

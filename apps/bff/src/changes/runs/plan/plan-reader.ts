@@ -34,7 +34,11 @@ export async function createPlanReader(
   deps: PlanReaderDeps,
   actor: Actor,
   input: Json,
-  { shared, referenceCache }: Pick<ReaderDeps, 'shared' | 'referenceCache'> = {},
+  {
+    shared,
+    referenceCache,
+    cache = createReadCache(deps.clock),
+  }: Pick<ReaderDeps, 'shared' | 'cache' | 'referenceCache'> = {},
 ) {
   const { versions, clock, store, secrets, directConnections, channel, outside, trustFor, guestUpdatesOf } = deps
   const { cluster, user } = actor
@@ -74,7 +78,7 @@ export async function createPlanReader(
     ownerAccess: ownerAccessOf(actor),
     shared,
     referenceCache,
-    cache: createReadCache(clock),
+    cache,
     savedWith,
     async leftovers() {
       const steps = (await store.list(cluster.record.id)).flatMap(({ record }) => record.steps)

@@ -37,6 +37,7 @@ import { planUnread } from './unread.ts'
 import { withOptionalConfirm } from './start-conditions.ts'
 import { createShownReferences } from './shown-references.ts'
 import { asSequence } from '../batch/sequence.ts'
+import type { ReadCache } from '../reader/read-cache.ts'
 
 /**
  * `override`: keys of the blocks that the user overrides. `keepsBusy`: a batch includes the guests that are locked or
@@ -49,6 +50,8 @@ export type PlanRequest = {
   keepsBusy?: boolean
   /** The user has seen this plan, and now starts it. */
   isConfirmation?: boolean
+  /** Shares this plan's replies with another one. */
+  cache?: ReadCache | undefined
 }
 export type PreparedChild = Pick<PreparedPlan, 'plan' | 'input' | 'readings'>
 /** A plan with the data that is stored when it is started. */
@@ -105,7 +108,7 @@ export function createPlanner(deps: Deps): Planner {
 
   async function planOne(
     actor: Actor,
-    { runbook, input, override: overrides = [], isConfirmation = false }: PlanRequest,
+    { runbook, input, override: overrides = [], isConfirmation = false, cache }: PlanRequest,
     { shared, ...options }: { shared?: SharedGuests | undefined; hasSiblings?: boolean; assumes?: ChildRun['assumes'] },
   ): Promise<Omit<PreparedPlan, 'since'>> {
     const { cluster, user } = actor
@@ -123,7 +126,11 @@ export function createPlanner(deps: Deps): Planner {
       return { plan, readings: made.readings, locks: made.locks, input: parsed, elsewhere: {}, ...(runAs && { runAs }) }
     }
     const referenceCache = referenceCacheOf(JSON.stringify(owner), isConfirmation)
-    const { pve, reach, elsewhere } = await createPlanReader(deps, actor, parsed, { shared, referenceCache })
+    const { pve, reach, elsewhere } = await createPlanReader(deps, actor, parsed, {
+      shared,
+      referenceCache,
+      ...(cache && { cache }),
+    })
     const { kind, id } = book.subject(parsed)
     // A hidden guest looks missing to the user.
     const find = () => Promise.resolve(null)

@@ -41,6 +41,7 @@ export type ReaderDeps = {
   ownerAccess?: ReaderView['view']['access'] | undefined
   /** Called with each guest that was read individually. */
   onGuest?: (guest: GuestNow) => void
+  onConfig?: ((vmid: number, rows: CallReply<'qemuPending'>) => void) | undefined
   /** The readings that the child runs of a batch share. */
   shared?: SharedGuests | undefined
   cache?: ReadCache

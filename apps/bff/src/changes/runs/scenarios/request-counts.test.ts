@@ -41,3 +41,20 @@ test('a batch that needs more than a minute’s polling budget does not wait for
   // On the held clock, only waiting takes time.
   expect((endedAt ?? Infinity) - startedAt).toBeLessThan(15)
 })
+
+async function callsOf(work: () => Promise<unknown>, pattern: RegExp) {
+  await world.simulator.ask('/requests/reset', {})
+  await work()
+  const { log } = await world.simulator.ask<{ log: { auth: string; method: string; path: string }[] }>('/requests')
+  return log.filter(({ auth, path }) => auth === 'root@pam' && pattern.test(path)).map(({ method }) => method)
+}
+
+test('a tag is written without a task', async () => {
+  const tag = () => run('guest-config', { vmid: 102, tags: ['db'] })
+  expect(await callsOf(tag, /\/102\/config|UPID/)).toEqual(['PUT'])
+})
+
+test('a single clone reads its source for the plan and the start, and not again for its child run', async () => {
+  const clone = () => run('guest-clones', { vmid: 103, name: 'copy', start: false })
+  expect(await callsOf(clone, /\/103\/(pending|clone)/)).toEqual(['GET', 'GET', 'POST'])
+})

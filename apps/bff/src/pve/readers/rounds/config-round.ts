@@ -42,10 +42,11 @@ export async function fetchGuestConfig(
   { api, signal }: Pick<RoundContext, 'api' | 'signal'>,
   { kind, node, vmid }: { kind: 'qemu' | 'lxc'; node: string; vmid: number },
   last: GuestConfig | undefined,
+  rows?: CallReply<'qemuPending'>,
 ): Promise<GuestConfig> {
   const at = { node, vmid }
   const found = parsePendingConfig(
-    (await api.call(kind === 'qemu' ? 'qemuPending' : 'lxcPending', at, { signal })).data,
+    rows ?? (await api.call(kind === 'qemu' ? 'qemuPending' : 'lxcPending', at, { signal })).data,
   )
   if (kind === 'qemu') return found
   // `/pending` leaves out a container's raw lines, so they need a second request whenever its file has changed.
@@ -60,7 +61,10 @@ async function readConfig({ id, due = '' }: PollTarget, { api, signal, clusterSt
   if (!guest) return
   const readingSet = gathered.inputs.guestConfigs
   const last = readingSet.read.get(id)?.value
-  const config = await fetchGuestConfig({ api, signal }, guest, last).catch((error: unknown) => {
+  const verified = gathered.verifiedConfigs.get(id)
+  gathered.verifiedConfigs.delete(id)
+  const rows = verified?.readAt === nowSec() ? verified.rows : undefined
+  const config = await fetchGuestConfig({ api, signal }, guest, last, rows).catch((error: unknown) => {
     recordMissingReading(readingSet, id, error)
     throw error
   })

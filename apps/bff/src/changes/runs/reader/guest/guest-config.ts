@@ -1,12 +1,18 @@
 import type { PveApi } from '@steward/pve-client'
 import type { ConfigValues } from '@steward/pve-format'
 import { linesAtNextStart, type ConfigNow, type GuestNow } from '@steward/runbooks'
+import type { ReaderDeps } from '../reader-context.ts'
 
 type Place = Pick<GuestNow, 'kind' | 'node' | 'vmid'>
 
 /** A guest's configuration with its pending changes. One call has both, and the digest. */
-export async function readConfig(api: PveApi, { kind, node, vmid }: Place): Promise<ConfigNow> {
+export async function readConfig(
+  api: PveApi,
+  { kind, node, vmid }: Place,
+  onConfig?: ReaderDeps['onConfig'],
+): Promise<ConfigNow> {
   const { data } = await api.call(kind === 'qemu' ? 'qemuPending' : 'lxcPending', { node, vmid })
+  onConfig?.(vmid, data)
   const values = Object.fromEntries(data.flatMap(({ key, value }) => (value === undefined ? [] : [[key, value]])))
   const pending = Object.fromEntries(
     data.flatMap((row): [string, string | null][] =>

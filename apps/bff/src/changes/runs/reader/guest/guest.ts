@@ -4,7 +4,7 @@ import { isTestVmid, type GuestNow, type GuestReader, type SnapshotNow } from '@
 import { readStuckDiagnosis, type StuckView } from '../../../../pve/diagnosis/stuck.ts'
 import type { backupReads } from '../backups.ts'
 import { disksOfConfig, markDuplicateName, readConfiguredGuest, readReplicas } from '../offline-nodes.ts'
-import { nullIfUnreadable, type ReaderContext } from '../reader-context.ts'
+import { nullIfUnreadable, type ReaderContext, type ReaderDeps } from '../reader-context.ts'
 import type { ShellReads } from '../shell-reads.ts'
 import { readActiveTasks, readLastTask } from '../tasks.ts'
 import { agentReads } from './guest-agent.ts'
@@ -17,13 +17,17 @@ import type { VmidReads } from './vmids.ts'
 
 type Sources = {
   onGuest: (guest: GuestNow) => void
+  onConfig: ReaderDeps['onConfig']
   backups: ReturnType<typeof backupReads>
   shell: ShellReads
   starts: StartReads
   vmids: VmidReads
 }
 
-export function guestReader(context: ReaderContext, { onGuest, backups, shell, starts, vmids }: Sources): GuestReader {
+export function guestReader(
+  context: ReaderContext,
+  { onGuest, onConfig, backups, shell, starts, vmids }: Sources,
+): GuestReader {
   const { api, clock, cluster, clusterView, shared, user, fetchData } = context
   return {
     ...snapshotReads(context),
@@ -36,7 +40,7 @@ export function guestReader(context: ReaderContext, { onGuest, backups, shell, s
       return markDuplicateName(clusterView(), await found)
     },
     ownerOf: async (vmid) => vmids.ownerOf(vmid),
-    config: async (guest) => readConfig(api(), guest),
+    config: async (guest) => readConfig(api(), guest, onConfig),
     disks: async (guest) => disksOfConfig((await readConfig(api(), guest)).values),
     configured: async (vmid) => readConfiguredGuest(api(), clusterView(), vmid),
     vcpus: async (vmid) => {

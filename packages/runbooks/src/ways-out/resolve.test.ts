@@ -1,0 +1,23 @@
+import { expect, test } from 'vitest'
+import * as z from 'zod'
+import { withGeneralWaysOut, withWaysOut } from './resolve.ts'
+
+const book = { id: 'any', input: z.object({ vmid: z.number() }) }
+
+test.for<[string, Record<string, string>, object]>([
+  ['safety.pool-full', { node: 'alder', storage: 'fast' }, { page: 'storage', id: 'alder/fast' }],
+  ['safety.pool-full', { storage: 'fast' }, { page: 'storages' }],
+  ['backup.refused', { storages: 'fast, slow' }, { runbook: 'storage-edit', input: { storage: 'fast' } }],
+  ['update.offline', { names: 'birch, cedar' }, { runbook: 'node-wake', input: { node: 'birch' } }],
+  ['migrate.local-device', { device: 'usb0' }, { runbook: 'guest-device-remove', input: { vmid: 101, key: 'usb0' } }],
+  ['migrate.local-device', { device: 'serial0' }, { page: 'guest-hardware', id: '101' }],
+])('%s with %o leads to the thing that it names', ([key, params, way]) => {
+  const checks = [{ id: 'a', level: 'block' as const, says: { key, params } }]
+  const [check] = withWaysOut(book, { checks, input: { vmid: 101 }, subject: { kind: 'guest', id: '101' } })
+  expect(check?.waysOut).toMatchObject([way])
+})
+
+test('a block of a schedule has its way out too', () => {
+  const [check] = withGeneralWaysOut([{ id: 'ssh', level: 'block', says: { key: 'schedule.no-ssh' } }])
+  expect(check?.waysOut).toMatchObject([{ page: 'ssh-access' }])
+})
