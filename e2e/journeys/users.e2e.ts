@@ -1,5 +1,6 @@
 import { accessibilityViolations } from '../page-checks.ts'
 import { expect, test } from '../world.ts'
+import { openDetails } from '../navigate.ts'
 
 test('a friend gets one VM and opens its console', async ({ page, signIn, browser, server }) => {
   await signIn(page)

@@ -10,14 +10,15 @@ const Values = z.record(z.string(), z.unknown()).catch({})
 
 type Planned = { checks: readonly (RunCheck & { group?: string })[]; input: unknown; subject: RunSubject }
 
-/** Gives each block its ways out, and each warning that asks for them with a `group`. */
+/** Gives each block its ways out, and each warning that asks for them with a `group` or `instead`. */
 export function withWaysOut(
   book: Pick<Runbook, 'form'> & { id: string; input: z.ZodType },
   { checks, subject, input: given }: Planned,
 ): RunCheck[] {
   return checks.map(({ group, ...check }) => {
     const offers = getOwnProperty(table, check.says.key) ?? getOwnProperty(table, group ?? '')
-    if (!offers || check.waysOut || (check.level !== 'block' && (group === undefined || check.overridden))) return check
+    const isWanted = check.level === 'block' || check.instead || (group !== undefined && !check.overridden)
+    if (!offers || check.waysOut || !isWanted) return check
     const input = Values.parse(given)
     const params = check.says.params ?? {}
     const vmid = /^(\d+)\//.exec(check.id)?.[1] ?? input['vmid']

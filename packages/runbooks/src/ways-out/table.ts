@@ -18,7 +18,7 @@ const byGroup = {
   'node-disks': [page('node-disks')],
   'no-snapshot': [backUp, moveDisk],
   'guest-backups': [page('guest-backups')],
-  firewall: [page('firewall')],
+  firewall: [instead('way.add-rule'), page('firewall')],
   'ha-rule': [leaveHaRule],
   'disable-user': [instead('way.disable-user')],
   'network-changed': [instead('way.put-back')],

@@ -23,7 +23,7 @@ testCalls('guest-clone', clone, [
   [
     'the source is protected',
     { config: { protection: '1' } },
-    [copy, 'POST /nodes/alder/qemu/102/config delete=protection'],
+    [copy, 'PUT /nodes/alder/qemu/102/config delete=protection'],
   ],
   ['the disk is enlarged', { input: { gib: 16 } }, [copy, 'PUT /nodes/alder/qemu/102/resize disk=scsi0 size=16G']],
 ])

@@ -46,7 +46,7 @@ testChecks('guest-migrate', migration, [
 
 testChecks(
   'guest-migrate',
-  { ...migration, guest: stopped, fast: { kind: 'zfspool' }, ...withDisk({ snapshots: ['a'] }) },
+  { ...migration, guest: stopped, fast: { kind: 'zfspool' }, ...withDisk({ snapshots: ['before'] }) },
   [['the storage cannot send snapshots', { fast: { kind: 'lvmthin' } }, 'migrate.snapshots']],
 )
 

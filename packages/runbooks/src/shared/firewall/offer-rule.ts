@@ -10,6 +10,7 @@ import {
   type Verdict,
 } from '@steward/verdicts/firewall'
 import type { RequiredConnection } from './required-connections.ts'
+import { offering } from '../../define-runbook.ts'
 
 export type Cut = { connection: RequiredConnection; verdict: Verdict }
 
@@ -54,5 +55,5 @@ export function offerRule(before: FirewallModel, cuts: readonly Cut[]): Pick<Run
     [isIn ? 'source' : 'dest']: [...new Set(peers)].filter((other) => familyOf(other) === familyOf(peer)).join(),
     ...(by.kind === 'rule' && top && { above: ruleId(top, 0) }),
   }
-  return { instead: { runbook: 'firewall-rule-create', input } }
+  return { ...offering('firewall'), instead: { runbook: 'firewall-rule-create', input } }
 }
