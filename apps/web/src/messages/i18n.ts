@@ -41,13 +41,25 @@ const instance = createI18n((area, key) => {
   reportError(new Error(`no string for ${area}:${key}`))
 })
 
+/** Strings without parameters. Looking them up in i18next takes a fifth of the time that a guest's page needs to render. */
+const plainStrings = new Map<string, unknown>()
+
 /** Registers a language with i18next and returns its translation function. */
 export function registerLocale(locale: Locale, texts: StringTree): T {
-  addStrings(instance, locale, texts)
-  return instance.getFixedT<readonly ['common', ...Area[]]>(locale, ['common', ...areas])
+  addLocaleStrings(locale, texts)
+  return new Proxy(instance.getFixedT<readonly ['common', ...Area[]]>(locale, ['common', ...areas]), {
+    apply(translate, _, args: unknown[]): unknown {
+      const [key] = args
+      if (args.length > 1 || typeof key !== 'string') return Reflect.apply(translate, null, args)
+      const id = `${locale} ${key}`
+      if (!plainStrings.has(id)) plainStrings.set(id, Reflect.apply(translate, null, args))
+      return plainStrings.get(id)
+    },
+  })
 }
 
 /** Adds more namespaces to a language that is already registered. */
 export function addLocaleStrings(locale: Locale, texts: StringTree): void {
   addStrings(instance, locale, texts)
+  plainStrings.clear()
 }

@@ -1,5 +1,5 @@
 import type { GuestRow } from '@steward/contracts'
-import { lazy, Suspense } from 'react'
+import { lazy, memo, Suspense } from 'react'
 import { ClusterFrame, isOnUnreachableNode, useOverdueShutdown, useFindingsBySubject } from '../../cluster/index.ts'
 import { HistorySection } from '../../history/index.ts'
 import { useT } from '../../messages/index.ts'
@@ -23,6 +23,9 @@ export { prefetchGuestPage } from './guest/use-guest.ts'
 const GuestUpdatesTab = lazy(() =>
   import('../guest-updates/index.ts').then((module) => ({ default: module.GuestUpdatesTab })),
 )
+
+/** It builds all actions of the guest, which neither a change of tab nor a tab's count affects. */
+const Head = memo(GuestHead)
 
 export function GuestPage() {
   const t = useT()
@@ -56,7 +59,7 @@ function Guest({ guest }: { guest: GuestRow }) {
   )
   return (
     <>
-      <GuestHead guest={guest} />
+      <Head guest={guest} />
       <PageTabs tabs={tabs} current={tab} hasRows />
       <ActiveRunList runs={runs} />
       <Tab guest={guest} tab={tab} tabs={tabs} />

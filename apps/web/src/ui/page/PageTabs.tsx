@@ -27,9 +27,13 @@ export function PageTabs({ tabs, current, hasRows = false }: Props) {
   // A count that loads later moves the tabs after it.
   const counts = tabs.map(({ count }) => count).join()
   useEffect(() => {
-    const tab = strip.current?.querySelector<HTMLElement>(`[data-tab="${current}"]`)
-    if (strip.current && tab)
-      strip.current.scrollLeft = tab.offsetLeft - (strip.current.clientWidth - tab.clientWidth) / 2
+    // Measuring at once would lay the page out before React has finished it, and again afterwards.
+    const frame = requestAnimationFrame(() => {
+      const tab = strip.current?.querySelector<HTMLElement>(`[data-tab="${current}"]`)
+      if (strip.current && tab)
+        strip.current.scrollLeft = tab.offsetLeft - (strip.current.clientWidth - tab.clientWidth) / 2
+    })
+    return () => cancelAnimationFrame(frame)
   }, [current, counts])
   return (
     <nav
