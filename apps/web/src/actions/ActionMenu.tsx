@@ -24,7 +24,10 @@ export function ActionMenu({ actions, perform, ...menu }: Props) {
       ? { label, items: target.choices.map(toItem) }
       : { label, hint, off, onChoose: () => perform({ label, target }) }
   const buildGroups = (): MenuGroup[] => {
-    const groups = Map.groupBy(actions(), ({ group }) => group)
+    const groups = Map.groupBy(
+      actions().filter(({ searchOnly }) => !searchOnly),
+      ({ group }) => group,
+    )
     const itemsOf = (group: Action['group']) => (groups.get(group) ?? []).map(toItem)
     return [
       ...columns.map((group) => ({ label: t(`actions:group-${group}`), items: itemsOf(group) })),

@@ -1,10 +1,10 @@
 import { useT } from '../messages/index.ts'
 import { ActionMenu } from './ActionMenu.tsx'
-import { guestCreationActions } from './other-actions.ts'
+import { creationActions } from './other-actions.ts'
 import { useActionContext } from './use-action-context.ts'
 import { usePerformAction } from './use-perform-action.ts'
 
-/** The menu of all ways to create a guest. `short`: show only the plus sign, for phones. */
+/** The menu of all ways to add a guest or a node. `short`: show only the plus sign, for phones. */
 export function CreateMenu({
   variant = 'plain',
   short = false,
@@ -22,7 +22,7 @@ export function CreateMenu({
       {...(!short && { text: label })}
       icon="plus"
       variant={variant}
-      actions={() => (context ? guestCreationActions(context) : [])}
+      actions={() => (context ? creationActions(context) : [])}
       perform={perform}
     />
   )

@@ -24,6 +24,8 @@ export type Action = {
   /** Show the action as a button in the object's header. `fix` marks one that resolves a problem of the object. */
   head?: 'usual' | 'fix'
   hint?: string
+  /** Menus leave the action out. */
+  searchOnly?: true
   /** Why the action is disabled; null if it is available. */
   off: string | null
   target: ActionTarget

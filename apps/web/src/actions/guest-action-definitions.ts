@@ -29,6 +29,8 @@ export type GuestActionDefinition = {
   forOwners?: true
   /** The action cuts the guest's power. */
   isAbrupt?: true
+  /** One of the guest's tabs has the action, so its menu does not. */
+  isInTab?: true
 }
 
 /** An unknown state rules out no action. */
@@ -140,7 +142,15 @@ export const guestActionDefinitions: readonly GuestActionDefinition[] = [
   },
   { id: 'pause', icon: 'minus', ...power('pause'), fits: (guest) => isVm(guest) && isListening(guest) },
   { id: 'hibernate', icon: 'box', ...power('hibernate'), fits: (guest) => isVm(guest) && mayBeOn(guest) },
-  { id: 'stop', icon: 'stop', ...power('stop'), bulk: many('stop'), fits: mayBeOn, isAbrupt: true },
+  {
+    id: 'stop',
+    icon: 'stop',
+    ...power('stop'),
+    bulk: many('stop'),
+    // Force stop takes its place.
+    fits: (guest, context) => mayBeOn(guest) && !hangs(guest, context),
+    isAbrupt: true,
+  },
   { id: 'reset', icon: 'restart', ...power('reset'), fits: (guest) => isVm(guest) && mayBeOn(guest), isAbrupt: true },
   {
     id: 'snapshot',
@@ -176,9 +186,17 @@ export const guestActionDefinitions: readonly GuestActionDefinition[] = [
     group: 'backup',
     runbook: 'restore-test',
     target: ({ vmid }) => ({ confirm: { runbook: 'restore-test', input: { vmid } } }),
+    isInTab: true,
     templates: 'too',
   },
-  { id: 'save-point', icon: 'clock', group: 'backup', ...form('save-point'), bulk: formOfMany('save-point') },
+  {
+    id: 'save-point',
+    icon: 'clock',
+    group: 'backup',
+    ...form('save-point'),
+    bulk: formOfMany('save-point'),
+    isInTab: true,
+  },
   {
     id: 'guest-update',
     icon: 'download',
@@ -189,8 +207,8 @@ export const guestActionDefinitions: readonly GuestActionDefinition[] = [
       link: paths.planRun(cluster, toPlanSearch({ runbook: 'guests-update', input: { vmids: [...vmids] } })),
     }),
   },
-  { id: 'hardware', icon: 'pencil', group: 'change', ...tab('hardware'), templates: 'too' },
-  { id: 'options', icon: 'settings', group: 'change', ...tab('options'), templates: 'too' },
+  { id: 'hardware', icon: 'pencil', group: 'change', ...tab('hardware'), isInTab: true, templates: 'too' },
+  { id: 'options', icon: 'settings', group: 'change', ...tab('options'), isInTab: true, templates: 'too' },
   {
     id: 'migrate',
     icon: 'arrow',
@@ -285,7 +303,6 @@ export const guestActionDefinitions: readonly GuestActionDefinition[] = [
     target: (guest, { cluster }) => ({
       link: paths.planRun(cluster, toPlanSearch({ runbook: 'guest-delete', input: { vmid: guest.vmid } })),
     }),
-    off: (guest, { t }) => (!isUnknown(guest) && mayBeOn(guest) ? t('actions:off-running') : null),
     templates: 'too',
   },
 ]

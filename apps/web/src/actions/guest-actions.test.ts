@@ -4,6 +4,7 @@ import { expect, test } from 'vitest'
 import { isShutdownTaskOverdue } from '../cluster/index.ts'
 import { type ActionContext, headerActionsOf } from './action.ts'
 import { bulkActions, guestActions } from './guest-actions.ts'
+import { creationActions } from './other-actions.ts'
 import { testContext } from './testing/context.ts'
 
 const context = await testContext('en')
@@ -64,8 +65,6 @@ test('pointless actions are left out', () => {
 test('forbidden actions stay, with the reason', () => {
   expect(offOf('reboot', {}, { offered: new Set() })).toBe('no permission')
   expect(offOf('reboot', {}, { isSignedIn: false })).toBe('sign in first')
-  expect(offOf('delete', {})).toBe('stop it first')
-  expect(offOf('delete', { state: 'stopped' })).toBeNull()
 })
 
 test('an unknown state rules out nothing but a second start', () => {
@@ -81,4 +80,41 @@ test('users who only see their own guests get the short list', () => {
 test('the actions of several guests open one plan for all', () => {
   const start = bulkActions([101, 102], context).find(({ id }) => id === 'start')
   expect(start?.target).toMatchObject({ link: { search: { runbook: 'many', action: 'start', guests: '101.102' } } })
+})
+
+test('a running guest can be removed, because the plan offers to shut it down', () => {
+  expect(offOf('delete', {})).toBeNull()
+})
+
+test('what a tab offers is left to search, but stays in the menu of a selection', () => {
+  expect(list({}).flatMap(({ id, searchOnly }) => (searchOnly ? id : []))).toEqual([
+    'restore-test',
+    'save-point',
+    'hardware',
+    'options',
+  ])
+  expect(
+    bulkActions([101], context)
+      .filter(({ searchOnly }) => !searchOnly)
+      .map(({ id }) => id),
+  ).toContain('save-point')
+})
+
+test.each([
+  [false, 'stop'],
+  [true, 'rescue'],
+])('a menu has one way to stop (hanging: %s)', (hangs, expected) => {
+  const more = { isShutdownOverdue: () => hangs }
+  for (const actions of [list({}, more), bulkActions([101, 102], { ...context, ...more })])
+    expect(actions.filter(({ icon }) => icon === 'stop').map(({ id }) => id)).toEqual([expected])
+})
+
+test.each([
+  [2, true, true],
+  [1, true, false],
+  [2, false, false],
+])('Create with %i nodes (permitted: %s) offers Join node: %s', (length, may, expected) => {
+  const nodes = Array.from({ length }, () => ({}) as NodeRow)
+  const actions = creationActions({ ...context, nodes, offered: new Set(may ? ['cluster-join'] : []) })
+  expect(actions.some(({ id }) => id === 'join-node')).toBe(expected)
 })

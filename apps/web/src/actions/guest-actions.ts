@@ -31,6 +31,7 @@ function toAction(verb: GuestActionDefinition, guest: GuestRow, context: ActionC
     icon,
     group,
     ...(head && { head }),
+    ...(verb.isInTab && { searchOnly: true }),
     ...(verb.isAbrupt && { hint: t('actions:noShutdown') }),
     off: off ?? verb.off?.(guest, context) ?? null,
     target: verb.target(guest, context),
@@ -39,9 +40,10 @@ function toAction(verb: GuestActionDefinition, guest: GuestRow, context: ActionC
 
 /** The actions of several guests. Each plan names the guests that it does not apply to. */
 export function bulkActions(vmids: readonly number[], context: ActionContext): Action[] {
+  const otherStop = vmids.some((vmid) => context.isShutdownOverdue(String(vmid))) ? 'stop' : 'rescue'
   return guestActionDefinitions.flatMap(({ id, icon, group, runbook, bulk, isAbrupt }): Action[] => {
     const target = bulk?.(vmids, context)
-    if (!target || ('choices' in target && target.choices.length === 0)) return []
+    if (id === otherStop || !target || ('choices' in target && target.choices.length === 0)) return []
     const { t } = context
     const off = runbook === undefined ? null : runbookForbiddenReason(context, runbook)
     const isUsual = id === 'start' || id === 'shutdown' || id === 'reboot'

@@ -164,7 +164,7 @@ export function storageActions({ node, storage, kind, unknown }: StorageRow, con
   ]
 }
 
-export function guestCreationActions(context: ActionContext): Action[] {
+export function creationActions(context: ActionContext): Action[] {
   const form = (id: ActionName, icon: IconName, runbook: RunbookId): Verb => ({
     id,
     icon,
@@ -179,6 +179,11 @@ export function guestCreationActions(context: ActionContext): Action[] {
       { ...form('create-clone', 'copy', 'guest-clones'), target: { link: paths.templates(context.cluster) } },
       form('create-template', 'template', 'template-create'),
       form('create-import', 'download', 'disk-import'),
+      // A single node has to create a cluster first, which the Cluster page explains.
+      {
+        ...form('join-node', 'cluster', 'cluster-join'),
+        fits: context.nodes.length > 1 && context.offered.has('cluster-join'),
+      },
     ],
     context,
   )

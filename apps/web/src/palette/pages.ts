@@ -1,6 +1,6 @@
 import type { RunbookId } from '@steward/contracts'
 import type { LinkOptions } from '@tanstack/react-router'
-import { guestCreationActions } from '../actions/index.ts'
+import { creationActions } from '../actions/index.ts'
 import type { T } from '../messages/index.ts'
 import { paths, navItemGroupsOf, tabsOfActivity, tabsOfBackups, tabsOfCluster, tabsOfUpdates } from '../routes/index.ts'
 import { toPlanSearch } from '../runs/index.ts'
@@ -47,7 +47,7 @@ function listIn(t: T, { context }: SearchSource, { administers, isFrozen }: Pale
     setting(t('palette:audit'), paths.audit()),
     page(t('palette:allClusters'), 'cluster', paths.clusters()),
     page(t('palette:boards'), 'board', paths.boards()),
-    ...guestCreationActions({ ...context, t }).map(({ id, label, icon, off, target }) => ({
+    ...creationActions({ ...context, t }).map(({ id, label, icon, off, target }) => ({
       id,
       kind: 'action' as const,
       name: label,

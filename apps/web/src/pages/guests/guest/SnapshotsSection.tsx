@@ -1,13 +1,13 @@
 import { keptDescription, type GuestRow, type RunRequest } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
-import { pveQuery, useNow } from '../../../api/index.ts'
+import { pveQuery, useNow, useSeesOnlyOwnGuests } from '../../../api/index.ts'
 import { guestAuditPermission, PveQueryBoundary, useClusterId } from '../../../cluster/index.ts'
 import { formatAge, formatDateTime } from '../../../format/index.ts'
 import { useLocale, useT } from '../../../messages/index.ts'
 import { paths } from '../../../routes/index.ts'
 import { openFormDialog, startOrConfirm, toPlanSearch, useOfferedRunbooks } from '../../../runs/index.ts'
-import { Button, StatusIcon, UntrustedText, WithRunStrings, Section } from '../../../ui/index.ts'
+import { Button, ButtonLink, StatusIcon, UntrustedText, WithRunStrings, Section } from '../../../ui/index.ts'
 import { toSnapshotTree, type SnapshotTreeLine } from './snapshot-tree.ts'
 import { guestPathParams, useMayRun, useSnapshots } from './use-guest.ts'
 
@@ -23,10 +23,19 @@ export function SnapshotsSection({ guest }: { guest: GuestRow }) {
   const isPossible = feature.data?.data.hasFeature !== 0
   const take = () =>
     openFormDialog(cluster, { runbook: 'guest-snapshot', guest, main: ['name'] }, t('actions:snapshot'))
-  const action = useMayRun()('guest-snapshot') && isPossible && (
-    <Button size="small" icon="camera" onClick={take}>
-      {t('actions:snapshot')}
-    </Button>
+  const mayRun = useMayRun()
+  const hasOwnGuests = useSeesOnlyOwnGuests(cluster)
+  const action = mayRun('guest-snapshot') && isPossible && (
+    <span className="flex flex-wrap justify-end gap-2">
+      {mayRun('save-point') && !hasOwnGuests && (
+        <ButtonLink size="small" variant="quiet" {...paths.askRun(cluster, { runbook: 'save-point', vmid: guest.id })}>
+          {t('actions:save-point')}
+        </ButtonLink>
+      )}
+      <Button size="small" icon="camera" onClick={take}>
+        {t('actions:snapshot')}
+      </Button>
+    </span>
   )
   return (
     <Section label={t('guest:snapshots')} action={action}>
