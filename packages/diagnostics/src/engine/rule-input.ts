@@ -353,7 +353,10 @@ export type RuleInput = {
   /**
    * Nodes that a change is rebooting or shutting down. `run` is the change's number, and `since` is in Unix seconds.
    */
-  stoppingNodes: InputReading<readonly { run: number; node: string; reboots: boolean; since: number }[]>
+  stoppingNodes: InputReading<readonly { run: number; node: string; reboots: boolean; since: number }[]> & {
+    /** The last shutdown that a run has sent to each node, also after that run has ended. */
+    shutdowns?: readonly { run: number; node: string; user: string; since: number }[]
+  }
   /** By VMID, the stored disk settings of guests on offline nodes, which PVE cannot read. */
   storedDisks: InputReading<ReadonlyMap<string, GuestConfig['values']>>
   /** A running change that restarts corosync on all nodes, and the time of its last restart. */

@@ -1,5 +1,6 @@
 import type { InternalRuleInput } from '@steward/diagnostics'
 import type { RunRecord } from '@steward/runbooks'
+import { ownerOf } from '../../users/access/actor.ts'
 
 type StoppingNodes = InternalRuleInput['stoppingNodes']
 
@@ -16,10 +17,17 @@ const stoppingIn = ({ id, state, steps }: RunRecord): StoppingNodes['value'] =>
 export function createStoppingNodes(active: () => readonly RunRecord[]): (cluster: string) => StoppingNodes {
   const last = new Map<string, StoppingNodes>()
   return (cluster) => {
-    const value = active().flatMap((run) => (run.cluster === cluster ? stoppingIn(run) : []))
+    const runs = active().filter((run) => run.cluster === cluster)
+    const value = runs.flatMap(stoppingIn)
     const before = last.get(cluster)
     if (before && JSON.stringify(before.value) === JSON.stringify(value)) return before
-    const now = { value, readAt: Math.max(0, ...value.map(({ since }) => since)), call: 'sent by Steward' }
+    const shutdowns = [
+      ...(before?.shutdowns ?? []).filter(({ node }) => !value.some((entry) => entry.node === node)),
+      ...runs.flatMap((run) =>
+        stoppingIn(run).flatMap(({ reboots, ...entry }) => (reboots ? [] : { ...entry, user: ownerOf(run) })),
+      ),
+    ]
+    const now = { value, shutdowns, readAt: Math.max(0, ...value.map(({ since }) => since)), call: 'sent by Steward' }
     last.set(cluster, now)
     return now
   }

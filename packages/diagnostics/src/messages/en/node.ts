@@ -47,6 +47,8 @@ export const node = {
   'node-stopped-by-change.title': 'Node shut down in order',
   'node-stopped-by-change.says_pve': '{{node}} is rebooting or was shut down',
   'node-stopped-by-change.detail_pve': '{{node}} stopped its guests in order before it left',
+  'node-stopped-by-change.says_by': '{{node}} was shut down by {{user}}',
+  'node-stopped-by-change.detail_by': '{{node}} stays off until it is woken, or its power button is pressed',
   'node-stopped-by-change.says_guests': '{{node}} is shutting down its guests',
   'node-stopped-by-change.detail_guests':
     'This is either a bulk shutdown, or the first step of a reboot or shutdown of {{node}}',

@@ -41,6 +41,8 @@ export const node = translationOf<typeof english>()({
   'node-stopped-by-change.title': '节点正常关机',
   'node-stopped-by-change.says_pve': '{{node}} 正在重启或已关机',
   'node-stopped-by-change.detail_pve': '{{node}} 在离线前已正常关闭其客户机',
+  'node-stopped-by-change.says_by': '{{node}} 已由 {{user}} 关机',
+  'node-stopped-by-change.detail_by': '{{node}} 在被唤醒或开机前将保持关机',
   'node-stopped-by-change.says_guests': '{{node}} 正在关闭其客户机',
   'node-stopped-by-change.detail_guests': '{{node}} 重启、关机或批量关机时都会先执行此任务',
   'node-stopped-by-change.cost_guests': '在此期间，这些客户机不可用',

@@ -97,7 +97,9 @@ test('lasts while the node is back and its guests wait for their start', () => {
       ...facts('online', [guest(100, { state: 'stopped', lostWithNode: true })], { startedAt: now - uptime }),
       guestConfigs: keyedTestReadings({ 100: config({ onboot }) }),
     })
-  expect(found('1', 30)).toMatchObject([{ impact: 'outage', params: { context: 'back', names: 'guest-100' } }])
+  expect(found('1', 30)).toMatchObject([
+    { severity: 'warning', impact: 'outage', params: { context: 'back', names: 'guest-100' } },
+  ])
   expect([...found('0', 30), ...found('1', 600)]).toEqual([])
 })
 

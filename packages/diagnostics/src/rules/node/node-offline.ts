@@ -110,7 +110,6 @@ function awaitedGuests(
   return [
     {
       subject: nodeSubject(node.name),
-      severity: 'critical',
       impact: 'outage',
       params: { node: node.name, names: joinSorted(awaited.map(({ id, name }) => name ?? id)), context: 'back' },
       evidence: [evidenceFrom(guests, 'guests that should run', awaited.length)],

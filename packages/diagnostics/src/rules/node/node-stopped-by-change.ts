@@ -1,8 +1,15 @@
-import { openChange, repairNode } from '@steward/causes/repairs'
+import { openChange, plan, repairNode } from '@steward/causes/repairs'
 import { expectedAbsenceSec, nodeVerdict } from '@steward/verdicts'
 import { defineRule, type RuleMatch } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { guestSubjectsOnNode, nodeSubject, storageSubjectsOnNode } from '../../helpers/nodes.ts'
+
+/** A node that begins to stop this soon after a run's call does so because of it. */
+const obeysWithinSec = 60
+
+const wake = plan(['Wake {{node}}', '唤醒 {{node}}'], 'node-wake', ({ node, values }) =>
+  values['context'] === 'by' ? { node } : null,
+)
 
 /**
  * Reports a node that is being shut down in order, through Steward or otherwise. Its services stop one after another,
@@ -17,7 +24,7 @@ export const nodeStoppedByChange = defineRule({
   atOnce: true,
   onlyInTests: 'it is about a shutdown that is under way',
   fix: 'wait-for-node',
-  repairs: [openChange, repairNode],
+  repairs: [wake, openChange, repairNode],
   alsoRepairedBy: ['node-wake', 'cluster-wake', 'node-remove'],
   check: ({ stoppingNodes, nodes, guests, storages }, { passed }) =>
     nodes.value.flatMap((row): RuleMatch[] => {
@@ -27,6 +34,11 @@ export const nodeStoppedByChange = defineRule({
       )
       const { state, reason, since } = nodeVerdict(row)
       if (!change && (state !== 'changing' || since === null || passed(since, expectedAbsenceSec))) return []
+      const sent =
+        reason === 'shut-down' &&
+        stoppingNodes.shutdowns?.find(
+          (entry) => entry.node === node && Math.abs((row.shutdownAt ?? 0) - entry.since) <= obeysWithinSec,
+        )
       const cause = change
         ? {
             params: { node, run: change.run, ...(!change.reboots && { context: 'off' }) },
@@ -35,7 +47,9 @@ export const nodeStoppedByChange = defineRule({
         : {
             // Until the node leaves, it may be only a bulk action on its guests.
             severity: reason === 'shut-down' ? ('warning' as const) : ('notice' as const),
-            params: { node, context: reason === 'stopping' ? 'guests' : 'pve' },
+            params: sent
+              ? { node, run: sent.run, user: sent.user.replace(/@[^@!]*$/, ''), context: 'by' }
+              : { node, context: reason === 'stopping' ? 'guests' : 'pve' },
             evidence: [evidenceFrom(nodes, 'stopall since', row.shutdownAt)],
           }
       return [
