@@ -54,7 +54,14 @@ function useRows<Row>(query: UseQueryResult<CollectionReply<Row>>): ClusterRows<
 }
 
 export const useGuests = (): ClusterRows<GuestRow> => useRows(useQuery(apiQuery('listGuests', params(useClusterId()))))
-export const useNodes = (): ClusterRows<NodeRow> => useRows(useQuery(apiQuery('listNodes', params(useClusterId()))))
+
+/** PVE lists nodes in a different order each time. */
+const sortedByName = (reply: CollectionReply<NodeRow>): CollectionReply<NodeRow> => ({
+  ...reply,
+  rows: reply.rows.toSorted((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true })),
+})
+export const useNodes = (): ClusterRows<NodeRow> =>
+  useRows(useQuery({ ...apiQuery('listNodes', params(useClusterId())), select: sortedByName }))
 export const useStorages = (): ClusterRows<StorageRow> =>
   useRows(useQuery(apiQuery('listStorages', params(useClusterId()))))
 export const useTasks = (): ClusterRows<TaskRow> => useRows(useQuery(apiQuery('listTasks', params(useClusterId()))))

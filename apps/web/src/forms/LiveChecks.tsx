@@ -18,7 +18,7 @@ export function LiveChecks({ live, isPaused, renderChecks }: Props) {
           {formatApiError(error, t)}
         </StatusLabel>
       ) : plan ? (
-        renderChecks(plan.checks)
+        renderChecks(plan.checks.filter(({ says }) => says.key !== 'check.quorum-ok'))
       ) : isComplete && !isPaused ? (
         <Loading rows={3} what={t('run:planReading')} />
       ) : (

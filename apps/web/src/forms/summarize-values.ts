@@ -58,9 +58,8 @@ export function summarizeStep(fields: readonly FormField[], about: FormContext, 
   return [...new Set(visible.flatMap((field) => summarizeFieldValue(field, about, t) ?? []))]
 }
 
-/** The summary of the collapsed fields: their values, or if none is set, what can be set there. */
+/** The summary of the collapsed fields: their values. */
 export function summarizeCollapsedFields(fields: readonly FormField[], about: FormContext, t: T): string {
   const values = fields.flatMap((field) => summarizeFieldValue(field, about, t) ?? [])
-  const labels = fields.map(({ label }) => translateRunMessage(t, { key: label }))
-  return values.length > 0 ? values.join(' · ') : t('run:askUnset', { labels: labels.join(t('comma')) })
+  return values.join(' · ')
 }

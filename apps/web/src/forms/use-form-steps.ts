@@ -6,6 +6,7 @@ import { useClusterId } from '../cluster/index.ts'
 import { translateRunMessage, type RunRequest } from '../runs/index.ts'
 import { buildFormContext, guestFieldName } from './form-context.ts'
 import { useDeferredPress } from './use-deferred-press.ts'
+import { useOptionsLoadState } from './use-options-load-state.ts'
 import type { RunFormState } from './use-run-form.ts'
 import { planStep, type StepNavigation } from './use-step-navigation.ts'
 
@@ -100,9 +101,10 @@ function useAskedPlan({ form, way, state }: Omit<Options, 'vmid'>) {
       // once.
       const next = uncheckedRequest(made)
       queryClient.setQueryData(apiQuery('planRun', { params: { cluster }, body: next }).queryKey, made)
+      state.keepFilled()
       await keeper.flush()
       setRunRequest(next)
-      way.go(planStep)
+      way.showPlan({ hadNoSecrets: !all.some(({ kind, name }) => kind === 'secret' && getValues()[name]) })
     } catch (error) {
       const says = Object.entries(toApiError(error).body?.says ?? {}).map(
         ([path, said]) => [path.split('.')[0] ?? '', said] as const,
@@ -115,16 +117,19 @@ function useAskedPlan({ form, way, state }: Omit<Options, 'vmid'>) {
   })
   // The page was opened directly at the plan step, on another day or device, so the plan must be requested again.
   const isMissing = way.at === planStep && runRequest === null
+  // A draft has no suggested values either: they follow from these lists, and from the replies of nodes.
+  const isLoading = [useOptionsLoadState('storage'), useOptionsLoadState('guest')].includes('asking')
+  const again = useDeferredPress(() => submit.run())
   const ask = useEffectEvent(() => {
     // A draft has no passwords: without this step, the plan would silently do without one that was typed before.
     const untyped = fieldsOf(form).find(
       (field) => field.kind === 'secret' && isShown(field, about) && !getValues()[field.name],
     )
-    if (untyped) way.turnTo(stepOf(untyped.name))
-    else submit.run()
+    if (untyped && !way.hadNoSecrets) way.turnTo(stepOf(untyped.name))
+    else again.press()
   })
   useEffect(() => {
-    if (isMissing) ask()
-  }, [isMissing])
+    if (isMissing && !isLoading) ask()
+  }, [isMissing, isLoading])
   return { runRequest, submit }
 }

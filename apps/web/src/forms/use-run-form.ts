@@ -96,15 +96,20 @@ export function useRunForm({ form, vmid, draft, config, like = {} }: FormStart, 
   useEffect(() => {
     if (unsaved) keep(unsaved)
   }, [unsaved, keep])
+  const withoutSuggestions = useCallback(
+    (values: object) => {
+      const own = { ...first, ...defined(values) }
+      for (const field of fieldsOf(form)) if (field.suggest && !written.current.has(field.name)) delete own[field.name]
+      return own
+    },
+    [first, form],
+  )
   useEffect(() => {
-    const follows = fieldsOf(form).filter(({ suggest }) => suggest !== undefined)
     const subscription = watch((values, { type, name }) => {
       // A draft keeps only what the user has changed, not what the form fills in by itself.
       if (type === 'change') {
         if (name !== undefined) written.current.add(name)
-        const own = { ...first, ...defined(values) }
-        for (const field of follows) if (!written.current.has(field.name)) delete own[field.name]
-        keep(own)
+        keep(withoutSuggestions(values))
       }
       // Changing one field may resolve another's error, as a password does for a missing key.
       const wrong = fieldsOf(form).flatMap((field) =>
@@ -114,14 +119,23 @@ export function useRunForm({ form, vmid, draft, config, like = {} }: FormStart, 
       suggest()
     })
     return () => subscription.unsubscribe()
-  }, [watch, keep, first, form, getFieldState, trigger])
+  }, [watch, keep, withoutSuggestions, form, getFieldState, trigger])
 
+  const filled = useRef(new Set<string>())
   /** Sets a value that the form suggests. A field that shows an error is checked again. */
   const fill = useCallback(
-    (name: string, value: string) => setValue(name, value, { shouldValidate: getFieldState(name).invalid }),
+    (name: string, value: string) => {
+      filled.current.add(name)
+      setValue(name, value, { shouldValidate: getFieldState(name).invalid })
+    },
     [setValue, getFieldState],
   )
-  return { ...methods, known, about, fromAddress, keeper, fill, unsavedKey }
+  /** Saves what fields have filled in themselves, such as the only bridge: a reloaded plan has no fields to do it again. */
+  const keepFilled = () => {
+    const values = Object.entries(getValues()).filter(([name]) => filled.current.has(name))
+    if (values.length > 0) keep({ ...withoutSuggestions(getValues()), ...Object.fromEntries(values) })
+  }
+  return { ...methods, keepFilled, known, about, fromAddress, keeper, fill, unsavedKey }
 }
 export type RunFormState = ReturnType<typeof useRunForm>
 

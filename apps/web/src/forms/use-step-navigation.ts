@@ -1,6 +1,6 @@
 import { propertiesOf } from '@steward/contracts'
 import type { RunForm as Form } from '@steward/runbooks/forms'
-import { useNavigate, useSearch } from '@tanstack/react-router'
+import { useLocation, useNavigate, useSearch } from '@tanstack/react-router'
 
 export const planStep = 'plan'
 
@@ -8,12 +8,16 @@ export const planStep = 'plan'
 export function useStepNavigation(form: Form) {
   const navigate = useNavigate()
   const search = useSearch({ strict: false })
+  const hadNoSecrets = useLocation({ select: ({ state }) => propertiesOf(state)['hadNoSecrets'] === true })
   const step = Number(search.step ?? 1) - 1
-  const change = (next: { step?: string; draft?: string }, replace: boolean) =>
-    void navigate({ to: '.', search: (now) => ({ ...now, ...next }), replace, resetScroll: !replace })
+  const change = (next: { step?: string; draft?: string }, replace: boolean, state = {}) =>
+    void navigate({ to: '.', search: (now) => ({ ...now, ...next }), state, replace, resetScroll: !replace })
   return {
     at: search.step === planStep ? planStep : step >= 0 && step < form.steps.length ? step : 0,
-    go: (to: number | typeof planStep) => change({ step: to === planStep ? planStep : String(to + 1) }, false),
+    go: (to: number) => change({ step: String(to + 1) }, false),
+    /** Whether this plan was made without a password. The browser's history keeps that through a reload. */
+    hadNoSecrets,
+    showPlan: (state: { hadNoSecrets: boolean }) => change({ step: planStep }, search.step === planStep, state),
     /** Replaces the current step in the browser's history, so that Back does not return to it. */
     turnTo: (to: number) => change({ step: String(to + 1) }, true),
     named: (draft: string) => change({ draft }, true),

@@ -69,7 +69,7 @@ async function answer(path: string, method: string, body: unknown): Promise<unkn
   if (path.endsWith('/runs/plan')) {
     planned.push(body)
     const { input } = body as { input: object }
-    return { input: { ...input, password: { secret: 'password', id: 'kept' } } }
+    return { busyWith: null, input: { ...input, password: { secret: 'password', id: 'kept' } } }
   }
   throw new Error(`${method} ${path}`)
 }
@@ -122,11 +122,15 @@ afterEach(() => {
 /** Reads its plan as the page of a plan does. */
 function Plan({ runRequest }: { runRequest: RunRequest }) {
   usePlan(runRequest, () => undefined)
-  return <output>{JSON.stringify(runRequest.input)}</output>
+  return (
+    <h1>
+      <output>{JSON.stringify(runRequest.input)}</output>
+    </h1>
+  )
 }
 
 /** The page at an address, as after a reload. */
-async function open(address = '/') {
+async function open(address = '/', history = createMemoryHistory({ initialEntries: [address] })) {
   cleanup()
   queryClient.clear()
   await loadRunStrings('en')
@@ -138,7 +142,6 @@ async function open(address = '/') {
     path: '/',
     component: () => <RunForm runbook={'toy' as never} vmid={undefined} Plan={Plan} />,
   })
-  const history = createMemoryHistory({ initialEntries: [address] })
   const router = createRouter({ routeTree: root.addChildren([page]), history })
   render(
     <QueryClientProvider client={queryClient}>
@@ -245,4 +248,18 @@ test('a link fills in fields, but no password', async () => {
   await screen.findByRole('option', { name: /local/ })
   press(/^Next$/)
   expect(await screen.findByLabelText(/^Password/, {}, slow)).toHaveProperty('value', '')
+})
+
+test.each(['', 'correct horse'])('a reload only leaves the plan if that loses a password: "%s"', async (password) => {
+  const typed = { name: 'db', storage: 'local', image: 'local:import/a.raw' }
+  drafts.set('a', { id: 'a', name: 'db', runbook: 'toy', guest: null, savedAt: 1, version: 1, typed })
+  const history = createMemoryHistory({ initialEntries: ['/?draft=a&step=2'] })
+  await open('', history)
+  await screen.findByLabelText(/^Password/, {}, slow)
+  type(/^Password/, password)
+  press(/plan/i)
+  await screen.findByText(/"name":"db"/, {}, slow)
+  await open('', history)
+  await (password ? screen.findByLabelText(/^Password/, {}, slow) : screen.findByText(/"name":"db"/, {}, slow))
+  expect(planned).toHaveLength(password ? 1 : 2)
 })

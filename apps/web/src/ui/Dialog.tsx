@@ -34,6 +34,8 @@ function Floating({
       <Base.Portal>
         <Base.Backdrop className={cx('fixed inset-0', hidesPage ? 'z-40 bg-ground' : 'z-21 bg-scrim')} />
         <Base.Popup
+          // React passes events on through a portal, which would also submit the form that has opened the dialog.
+          onSubmit={(event) => event.stopPropagation()}
           className={cx(
             'fixed grid grid-cols-1 content-start gap-4 overflow-y-auto bg-sheet p-6 shadow-pop forced-colors:border',
             hidesPage ? 'z-40' : 'z-21',

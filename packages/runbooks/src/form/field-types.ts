@@ -115,7 +115,7 @@ export type FieldKind =
   | { kind: 'connected-node' }
   /** More nodes, one on each line: address, port, and the fingerprint that was compared. */
   | { kind: 'more-nodes' }
-  | { kind: 'file'; to: (about: FormContext) => UploadPlace | null }
+  | { kind: 'file'; to: (about: FormContext) => UploadPlace | null; url?: string | undefined }
   /** One of the backups that a node can read. */
   | { kind: 'backup'; node: (about: FormContext) => string | null }
   /** A cloud image from the catalogue, or one of the choices in `more`. */

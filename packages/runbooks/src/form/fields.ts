@@ -296,11 +296,19 @@ export const backup = ({ node: of, ...options }: { node: (about: FormContext) =>
   )
 
 /** A volume that is uploaded in the form, or that already exists. */
-export const file = ({ to, ...options }: { to: (about: FormContext) => UploadPlace | null } & FieldOptions) =>
+export const file = ({
+  to,
+  url,
+  ...options
+}: {
+  to: (about: FormContext) => UploadPlace | null
+  /** The URL from which the field offers to download its file. */
+  url?: string
+} & FieldOptions) =>
   register(
     // PVE lists files whatever their names, including names with spaces; a comma would break the drive's line.
     z.string().regex(/^[A-Za-z][\w.-]*:(iso|vztmpl|import)\/[^\p{Cc}/,]+$/u),
-    { kind: 'file', to },
+    { kind: 'file', to, url },
     say('rule.file'),
     options,
   )

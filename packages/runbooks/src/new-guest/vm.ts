@@ -119,6 +119,7 @@ const Input = z
       .file({
         label: 'new.drivers',
         help: 'new.drivers-why',
+        url: 'https://fedorapeople.org/groups/virt/virtio-win/direct-downloads/stable-virtio/virtio-win.iso',
         why: (volid) => (volid === '' ? say('new.no-drivers') : null),
         shown: (about) => isWindows(about) && hasCd(about),
         to: (about) => isoFrom(about, 'source'),

@@ -248,7 +248,9 @@ function Drawn({ field, about, frame, written, value, onChange, onFill, onFillOt
     case 'more-nodes':
       return <MoreNodesField {...frame} value={written.value} onChange={onChange} />
     case 'file':
-      return <UploadField {...frame} place={field.to(about)} value={written.value} onChange={onChange} />
+      return (
+        <UploadField {...frame} url={field.url} place={field.to(about)} value={written.value} onChange={onChange} />
+      )
     case 'backup':
       return (
         <BackupField

@@ -26,6 +26,7 @@ export const storageOptions = ({ fits }: Picky<StorageRow>, about: FormContext, 
   const fitting = about.storages.filter((row) => fits?.(row, about) ?? true)
   return [...Map.groupBy(fitting, ({ storage }) => storage).values()]
     .flatMap((rows) => rows.findLast(isStorageActive) ?? rows.slice(-1))
+    .toSorted((a, b) => a.storage.localeCompare(b.storage, 'en', { numeric: true }))
     .map((row) => ofStorage(row, t))
 }
 

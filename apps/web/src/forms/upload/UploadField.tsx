@@ -6,6 +6,7 @@ import { pveQuery } from '../../api/index.ts'
 import { useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { sanitizeInlineName, Notice, SelectField } from '../../ui/index.ts'
+import { DownloadOffer } from './DownloadOffer.tsx'
 import { UploadResult, volumeFileName, FileUploader } from './FileUploader.tsx'
 
 type Props = {
@@ -14,6 +15,8 @@ type Props = {
   error?: string | undefined
   /** The destination of an upload; null until it has been chosen. */
   place: UploadPlace | null
+  /** Where the expected file is published. */
+  url?: string | undefined
   /** The volume that was uploaded or chosen. */
   value: string
   onChange: (volid: string) => void
@@ -23,7 +26,7 @@ type Props = {
 const uploadNew = ':upload'
 
 /** A file on this storage: an existing one, or one that is uploaded now. */
-export function UploadField({ label, hint, error, place, value, onChange }: Props) {
+export function UploadField({ label, hint, error, place, url, value, onChange }: Props) {
   const t = useT()
   const cluster = useClusterId()
   const [sent, setSent] = useState<Upload | null>(null)
@@ -61,6 +64,9 @@ export function UploadField({ label, hint, error, place, value, onChange }: Prop
           </option>
         ))}
       </SelectField>
+      {url !== undefined && value === '' && there.data && (
+        <DownloadOffer key={`${place.node} ${place.storage}`} url={url} place={place} known={known} onDone={onChange} />
+      )}
       {there.isError && (
         <Notice tone="warn">
           {t('run:uploadUnread', { storage: sanitizeInlineName(place.storage) })}{' '}

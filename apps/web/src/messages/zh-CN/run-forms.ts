@@ -4,7 +4,6 @@ import type { runForms as english } from '../en/run-forms.ts'
 export const runForms = translationOf<typeof english>()({
   askClones_other: '{{count}} 台克隆',
   askCores_other: '{{count}} 核',
-  askUnset: '未设置：{{labels}}',
   askLike: '已采用 {{name}} 的设置，密码除外。旧模板保持不变。',
   askLead: '不会立即更改，开始前会显示执行计划和各项检查。',
   optional: '可选',
@@ -78,6 +77,8 @@ export const runForms = translationOf<typeof english>()({
   targetFree: '可用内存 {{free}}',
   targetUnknown: '可用内存未知',
   storageFree: '可用 {{free}}',
+  downloadFile: '下载 {{file}}',
+  useFile: '使用 {{file}}',
   askAll: '更多设置',
   askSteps: '步骤',
   askPlanStep: '执行计划',
