@@ -25,6 +25,7 @@ for (const [width, device] of [
       await simulator.event('guest-set', { vmid: 105, state: 'io-error' })
       await simulator.event('status-refresh', {})
       await expect(headline(page)).toHaveText(/nas is 100\s% full/, soon)
+      await expect(page.getByRole('main')).toContainText('Largest addition: old-laptop.raw')
 
       await presses.on(page.getByRole('link', { name: 'Free up space' }).first())
       const laptop = page.getByRole('checkbox', { name: /^Delete old-laptop.raw/ })

@@ -58,6 +58,12 @@ export const ClusterSummary = z
     forecasts: z
       .array(z.object({ id: z.string(), days: z.number() }))
       .describe('The days until each of the fullest storages is full, if it grows steadily; the earliest first.'),
+    guestFillsFirst: z
+      .object({ id: z.string(), days: z.number() })
+      .nullable()
+      .describe(
+        'Among the fullest guests, the one whose file system will be full first (`id` is its VMID); null without a forecast.',
+      ),
     fillsFirst: z
       .object({ id: z.string(), days: z.number() })
       .nullable()

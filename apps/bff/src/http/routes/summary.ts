@@ -2,7 +2,13 @@ import type { FastifyRequest } from 'fastify'
 import type { Runs } from '../../changes/runs/area.ts'
 import type { HistoryStore } from '../../data/store/tables/history.ts'
 import type { ClusterRegistry } from '../../pve/clusters/registry.ts'
-import { diskCountsOf, storageForecastsOf, backupJobSummariesOf, summaryStateOf } from '../../pve/summary/lookups.ts'
+import {
+  diskCountsOf,
+  guestForecastOf,
+  storageForecastsOf,
+  backupJobSummariesOf,
+  summaryStateOf,
+} from '../../pve/summary/lookups.ts'
 import { createUpdatesWatch } from '../../pve/summary/updates.ts'
 import { type Clock, unixSeconds } from '../../runtime/clock.ts'
 import { hasPrivilegeAt } from '../../pve/permissions/visibility.ts'
@@ -68,6 +74,7 @@ export function summaryHandlers(deps: Deps): Pick<Handlers, 'readSummary' | 'lis
         disks: diskCountsOf(clusterView),
         forecasts,
         fillsFirst: forecasts[0] ?? null,
+        guestFillsFirst: await guestForecastOf({ clock, store, cluster, clusterView }),
       }
     },
     listClusterLines({ query }, { request }) {

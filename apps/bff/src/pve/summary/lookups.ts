@@ -51,9 +51,34 @@ export async function storageForecastsOf(deps: HistoryDeps): Promise<ClusterSumm
   const fullest = [...new Map(known.map((row) => [storageId(row), row])).values()]
     .toSorted((a, b) => (usageRatio(b) ?? 0) - (usageRatio(a) ?? 0))
     .slice(0, maxForecasts)
+  return forecastsOf(deps, 'storage', fullest)
+}
+
+export async function guestForecastOf(
+  deps: HistoryDeps & { clusterView: ClusterView },
+): Promise<ClusterSummary['guestFillsFirst']> {
+  const { view, poller } = deps.clusterView
+  const agents = poller.gathered().inputs.agents.read
+  const fullest = view
+    .rows('guests')
+    .filter(({ state }) => state === 'running')
+    .map(({ id, diskUsed, diskMax }) => {
+      const inside = agents.get(id)?.value.fileSystems ?? []
+      return {
+        id,
+        ratio: Math.max(diskUsed && diskMax ? diskUsed / diskMax : 0, ...inside.map(({ used, max }) => used / max)),
+      }
+    })
+    .filter(({ ratio }) => ratio > 0)
+    .toSorted((a, b) => b.ratio - a.ratio)
+    .slice(0, maxForecasts)
+  return (await forecastsOf(deps, 'guest', fullest))[0] ?? null
+}
+
+async function forecastsOf(deps: HistoryDeps, kind: 'storage' | 'guest', fullest: readonly { id: string }[]) {
   const forecasts = await Promise.all(
     fullest.map(async ({ id }) => {
-      const past = await readHistory(deps, { kind: 'storage', id, days: 1 })
+      const past = await readHistory(deps, { kind, id, days: 1 })
       return (past?.series ?? []).flatMap(({ full }) => (full ? [{ id, days: full.days }] : []))
     }),
   )

@@ -24,6 +24,7 @@ import {
 import { CauseChart } from './CauseChart.tsx'
 import { willHaRecover } from './headline.ts'
 import { OverviewColumn, threeColumnsClass } from './OverviewColumn.tsx'
+import { WhatFilled } from './WhatFilled.tsx'
 
 const maxEffects = 3
 
@@ -97,6 +98,7 @@ function Effects({ row, clusterData }: { row: FindingRow; clusterData: ClusterDa
     return (
       <OverviewColumn label={t(row.explanation?.cause ? 'findings:next' : 'overview:particulars')}>
         <p className="border-line wrap-anywhere text-ink-2 md:border-t md:pt-1.75">{detail}</p>
+        <WhatFilled row={row} />
         <ServiceLinks row={row} />
       </OverviewColumn>
     )
@@ -138,6 +140,7 @@ function Effects({ row, clusterData }: { row: FindingRow; clusterData: ClusterDa
           </li>
         ))}
       </ul>
+      <WhatFilled row={row} />
     </OverviewColumn>
   )
 }

@@ -73,7 +73,11 @@ export function OverviewSummaries({ clusterData, now, brief, headline }: Props) 
           ))}
       </Answer>
       {clusterData.storages.length > 0 && (
-        <StorageAnswer clusterData={clusterData} forecast={summary?.fillsFirst ?? null} />
+        <StorageAnswer
+          clusterData={clusterData}
+          forecast={summary?.fillsFirst ?? null}
+          ofGuest={summary?.guestFillsFirst ?? null}
+        />
       )}
       {clusterData.nodes.filter(({ ghost }) => !ghost).length > 1 &&
         headline !== 'quorum-lost' &&
@@ -157,9 +161,11 @@ function BackupCells({ tally }: { tally: BackupTally }) {
 function StorageAnswer({
   clusterData,
   forecast,
+  ofGuest,
 }: {
   clusterData: ClusterData
   forecast: ClusterSummary['fillsFirst']
+  ofGuest: ClusterSummary['guestFillsFirst']
 }) {
   const t = useT()
   const cluster = useClusterId()
@@ -181,7 +187,16 @@ function StorageAnswer({
     (row) => hasStorageFailed(row) && findings.storage(row).some(({ severity }) => severity !== 'notice'),
   )
   const failed = [...new Set(failedRows.map((row) => row.storage))]
-  const text = summarizeStorage(t, { storage, tone, days: growing && forecast ? forecast.days : null, unknown, failed })
+  const filling = clusterData.guests.find(({ id }) => id === ofGuest?.id)
+  const guest = ofGuest && filling ? { name: filling.name ?? filling.id, days: ofGuest.days } : undefined
+  const text = summarizeStorage(t, {
+    storage,
+    tone,
+    days: growing && forecast ? forecast.days : null,
+    unknown,
+    failed,
+    guest,
+  })
   const fraction = text.tone === 'unknown' || failed.length > 0 ? null : (storage?.fraction ?? null)
   return (
     <Answer label={t('overview:storage')} link={paths.storages(cluster)} text={text}>

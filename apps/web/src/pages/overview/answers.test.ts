@@ -63,6 +63,9 @@ test('a full storage is named even if others are unknown, and space is not enoug
     note: 'Usage unknown: usb',
   })
   expect(summarizeStorage(t, { ...given, days: 340 }).value).toBe('Lasts 11 months')
+  const guest = { name: 'jellyfin', days: 81 }
+  expect(summarizeStorage(t, { ...given, days: 340, guest }).note).toBe('But jellyfin is full in 81 days')
+  expect(summarizeStorage(t, { ...given, days: 30, guest }).note).toContain('nas')
 })
 
 test('quorum holds only if it survives the loss of any node', () => {

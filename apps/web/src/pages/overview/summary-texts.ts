@@ -80,9 +80,14 @@ type StorageAnswer = {
   unknown: readonly string[]
   /** The names of storages that some node cannot use. */
   failed?: readonly string[]
+  /** The guest whose own file system will be full first. */
+  guest?: { name: string; days: number } | undefined
 }
 
-export function summarizeStorage(t: T, { storage, tone, days, unknown, failed = [] }: StorageAnswer): SummaryText {
+export function summarizeStorage(
+  t: T,
+  { storage, tone, days, unknown, failed = [], guest }: StorageAnswer,
+): SummaryText {
   if (failed.length > 0)
     return { value: t('overview:storageFailed'), note: formatNameList(t, failed), tone: 'critical' }
   const missing = t('overview:storageUnknown', { names: formatNameList(t, unknown) })
@@ -96,14 +101,22 @@ export function summarizeStorage(t: T, { storage, tone, days, unknown, failed = 
     const value = t((storage.fraction ?? 0) >= 0.99 ? 'overview:storageFull' : 'overview:storageNear', params)
     return { value, note: t('overview:memoryOf', params), tone }
   }
-  if (days === null) return { value: t('overview:storageEnough'), note: t('overview:storageFullest', params) }
+  // A guest's own page only shows a forecast of up to a year.
+  const sooner =
+    guest && guest.days < Math.min(days ?? Infinity, 365)
+      ? t('overview:storageGuest', {
+          name: sanitizeInlineName(guest.name, 24),
+          count: Math.max(1, Math.round(guest.days)),
+        })
+      : null
+  if (days === null) return { value: t('overview:storageEnough'), note: sooner ?? t('overview:storageFullest', params) }
   const value =
     days > 730
       ? t('overview:storageYears')
       : days >= 60
         ? t('overview:storageMonths', { count: Math.floor(days / 30) })
         : t('overview:storageDays', { count: Math.max(1, Math.floor(days)) })
-  return { value, note: t('overview:storageFirst', params) }
+  return { value, note: sooner ?? t('overview:storageFirst', params) }
 }
 
 /** `tone`: that of the rules about quorum. Two nodes without a QDevice are a choice, unless a rule warns of it. */

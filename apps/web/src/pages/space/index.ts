@@ -1,1 +1,2 @@
+export { SpaceLead } from './SpaceLead.tsx'
 export { SpaceSummary } from './SpaceSummary.tsx'

@@ -161,6 +161,8 @@ export const overview = {
   storageNear: '{{name}} is nearly full',
   storageEnough: 'Enough space',
   storageFullest: '{{name}} is fullest: {{used}} of {{max}}',
+  storageGuest_one: 'But {{name}} is full in {{count}} day',
+  storageGuest_other: 'But {{name}} is full in {{count}} days',
   storageFirst: 'First storage to fill: {{name}}, {{used}} of {{max}}',
   storageYears: 'Lasts for years',
   storageMonths_one: 'Lasts {{count}} month',

@@ -140,6 +140,7 @@ export const overview = translationOf<typeof english>()({
   storageNear: '{{name}} 即将写满',
   storageEnough: '空间充足',
   storageFullest: '{{name}} 最满：{{used}} / {{max}}',
+  storageGuest_other: '但 {{name}} 将在 {{count}} 天后写满',
   storageFirst: '存储中 {{name}} 最先写满：{{used}} / {{max}}',
   storageYears: '可用数年',
   storageMonths_other: '可用 {{count}} 个月',
