@@ -7,11 +7,11 @@ import { OwnTasksNote, useClusterId, useFindings, useGuests } from '../../cluste
 import { formatClock } from '../../format/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { runDisplayState, runStateAppearance, useRunsWithChildren } from '../../runs/index.ts'
+import { runDisplayState, RunFollowUp, runStateAppearance, useRunsWithChildren } from '../../runs/index.ts'
 import { Button, cx, Loading, StatusIcon, StatusLabel } from '../../ui/index.ts'
 import { DaySections, useActivityFilter } from '../activity/index.ts'
 import { useRecentEvents } from '../overview/index.ts'
-import { type ActivityRow, backupRow, intentRow, problemRow } from './activity-rows.ts'
+import { type ActivityRow, backupRow, intentRow, problemRow, rowsWithUndo } from './activity-rows.ts'
 import { backupRoundsOf } from './backup-rounds.ts'
 import { groupByIntent } from './intents.ts'
 import { isEvent, tellsOf } from './past-problems.ts'
@@ -46,6 +46,7 @@ export function IntentList({ days, problems }: { days: number; problems: readonl
       .map((intent) => intentRow(intent, context)),
     ...rounds.filter(isRecent).map((round) => backupRow(round, context)),
   ].toSorted((a, b) => b.at - a.at)
+  const undoable = rowsWithUndo(all)
   const rows = all.filter(({ thing, text, user, folded }) => matches([thing, text, user, ...folded]))
   return (
     <div className="text-sm">
@@ -53,7 +54,7 @@ export function IntentList({ days, problems }: { days: number; problems: readonl
         {(ofDay) => (
           <ul>
             {ofDay.map((row) => (
-              <IntentRow key={row.key} row={row} />
+              <IntentRow key={row.key} row={row} offersUndo={undoable.includes(row)} />
             ))}
           </ul>
         )}
@@ -76,12 +77,13 @@ export function IntentList({ days, problems }: { days: number; problems: readonl
   )
 }
 
-function IntentRow({ row }: { row: ActivityRow }) {
+function IntentRow({ row, offersUndo }: { row: ActivityRow; offersUndo: boolean }) {
   const { at, user, thing, text, link, detail, run, hasFailed, mark = hasFailed ? 'warn' : undefined } = row
   const t = useT()
+  const cluster = useClusterId()
   return (
-    <li className="border-b border-line last:border-b-0">
-      <Link {...link} className="flex min-h-row items-baseline gap-3 py-2 hover:bg-hover">
+    <li className="relative flex min-h-row items-baseline gap-x-3 border-b border-line last:border-b-0 hover:bg-hover">
+      <Link {...link} className="flex min-w-0 items-baseline gap-3 py-2 after:absolute after:inset-0">
         <time className="w-10 flex-none text-ink-3 tabular-nums">{formatClock(at)}</time>{' '}
         <span className="w-3 flex-none">{mark && <StatusIcon name={mark} />}</span>
         <span className="grid min-w-0 flex-1 grid-cols-1 items-baseline gap-x-3 sm:grid-cols-[9rem_minmax(0,1fr)] lg:grid-cols-[12rem_minmax(0,1fr)]">
@@ -99,11 +101,19 @@ function IntentRow({ row }: { row: ActivityRow }) {
             )}{' '}
             {detail && <span className="truncate text-ink-3">{detail}</span>}
           </span>
-        </span>{' '}
-        <span className="max-w-1/4 truncate text-ink-3" title={user}>
-          {user.replace(/@[^@]*$/, '')}
         </span>
-      </Link>
+      </Link>{' '}
+      <span className="relative max-w-1/3 flex-none empty:hidden">
+        {run && offersUndo && <RunFollowUp run={run} />}
+        {row.diagnoses !== undefined && (
+          <Link {...paths.guest(cluster, row.diagnoses)} search={{ do: 'diagnose' }} className="link-action tap">
+            {t('actions:diagnose')}
+          </Link>
+        )}
+      </span>{' '}
+      <span className="relative ms-auto max-w-1/4 flex-none truncate text-ink-3" title={user}>
+        {user.replace(/@[^@]*$/, '')}
+      </span>
     </li>
   )
 }

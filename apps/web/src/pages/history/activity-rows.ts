@@ -16,6 +16,8 @@ export type ActivityRow = EventText & {
   mark?: 'critical' | 'warn' | 'notice'
   run?: RunRow
   detail?: string
+  /** The VMID of a guest whose problem is still open. */
+  diagnoses?: string
   /** The texts of what the row stands for. Search finds them. */
   folded: string[]
 }
@@ -124,8 +126,18 @@ export function problemRow(
       endedAt === null
         ? t('history:problemOpen')
         : t('history:problemFor', { age: formatDuration(endedAt - at, localeOf(t)) }),
+    ...(kind === 'guest' && endedAt === null && context.names.has(subject) && { diagnoses: subject }),
     link: isListed ? paths.finding(cluster, id) : ofSubject,
     user: '',
     folded: [],
   }
 }
+
+/** Whether a run can be undone takes a request for each. Older ones have the button on their own page. */
+const maxUndos = 3
+
+/** The newest rows whose change has succeeded, and is the last one of its object. */
+export const rowsWithUndo = (newestFirst: readonly ActivityRow[]): ActivityRow[] =>
+  [...Map.groupBy(newestFirst, ({ run }) => run && `${run.subject.kind} ${run.subject.id}`).values()]
+    .flatMap(([row]) => (row?.run?.state === 'succeeded' ? row : []))
+    .slice(0, maxUndos)
