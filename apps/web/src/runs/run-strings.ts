@@ -30,6 +30,11 @@ function ownTime(value: string, locale: Locale): string | null {
   return Number.isNaN(at) ? null : `${formatDay(at, locale)} ${formatClock(at)}`
 }
 
+/** The keys of a guest's configuration that do not explain themselves. */
+const crypticKeys = /\b(?:onboot|startup|boot|cpulimit|cpuunits|balloon|ostype|scsihw|vga|nameserver|searchdomain)\b/g
+const nameSettings = (t: T, keys: string): string =>
+  keys.replace(crypticKeys, (key) => sayer(t)(`runs:config.key-${key}`, {}))
+
 /** Translates a runbook's message. Names and PVE messages in it are untrusted, and are sanitised. */
 export function translateRunMessage(t: T, { key, params = {} }: TranslatableMessage): string {
   const locale = localeOf(t)
@@ -42,6 +47,7 @@ export function translateRunMessage(t: T, { key, params = {} }: TranslatableMess
         : value,
     ]),
   )
+  if (key.endsWith('config.title-keys')) clean['keys'] = nameSettings(t, String(clean['keys']))
   return sayer(t)(`runs:${key}`, { ...clean, ...localizeParams(params, locale) })
 }
 

@@ -137,6 +137,8 @@ export const run = {
   cancelNow: 'Cancel',
   cancelAtOnce: 'Cancel now',
   'cancelEnds-task': 'This stops the running task in PVE. A guest that it has shut down stays off.',
+  'cancelEnds-download': 'This stops the download.',
+  'cancelEnds-copy': 'This stops copying the disk.',
   'cancelEnds-waiting': 'This stops waiting.',
   'cancelThen-keeps': 'Completed steps are kept.',
   cancelUpdate: 'An installation that has started goes on, with no further check or rollback.',
@@ -178,7 +180,6 @@ export const run = {
   decide: 'How to continue',
   decideSmall: 'nothing changes until you decide',
 
-  planSmall: 'API calls',
   planHand: 'commands to run by hand',
   planBoth: 'API calls, and commands to run by hand',
   planMixed: 'API calls and SSH commands',

@@ -129,6 +129,8 @@ export const run = translationOf<typeof english>()({
   cancelNow: '取消',
   cancelAtOnce: '立即取消',
   'cancelEnds-task': '这会停止 PVE 中正在运行的任务，已被它关机的客户机将保持关机。',
+  'cancelEnds-download': '这会停止下载。',
+  'cancelEnds-copy': '这会停止复制磁盘。',
   'cancelEnds-waiting': '将停止等待。',
   'cancelThen-keeps': '已完成的步骤会保留。',
   cancelUpdate: '已开始的安装会继续，但之后不再检查或回滚。',
@@ -165,7 +167,6 @@ export const run = translationOf<typeof english>()({
   decide: '选择如何继续',
   decideSmall: '决定之前不会做任何更改',
 
-  planSmall: 'API 调用',
   planHand: '需手动执行的命令',
   planBoth: 'API 调用和需手动执行的命令',
   planMixed: 'API 调用和 SSH 命令',

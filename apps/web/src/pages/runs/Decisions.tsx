@@ -1,4 +1,5 @@
 import type { CancelOutcome, RunReply } from '@steward/contracts'
+import { parseUpid } from '@steward/pve-format'
 import { api, invalidate, useNow, useSession, useSubmit } from '../../api/index.ts'
 import { FormError, useClusterId } from '../../cluster/index.ts'
 import { formatDateTime } from '../../format/index.ts'
@@ -64,7 +65,7 @@ export function RunHeaderActions({ run }: { run: RunReply }) {
       </Button>
       {run.cancels && !cancels && (
         <p className="w-full text-xs whitespace-pre-line text-ink-3">
-          {whatCancels(run.cancels, t)}
+          {whatCancels(run.cancels, run, t)}
           {run.runbook === 'guest-update' && `\n${t('run:cancelUpdate')}`}
         </p>
       )}
@@ -74,10 +75,17 @@ export function RunHeaderActions({ run }: { run: RunReply }) {
   )
 }
 
+/** Only a backup or a migration shuts its guest down. */
+function runningTaskOf({ steps }: RunReply) {
+  const types = steps.flatMap(({ state, upid }) => (state === 'doing' && upid ? (parseUpid(upid)?.type ?? []) : []))
+  if (types.includes('download')) return 'download'
+  return types.some((type) => type === 'qmmove' || type === 'move_volume') ? 'copy' : 'task'
+}
+
 /** Describes what cancelling would do: what stops at once, and what happens to what the run has created. */
-const whatCancels = ({ ends, made, says }: CancelOutcome, t: T): string =>
+const whatCancels = ({ ends, made, says }: CancelOutcome, run: RunReply, t: T): string =>
   [
-    ...(ends ? [t(`run:cancelEnds-${ends}`)] : []),
+    ...(ends ? [t(`run:cancelEnds-${ends === 'task' ? runningTaskOf(run) : ends}`)] : []),
     says ? t(`run:cancelThen-${made}`, { how: translateRunMessage(t, says) }) : t('run:cancelThen-keeps'),
   ].join('\n')
 

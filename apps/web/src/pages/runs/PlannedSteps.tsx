@@ -18,10 +18,11 @@ export function PlannedSteps({
   const [all, setAll] = useState(false)
   const shown = all ? steps : steps.slice(0, maxShown)
   const optional = steps.filter(({ conditional }) => conditional).length
+  const kind = planKind(steps)
   const summary = [
     t('run:stepsPlanned', { count: steps.length - optional }),
     ...(optional > 0 ? [t('run:stepsIfNeeded', { count: optional })] : []),
-    t(planKind(steps)),
+    ...(kind ? [t(kind)] : []),
   ]
   const list = (isConditional: boolean, showsCommands: boolean) => (
     <ol>

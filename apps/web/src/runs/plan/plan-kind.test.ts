@@ -15,7 +15,7 @@ const call: PlannedAction = {
 const kindOf = (...acts: PlannedAction[]) => planKind(acts.map((act) => ({ act })))
 
 test('the heading of a plan says where commands are to be run by hand', () => {
-  expect(kindOf(call, { kind: 'look' })).toBe('run:planSmall')
+  expect(kindOf(call, { kind: 'look' })).toBe(null)
   expect(kindOf(shell('hand'), { kind: 'look' })).toBe('run:planHand')
   expect(kindOf(shell('hand'), call)).toBe('run:planBoth')
   expect(kindOf(shell('ssh'), call)).toBe('run:planMixed')

@@ -158,7 +158,7 @@ export const guestCloudInitSettings = defineRunbook<Input, Readings>({
     listChecks(
       editableGuestChecks(readings),
       readings.guest && !readings.drive && block('drive', say('cloudinit.no-drive')),
-      readings.custom !== '' && warn('custom', say('cloudinit.custom', { parts: partsOf(readings.custom) })),
+      partsOf(readings.custom) !== '' && warn('custom', say('cloudinit.custom', { parts: partsOf(readings.custom) })),
       readings.addresses && addressChecks(readings.addresses),
       readings.gateway && block('gateway', say(`clone.gateway-${readings.gateway}`)),
       !readings.access && (readings.hadNone ? warn : block)('access', say('clone.no-access')),
@@ -182,8 +182,11 @@ export const guestCloudInitSettings = defineRunbook<Input, Readings>({
   next: ({ vmid }, { guest }) => suggestReboot(vmid, guest),
 })
 
-/** The sections named in `cicustom`. Each replaces the one that PVE would generate. */
-const partsOf = (custom: string) => Object.keys(parseProperty(custom).options).join(', ')
+/** The sections in `cicustom` that replace one of PVE's. It generates no vendor data. */
+const partsOf = (custom: string) =>
+  Object.keys(parseProperty(custom).options)
+    .filter((part) => part !== 'vendor')
+    .join(', ')
 
 const networkKey = ({ nic = 'net0' }: Input) => nic.replace('net', 'ipconfig')
 /** The chosen card's line under the key of the first, which the fields read. */

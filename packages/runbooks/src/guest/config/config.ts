@@ -151,7 +151,8 @@ export const configChecks = (readings: ConfigReadings): RunCheck[] =>
     coresCheck(readings),
     cpuSettingChecks(readings),
     deviceProblemChecks(readings.machine),
-    readings.hostname && warn('hostname', readings.hostname),
+    // Only new host keys are a risk.
+    readings.hostname && (readings.hostname.key === 'rename.cloud-init' ? warn : inform)('hostname', readings.hostname),
     readings.addresses && addressChecks(readings.addresses),
     deviceProblemChecks(readings.cards, readings.guest?.status === 'running'),
   )

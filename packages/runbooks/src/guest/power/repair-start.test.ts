@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { isTemplate, locked, noGuest, noQuorum } from '../../testing/rows.ts'
 import { managed, stopped } from '../../testing/samples.ts'
-import type { Situation } from '../../testing/situation.ts'
+import { combine, readerFor, type Situation } from '../../testing/situation.ts'
 import { testSteps, testWarnings } from '../../testing/step-tables.ts'
-import { testChecks } from '../../testing/tables.ts'
+import { planIn, testChecks } from '../../testing/tables.ts'
 import { guestRepairStart } from './repair-start.ts'
 
 const id = 'guest-repair-start'
@@ -73,4 +73,28 @@ test.each([
   ['hookscript', 'local:snippets/x.sh'],
 ])('%s cannot be set to %s', (key, to) => {
   expect(guestRepairStart.input.safeParse({ vmid: 101, changes: [{ key, from: 'x', to }] }).success).toBe(false)
+})
+
+test('the new name of a GPU is offered to the other containers of its node', async () => {
+  const situation = combine(changing('dev0', '/dev/dri/card1', '/dev/dri/card0'), {
+    guest: { kind: 'lxc' },
+    'node.guests': () =>
+      [
+        { vmid: 101, name: 'web' },
+        { vmid: 102, name: 'unifi' },
+      ] as never,
+    'safety.knownConfigs': () =>
+      [101, 102, 103].map((vmid) => ({
+        vmid,
+        kind: 'lxc' as const,
+        values: { dev1: '/dev/dri/card1,gid=44', dev2: '/dev/net/tun' },
+      })),
+  })
+  const { plan } = await planIn(id, situation)
+  expect(plan.checks.find((check) => check.id === 'others')?.says.params).toEqual({ names: 'unifi' })
+  const input = guestRepairStart.input.parse(situation.input)
+  const readings = await guestRepairStart.read(input, readerFor(situation))
+  expect(guestRepairStart.next?.(input, readings, new Set())).toMatchObject([
+    { input: { vmid: 102, key: 'dev1', path: '/dev/dri/card0', group: 44, forAll: false } },
+  ])
 })

@@ -9,10 +9,12 @@ import {
 } from '@steward/pve-format'
 import * as z from 'zod'
 import { pveAct } from '../../acts.ts'
-import { block, defineRunbook, listChecks, noImpact, warn } from '../../define-runbook.ts'
+import { block, defineRunbook, inform, listChecks, noImpact, warn } from '../../define-runbook.ts'
 import { guestAclPath } from '../../permissions.ts'
 import type { GuestNow } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
+import { listNames } from '../../shared/list-names.ts'
+import { upgradeWithDefaults } from '../../stored-readings.ts'
 import { configChangeOf } from '../config/lines.ts'
 import type { Step } from '../../step.ts'
 import {
@@ -28,6 +30,7 @@ import { isCdrom } from '../../shared/guest/drive-line.ts'
 import { notTemplateChecks } from '../../shared/guest/checks.ts'
 import { guestTitleParams, requireGuest, Vmid } from '../../shared/guest/read-guest.ts'
 import { awaitPageStep } from './await-page.ts'
+import { findStaleDevices, type StaleDevice } from './same-device.ts'
 import { Preparation, type Prepared, readPreparation, withPreparation } from './start-preparations.ts'
 import { powerStep } from './step.ts'
 
@@ -46,7 +49,12 @@ const Input = z.object({
   debug: z.boolean().default(false),
 })
 type Input = z.infer<typeof Input>
-type Readings = ConfigReadings & { after: ConfigValues; prepared: Prepared | null; webPage: string | null }
+type Readings = ConfigReadings & {
+  after: ConfigValues
+  prepared: Prepared | null
+  webPage: string | null
+  stale: StaleDevice[]
+}
 
 /** Removes what has kept a guest from starting, and starts it. The start is checked with the repaired settings. */
 export const guestRepairStart = defineRunbook<Input, Readings>({
@@ -60,9 +68,19 @@ export const guestRepairStart = defineRunbook<Input, Readings>({
     const prepared = prepare && guest ? await readPreparation(prepare, { guest, config }, pve) : null
     const omitted = new Set([...change.remove, ...(prepared?.keys ?? []), 'cipassword', 'description', 'sshkeys'])
     const after = Object.fromEntries(Object.entries({ ...config, ...change.set }).filter(([key]) => !omitted.has(key)))
+    const stale = guest ? await findStaleDevices(guest, changes, pve) : []
     // The general form refuses keys that need root@pam, and the start checks the network cards itself.
-    return { ...readings, impossible: [], cards: [], after, prepared, webPage: pve.guestUpdate.webPage(vmid, '') }
+    return {
+      ...readings,
+      impossible: [],
+      cards: [],
+      stale,
+      after,
+      prepared,
+      webPage: pve.guestUpdate.webPage(vmid, ''),
+    }
   },
+  stored: upgradeWithDefaults<Readings>(2, { stale: [] }),
   title: ({ vmid, debug }, { guest }) =>
     say(debug ? 'repair-start.title-debug' : 'repair-start.title', guestTitleParams(vmid, guest)),
   checks: (input, readings) =>
@@ -70,6 +88,8 @@ export const guestRepairStart = defineRunbook<Input, Readings>({
       configChecks(readings).filter(({ id }) => id !== 'same'),
       notTemplateChecks(readings),
       readings.guest && ownChecks(input, readings, readings.guest),
+      readings.stale.length > 0 &&
+        inform('others', say('repair-start.others', { names: listNames(readings.stale.map(({ name }) => name)) })),
     ),
   steps({ changes, debug }, readings) {
     const guest = requireGuest(readings)
@@ -85,6 +105,12 @@ export const guestRepairStart = defineRunbook<Input, Readings>({
       ...(webPage === null ? [] : [{ ...awaitPageStep(guest.vmid, webPage), optional: true }]),
     ]
   },
+  next: (_, { stale }) =>
+    stale.map(({ name, input }) => ({
+      runbook: 'guest-container-device',
+      input,
+      title: say('repair-start.other', { name, path: input.path }),
+    })),
   impact: () => noImpact,
   permissions: [
     { privilege: 'VM.PowerMgmt', on: guestAclPath },

@@ -72,11 +72,11 @@ export async function findExcludedStorageUsers(
     }
   }
   const jobs = await findJobsWritingTo((node) => lostOn(node, 'backup'), pve)
-  const uncheckedJobs = jobs.unchecked.filter(({ enabled }) => enabled).map(({ id }) => id)
+  const uncheckedJobs = jobs.unchecked.filter(({ enabled }) => enabled).map(({ name }) => name)
   return {
     guests,
     ...(uncheckedJobs.length > 0 && { uncheckedJobs }),
-    jobs: jobs.writing.filter(({ enabled }) => enabled).map(({ id }) => id),
+    jobs: jobs.writing.filter(({ enabled }) => enabled).map(({ name }) => name),
     storages: [...new Set(nodes.flatMap(({ name }) => dependentsLostOn(name)))],
     replications,
   }

@@ -17,6 +17,8 @@ type Readings = StorageUsers & {
   config: StorageConfigNow | null
   /** The owner of each backup on the storage; null if the backups could not be listed. */
   backupOwners: readonly (number | null)[] | null
+  /** By VMID, for the owners that still exist. */
+  ownerNames: Readonly<Record<string, string>>
 }
 
 /** Removes a storage from the configuration. Its data stays, but PVE deletes its password and encryption key. */
@@ -24,15 +26,25 @@ export const storageRemove = defineOperation(storageResource, 'remove', {
   input: Input,
   async read({ storage }, pve): Promise<Readings> {
     const config = await findStorageConfig(pve, storage)
+    const backupOwners = config && (await readBackupOwners(config, pve))
+    const guests = backupOwners?.length ? await pve.access.guests() : []
     return {
       config,
       ...(config ? await readStorageUsers(storage, pve) : { dependents: [], guests: [], jobs: [], uncheckedJobs: [] }),
-      backupOwners: config && (await readBackupOwners(config, pve)),
+      backupOwners,
+      ownerNames: Object.fromEntries(
+        guests.flatMap(({ vmid, name }) => (name && backupOwners?.includes(vmid) ? [[vmid, `${name} (${vmid})`]] : [])),
+      ),
     }
   },
   stored: {
-    version: 4,
-    added: ({ config }: Readings) => ({ dependents: [], uncheckedJobs: [], entry: config?.settings ?? null }),
+    version: 5,
+    added: ({ config }: Readings) => ({
+      dependents: [],
+      ownerNames: {},
+      uncheckedJobs: [],
+      entry: config?.settings ?? null,
+    }),
   },
   title: ({ storage }) => say('storage-remove.title', { storage }),
   checks: ({ storage }, readings) => checksOf(storage, readings),
@@ -86,7 +98,7 @@ async function readBackupOwners({ id, settings }: StorageConfigNow, pve: PveRead
 }
 
 function checksOf(storage: string, readings: Readings): RunCheck[] {
-  const { config, dependents, guests, backupOwners } = readings
+  const { config, dependents, guests } = readings
   return listChecks(
     // PVE always adds it again (pve-storage: src/PVE/Storage/Plugin.pm, parse_config).
     storage === 'local' && block('local', say('storage-remove.local')),
@@ -100,7 +112,7 @@ function checksOf(storage: string, readings: Readings): RunCheck[] {
       ? warn('guests', say('storage-remove.guests', { storage, names: listNames(guests) }))
       : ok('guests', say('storage-remove.no-guests', { storage })),
     jobChecks(storage, readings),
-    backupChecks(storage, backupOwners),
+    backupChecks(storage, readings),
     config?.key && warn('key', say('storage-remove.key', { storage, key: shortFingerprint(config.key) })),
   )
 }
@@ -114,9 +126,17 @@ function jobChecks(storage: string, { jobs, uncheckedJobs }: StorageUsers): RunC
   return warnings.length > 0 ? warnings : [ok('jobs', say('storage-remove.no-jobs', { storage }))]
 }
 
-function backupChecks(storage: string, owners: Readings['backupOwners']): RunCheck[] {
+function backupChecks(storage: string, { backupOwners: owners, ownerNames }: Readings): RunCheck[] {
   if (owners === null) return [warn('backups', say('storage-remove.backups-unread', { storage }))]
   if (owners.length === 0) return []
   const vmids = [...new Set(owners)].filter((vmid) => vmid !== null).toSorted((a, b) => a - b)
-  return [warn('backups', say('storage-remove.backups', { count: owners.length, names: listNames(vmids.map(String)) }))]
+  return [
+    warn(
+      'backups',
+      say('storage-remove.backups', {
+        count: owners.length,
+        names: listNames(vmids.map((vmid) => ownerNames[vmid] ?? String(vmid))),
+      }),
+    ),
+  ]
 }

@@ -125,3 +125,15 @@ test.each([
   expect(plan.checks.flatMap(({ level, says }) => (level === 'ok' ? [] : says.key))).toEqual(warnings)
   expect(await plannedCalls('storage-edit', situation)).toEqual(['PUT /storage/nas encryption-key=<secret>'])
 })
+
+test('a removal names jobs by their description, and the owners of backups by their names', async () => {
+  const { plan } = await planIn(
+    'storage-remove',
+    combine(combine(existing, configured({ content: 'backup' })), {
+      'GET /cluster/backup': [{ id: 'backup-5f1c', comment: 'Every night', storage: 'vault' }],
+      'storage.on': [{ storage: 'vault', active: true, shared: true }] as never,
+      'storage.files': [{ vmid: 101 }, { vmid: 999 }] as never,
+    }),
+  )
+  expect(plan.checks.flatMap(({ says }) => says.params?.['names'] ?? [])).toEqual(['Every night', 'web (101), 999'])
+})

@@ -10,7 +10,7 @@ import { readStorageConfigs } from './resource.ts'
 export type StorageUsers = {
   dependents: readonly DependentStorage[]
   guests: readonly string[]
-  /** IDs of backup jobs; null if the user may not read them. */
+  /** Names of backup jobs; null if the user may not read them. */
   jobs: readonly string[] | null
   /** Jobs whose storage could not be read. */
   uncheckedJobs: readonly string[]
@@ -24,8 +24,8 @@ export async function readStorageUsers(storage: string, pve: PveReader): Promise
   return {
     dependents,
     guests: [...new Set(guests.flat())],
-    jobs: jobs?.writing.map(({ id }) => id) ?? null,
-    uncheckedJobs: jobs?.unchecked.map(({ id }) => id) ?? [],
+    jobs: jobs?.writing.map(({ name }) => name) ?? null,
+    uncheckedJobs: jobs?.unchecked.map(({ name }) => name) ?? [],
   }
 }
 
@@ -33,10 +33,11 @@ export async function readStorageUsers(storage: string, pve: PveReader): Promise
 export async function findJobsWritingTo(
   storagesOn: (node: string) => readonly string[],
   pve: PveReader,
-): Promise<Record<'writing' | 'unchecked', { id: string; enabled: boolean }[]>> {
+): Promise<Record<'writing' | 'unchecked', { name: string; enabled: boolean }[]>> {
   const nodes = (await pve.cluster.nodes()).filter(({ name }) => storagesOn(name).length > 0)
   const jobs = (nodes.length > 0 ? await pve.get('/cluster/backup') : []).flatMap(
-    ({ id, enabled, storage, node, dumpdir }) => (dumpdir ? [] : [{ id, enabled: enabled !== 0, storage, node }]),
+    ({ id, comment, enabled, storage, node, dumpdir }) =>
+      dumpdir ? [] : [{ name: comment?.trim() || id, enabled: enabled !== 0, storage, node }],
   )
   const defaults = new Map<string, string | undefined>()
   if (jobs.some(({ storage }) => !storage))

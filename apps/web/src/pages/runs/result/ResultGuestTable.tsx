@@ -5,19 +5,24 @@ import { GuestStateText, useClusterId } from '../../../cluster/index.ts'
 import { useT } from '../../../messages/index.ts'
 import { paths } from '../../../routes/index.ts'
 import { CopyButton, sanitizeInlineName, StatusLabel, UntrustedText } from '../../../ui/index.ts'
+import { factsOf } from './guest-facts.ts'
 import { GuestTable } from './GuestTable.tsx'
 import { sshLineOf, type ResultGuest } from './result-guests.ts'
+import { useBackupJobs } from './use-backup-jobs.ts'
 
 const cellClass = 'min-w-0 wrap-anywhere md:py-2 md:pe-3'
 
 /** The guests that a run has created or changed, each with its way in. */
 export function ResultGuestTable({ guests }: { guests: readonly ResultGuest[] }) {
   const t = useT()
+  const isSingle = guests.length === 1
+  const jobs = useBackupJobs(isSingle ? guests : [])
   if (guests.length === 0) return null
   const hasSignIn = guests.some(({ access }) => access && sshLineOf(access) !== null)
   return (
     <GuestTable
       className="mb-6"
+      hidesHead={isSingle}
       columns={[
         { label: t('run:columnGuest') },
         { label: t('run:columnNode') },
@@ -26,13 +31,14 @@ export function ResultGuestTable({ guests }: { guests: readonly ResultGuest[] })
       ]}
     >
       {guests.map((guest) => (
-        <Row key={guest.vmid} guest={guest} />
+        <Row key={guest.vmid} facts={isSingle ? factsOf(guest, jobs ?? [], t) : null} guest={guest} />
       ))}
     </GuestTable>
   )
 }
 
-function Row({ guest }: { guest: ResultGuest }) {
+/** `facts`: a single guest is one line without column heads, so its words must stand alone. */
+function Row({ guest, facts }: { guest: ResultGuest; facts: string | null }) {
   const t = useT()
   const cluster = useClusterId()
   const { vmid, name, row, access } = guest
@@ -48,10 +54,8 @@ function Row({ guest }: { guest: ResultGuest }) {
           {node && <span className="md:hidden"> · {sanitizeInlineName(node, 20)}</span>}
         </span>
       </th>
-      <td className={`${cellClass} max-md:hidden`}>
-        <UntrustedText text={node ?? '–'} max={63} />
-      </td>
-      <td className={`${cellClass} tabular-nums max-md:hidden`}>{address ?? '–'}</td>
+      <td className={`${cellClass} max-md:hidden`}>{facts ?? <UntrustedText text={node ?? '–'} max={63} />}</td>
+      <td className={`${cellClass} tabular-nums max-md:hidden`}>{address ?? (facts === null && '–')}</td>
       <td className={`${cellClass} max-md:order-1 max-md:col-span-full`}>
         <WayIn guest={guest} />
         {access && <WhyNoWayIn access={access} />}

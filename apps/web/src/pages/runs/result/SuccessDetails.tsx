@@ -1,8 +1,7 @@
 import type { RunReply } from '@steward/contracts'
-import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
 import type { ReactNode } from 'react'
-import { api, serverNow } from '../../../api/index.ts'
+import { serverNow } from '../../../api/index.ts'
 import { problemsOf, problemTitleOf, useClusterId, useFindings } from '../../../cluster/index.ts'
 import { type T, useT } from '../../../messages/index.ts'
 import { paths } from '../../../routes/index.ts'
@@ -14,22 +13,16 @@ import type { NextRun } from './next-runs.ts'
 import { NextSteps } from './NextSteps.tsx'
 import { checkedGuestsOf, type ResultGuest } from './result-guests.ts'
 import { leadRemarkOf } from './result-headline.ts'
+import { useBackupJobs } from './use-backup-jobs.ts'
 
 type Props = { run: RunReply; guests: readonly ResultGuest[]; next: readonly NextRun[]; children: ReactNode }
 
 /** Below a successful run: what to do next, and what is not well. Checks that have passed are among the details. */
 export function SuccessDetails({ run, guests, next, children }: Props) {
   const t = useT()
-  const cluster = useClusterId()
   const checked = checkedGuestsOf(guests)
   const areAllChecked = guests.length > 0 && checked.length === guests.length
-  // A job only lists a guest once Steward has seen it, so the list is not shared with the Backups page.
-  const { data: jobs } = useQuery({
-    queryKey: ['jobsAfterRun', cluster, run.id],
-    queryFn: async ({ signal }) => (await api.readBackupHistory({ params: { cluster }, query: {} }, signal)).jobs,
-    enabled: areAllChecked && guests.every(({ row }) => row),
-    gcTime: 0,
-  })
+  const jobs = useBackupJobs(guests)
   const problems = useProblemLines(run, guests)
   const checks = [
     ...remarkLines(run, t),
@@ -41,7 +34,7 @@ export function SuccessDetails({ run, guests, next, children }: Props) {
   return (
     <>
       <ResultColumns>
-        <NextSteps next={next} guests={checked} jobs={jobs ?? undefined} />
+        <NextSteps next={next} guests={checked} jobs={jobs} />
         <ResultColumn label={t('run:toKnow')} lines={checks.filter(({ mark }) => mark !== 'ok')} />
       </ResultColumns>
       {children}

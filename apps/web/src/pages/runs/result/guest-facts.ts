@@ -3,7 +3,7 @@ import { formatDateTime, formatSize } from '../../../format/index.ts'
 import { localeOf, type T } from '../../../messages/index.ts'
 import { sanitizeInlineName, type ResultLine } from '../../../ui/index.ts'
 import { jobNameOf } from '../../backups/index.ts'
-import { namesOf, type CheckedGuest } from './result-guests.ts'
+import { namesOf, type CheckedGuest, type ResultGuest } from './result-guests.ts'
 
 export function agentLines(guests: readonly CheckedGuest[], t: T): ResultLine[] {
   // A system that has yet to be installed has no agent.
@@ -45,6 +45,19 @@ export function backupLines(guests: readonly CheckedGuest[], jobs: readonly Back
   const small =
     job.nextRun === null ? undefined : t('run:nextBackup', { time: formatDateTime(job.nextRun, localeOf(t)) })
   return [{ mark: 'ok', text: t('run:inJob', { job: jobNameOf(job) }), small }]
+}
+
+/** Where a guest is, and what happens to a new one without the user. */
+export function factsOf({ vmid, row, access }: ResultGuest, jobs: readonly BackupJobRow[], t: T): string {
+  const node = access?.node ?? row?.node
+  const backupAt = jobOfAll([{ vmid }], jobs)?.nextRun
+  return [
+    node && t('run:factNode', { node: sanitizeInlineName(node, 63) }),
+    access?.settings.startsAtBoot && access.state !== 'template' && t('run:factBoot'),
+    backupAt && t('run:factBackup', { time: formatDateTime(backupAt, localeOf(t)) }),
+  ]
+    .filter(Boolean)
+    .join(' · ')
 }
 
 /** The settings that all new guests have in common. */
