@@ -34,11 +34,13 @@ const params = (cluster: string) => ({ params: { cluster } })
 const isConnecting = ({ connection }: ClusterStatus): boolean => connection.state === 'connecting'
 const whenRead = ({ parts: sections }: ClusterStatus): number =>
   sections.find(({ part: section }) => section === 'resources')?.readAt ?? 0
+const readState = (status: ClusterStatus) => ({ lastReading: whenRead(status), connecting: isConnecting(status) })
 
 function useRows<Row>(query: UseQueryResult<CollectionReply<Row>>): ClusterRows<Row> {
   const cluster = useClusterId()
-  const { data: lastReading = 0 } = useQuery({ ...apiQuery('readCluster', params(cluster)), select: whenRead })
-  const { data: connecting = false } = useQuery({ ...apiQuery('readCluster', params(cluster)), select: isConnecting })
+  // A page calls this dozens of times, and each query observer costs time on every render.
+  const { lastReading = 0, connecting = false } =
+    useQuery({ ...apiQuery('readCluster', params(cluster)), select: readState }).data ?? {}
   const own = query.data?.readAt ?? null
   // An unchanged list brings no patch, so the age of the last reading counts, not that of the last change.
   const readAt = () => (own === null ? null : Math.max(own, lastReading, lastReadOf(cluster)))
