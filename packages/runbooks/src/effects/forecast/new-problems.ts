@@ -1,6 +1,6 @@
 import type { PlannedGuest, RunCheck } from '@steward/contracts'
 import { parseDisks } from '@steward/pve-format'
-import { warn } from '../../define-runbook.ts'
+import { inform, warn } from '../../define-runbook.ts'
 import type { PveReader } from '../../pve-reader.ts'
 import { say, type RunMessageKey } from '../../say.ts'
 import type { Step } from '../../step.ts'
@@ -49,7 +49,10 @@ export async function newProblemChecks(
   const ofRules = [...new Map(problems.map(({ rule, params }) => [rule, params]))]
     .filter(([rule]) => !isSaid(rule))
     .map(([rule, params]): RunCheck => ({
-      ...warn(`new-${rule}`, say('safety.new-problem', { rule })),
+      // A new guest loses nothing by having no agent yet.
+      ...(rule === 'guest-agent-off' && guests.every(({ before }) => before === null)
+        ? inform(`new-${rule}`, say('new.install-agent'))
+        : warn(`new-${rule}`, say('safety.new-problem', { rule }))),
       advisory: true,
       problem: { id: null, rule, params },
     }))

@@ -75,5 +75,6 @@ export const newGuest = {
   'new.iso-url-why': 'The node downloads it to the storage first',
   'new.url-why': 'The node must be able to reach this address',
   'new.iso-there': '{{file}} is already on {{storage}} and is used as it is. Enter a checksum to compare it.',
+  'new.install-agent': 'Next step: install and enable the guest agent',
   'new.agent-why': 'Install it in Windows with virtio-win-guest-tools',
 } as const

@@ -68,5 +68,6 @@ export const newGuest = translationOf<typeof english>()({
   'new.iso-url-why': '节点会先将其下载到存储',
   'new.url-why': '节点必须能访问此网址',
   'new.iso-there': '{{storage}} 上已有 {{file}}，将直接使用。填写校验和可进行比对。',
+  'new.install-agent': '下一步：安装并启用 Guest Agent',
   'new.agent-why': '请在 Windows 中用 virtio-win-guest-tools 安装',
 })

@@ -35,6 +35,7 @@ test('clones are made without the faults that are safe to fix, and the plan name
   const plan = await world.plan('guest-clones', { ...input, fix: true })
   expect(rulesIn(plan, 'fixed')).toEqual(fixable)
   expect(rulesIn(plan, 'new')).toEqual(['efi-disk-missing', 'guest-agent-off'])
+  expect(plan.checks.find(({ id }) => id === 'new-guest-agent-off')).toMatchObject({ level: 'ok', informs: true })
   expect(await world.run('guest-clones', { ...input, fix: true })).toMatchObject({ state: 'succeeded' })
   const clone = await configOf(300)
   expect(clone).toMatchObject({ serial0: 'socket', scsi1: expect.stringContaining('cloudinit') })
