@@ -26,7 +26,12 @@ test.describe('a hung shutdown, on a phone', () => {
       await expect(
         page.getByText('Task qmshutdown of lena@pve is waiting for the guest and blocks other requests'),
       ).toBeVisible()
-      await expect(page.getByRole('dialog').getByText('Unsaved data in the guest is lost').first()).toBeVisible()
+      await expect(
+        page
+          .getByRole('dialog')
+          .getByText(/Unsaved data in (?!the guest).+ is lost/)
+          .first(),
+      ).toBeVisible()
       await openDetails(page)
       await expect(page.getByText('--overrule-shutdown 1')).toBeVisible()
       expect(await fitsViewportWidth(page)).toBe(true)

@@ -78,7 +78,12 @@ export const compareFailover = (before: HaCluster, after: HaCluster, named: read
     }))
 
 /** A container cannot migrate while it runs. */
-export const impactOfMoves = (before: HaCluster, after: HaCluster): RunImpact => ({
-  ...noImpact,
-  downtime: newMoves(before, after).some(({ guest }) => guest.kind === 'lxc') ? 'restart' : 'none',
-})
+export function impactOfMoves(before: HaCluster, after: HaCluster): RunImpact {
+  const names = newMoves(before, after).flatMap(({ guest }) => (guest.kind === 'lxc' ? guest.name : []))
+  if (names.length === 0) return noImpact
+  return {
+    ...noImpact,
+    downtime: 'restart',
+    says: say('impact.restarted', { count: names.length, names: names.join(', ') }),
+  }
+}

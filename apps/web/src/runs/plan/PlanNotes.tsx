@@ -13,14 +13,14 @@ export function PlanImpact({ impact }: { impact: RunPlan['impact'] }) {
   const t = useT()
   const lines = impactLines(t, impact)
   const says = impact.says && translateRunMessage(t, impact.says)
-  if (lines.length === 0) return says && <p className="text-sm text-ink-2">{says}</p>
   const isSafe = impact.data === 'none' && !impact.irreversible
+  if (lines.length === 0 && (isSafe || !says)) return says && <p className="text-sm text-ink-2">{says}</p>
   return (
     <div className="grid content-start gap-1">
       <StatusLabel mark={isSafe ? 'notice' : 'warn'} tone={isSafe ? 'plain' : 'warn'} wrap>
-        {joinSentences(lines)}
+        {lines.length > 0 ? joinSentences(lines) : says}
       </StatusLabel>
-      {says && <p className="ps-4.75 text-sm text-ink-2">{says}</p>}
+      {says && lines.length > 0 && <p className="ps-4.75 text-sm text-ink-2">{says}</p>}
     </div>
   )
 }

@@ -12,9 +12,20 @@ export function impactLines(t: T, { affected = [], data, downtime, irreversible,
     return translateRunMessage(t, { key: `impact.${how}`, params: { count: names.length, names: names.join(', ') } })
   })
   return [
-    ...(data === 'none' || (data === 'lost' && groups.some((how) => losses.has(how))) ? [] : [t(`run:data-${data}`)]),
+    ...dataLines(t, data, affected),
     ...named,
-    ...(downtime === 'none' || named.length > 0 || says ? [] : [t(`run:downtime-${downtime}`)]),
+    ...(downtime === 'none' || downtime === 'maybe' || named.length > 0 || says ? [] : [t(`run:downtime-${downtime}`)]),
     ...(irreversible ? [t('run:irreversible')] : []),
   ]
+}
+
+function dataLines(t: T, data: RunImpact['data'], affected: NonNullable<RunImpact['affected']>): string[] {
+  // The plan shows the settings themselves.
+  if (data === 'none' || data === 'settings') return []
+  if (data === 'lost' && affected.some(({ how }) => losses.has(how))) return []
+  if (data !== 'unsaved-work') return [t(`run:data-${data}`)]
+  // A node's guests are asked to shut down, and its plan says what becomes of those that do not.
+  if (affected.some(({ how }) => how === 'node-down')) return []
+  const names = affected.flatMap(({ how, name }) => (how === 'off' || how === 'restarted' ? name : [])).join(', ')
+  return names === '' ? [] : [t('run:data-unsaved-work', { names })]
 }
