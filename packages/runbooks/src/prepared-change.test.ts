@@ -33,5 +33,10 @@ const haGuest = { ...guest, status: 'running', ha: { managed: true, state: 'star
 
 testChecks('prepared-change', { input: disarmedReboot, 'node.guests': [] }, [
   ['an HA guest runs on the node', { 'node.guests': [haGuest] }, 'prepared.ha-guests'],
+  [
+    'HA has not yet noticed a shutdown',
+    { 'safety.ha': { resources: [], watched: [], serving: ['alder'] } },
+    'prepared.ha-guests',
+  ],
   ['its HA guest is off', { 'node.guests': [{ ...haGuest, status: 'stopped' }] }, null],
 ])

@@ -7,7 +7,7 @@ import { leaveRuleRequest, readMoveBack, type MoveBack } from './ha/move-back.ts
 import type { Assumptions, GuestNow, PveReader } from './pve-reader.ts'
 import { say } from './say.ts'
 import { snapshotsNewerThan } from './shared/guest/newest-snapshot.ts'
-import { displayName, joinGuestNames } from './shared/guest/read-guest.ts'
+import { displayName } from './shared/guest/read-guest.ts'
 import { canPrepare, mayFollowUnlock, preparations, preparedIds, type PreparedId } from './ways-out/preparations.ts'
 
 const Request = z.object({
@@ -24,8 +24,8 @@ type Readings = {
   needsZfsCheck: boolean
   moveBack: MoveBack | null
   isHaArmed: boolean
-  /** The running HA guests of the node, which disarmed HA cannot take down (docs/dev/pve-behaviour.md §14.7). */
-  haGuests: string
+  /** The node has HA guests, which disarmed HA cannot take down (docs/dev/pve-behaviour.md §14.7). */
+  hasHaGuests: boolean
   at: number
 }
 
@@ -43,10 +43,12 @@ async function read({ first, input }: Input, pve: PveReader): Promise<Readings> 
   const guest = first === 'disarm-ha' ? null : await pve.guest.find(vmid)
   const newer = guest && first === 'delete-snapshots' ? snapshotsNewerThan(name, await pve.guest.snapshots(guest)) : []
   const moveBack = guest && first === 'leave-ha-rule' ? await readMoveBack(guest, target, pve) : null
-  const onNode = first === 'disarm-ha' ? await pve.node.guests(node) : []
+  const [onNode, ha] = first === 'disarm-ha' ? await Promise.all([pve.node.guests(node), pve.safety.ha()]) : []
   return {
     guest,
-    haGuests: joinGuestNames(onNode.filter(({ status, ha }) => status === 'running' && ha.managed)),
+    hasHaGuests: Boolean(
+      ha?.serving?.includes(node) || onNode?.some((other) => other.status === 'running' && other.ha.managed),
+    ),
     newer,
     needsZfsCheck: guest !== null && newer.length > 0 && (await needsManualZfsCheck(guest, name, pve)),
     moveBack: moveBack === 'unknown' ? null : moveBack,
@@ -138,7 +140,8 @@ export const definePreparedChange = (bookOf: (id: PreparedId) => Runbook): Runbo
         request.first === 'unlock' &&
           !mayFollowUnlock(request.runbook, readings.guest?.lock) &&
           block('rollback', say('prepared.half-rolled-back')),
-        readings.haGuests && block('ha-guests', say('prepared.ha-guests', { names: readings.haGuests })),
+        readings.hasHaGuests &&
+          block('ha-guests', say('prepared.ha-guests', { haGuestsOn: MainFields.parse(request.input).node })),
         armsLater(request) && warn('arm', say('prepared.arms-later')),
       ),
     steps: () => [],

@@ -50,7 +50,7 @@ export function stopGuestsForShutdown(world: World, node: Node): void {
   const asRoot = { node: node.name, authid: 'root@pam' }
   world.tasks.start({ ...asRoot, type: 'stopall', id: '' }, (worker) => worker.sleep(4))
   for (const guest of world.guestsOn(node.name)) {
-    if (!isRunning(guest) || world.haManaged(guest)) continue
+    if (!isRunning(guest) || (world.haManaged(guest) && !world.haIgnoresAll())) continue
     const type = guest.type === 'lxc' ? 'vzshutdown' : 'qmshutdown'
     world.tasks.start({ ...asRoot, type, id: String(guest.vmid) }, async (worker) => {
       await worker.sleep(3)

@@ -1,6 +1,7 @@
 import { afterEach, describe, expect, it } from 'vitest'
 import { worldEvents } from '../control/world-events.ts'
 import { testBench, type TestBench } from '../testing/bench.ts'
+import { isRunning } from '../world/guest.ts'
 
 let bench: TestBench
 afterEach(() => bench.simulator.stop())
@@ -203,4 +204,15 @@ describe('HA', () => {
     const { data } = await bench.ask('GET', '/cluster/ha/status/manager_status')
     expect(data).toMatchObject({ lrm_status: { alder: { state: 'wait_for_agent_lock' } } })
   })
+})
+
+it('a node hangs in its reboot while HA ignores its guests', async () => {
+  bench = await testBench({ scenario: 'two-nodes' })
+  const { world } = bench
+  await bench.ask('POST', '/cluster/ha/status/disarm-ha', { as: 'root', form: { 'resource-mode': 'ignore' } })
+  await bench.advance(20)
+  await bench.ask('POST', '/nodes/pve2/status', { as: 'root', form: { command: 'reboot' } })
+  await bench.advance(15)
+  expect(world.nodes.get('pve2')?.power).toBe('on')
+  expect(world.guestsOn('pve2').filter(isRunning)).toEqual([])
 })

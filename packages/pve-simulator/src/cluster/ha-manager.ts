@@ -60,7 +60,7 @@ function manage(world: World): void {
 function decide(world: World, leader: Node, service: HaService): void {
   const guest = world.guests.get(service.vmid)
   const node = world.nodes.get(service.node)
-  if (!guest || !node) return
+  if (!guest || !node || world.haIgnoresAll()) return
   if (service.request === 'ignored') return become(world, service, 'ignored')
   if (world.haArmed !== 'armed') return become(world, service, 'freeze')
   if (service.crm === 'ignored') become(world, service, isRunning(guest) ? 'started' : 'stopped')

@@ -18,7 +18,7 @@ export function requestHaPowerAction(
 ): string | undefined {
   const { world } = call
   const service = world.haManaged(guest)
-  if (!service || service.request === 'ignored') return undefined
+  if (!service || service.request === 'ignored' || world.haIgnoresAll()) return undefined
   const starting = options === 'start'
   const seconds = options === 'stop' ? 0 : (call.number('timeout') ?? 60)
   return world.tasks.start(
@@ -46,7 +46,7 @@ function markRequest(world: World, service: HaService): void {
 export function requestHaMigration(call: ApiCall, guest: Guest, target: string): string | undefined {
   const { world } = call
   const service = world.haManaged(guest)
-  if (!service || service.request === 'ignored') return undefined
+  if (!service || service.request === 'ignored' || world.haIgnoresAll()) return undefined
   return world.tasks.start(
     { node: call.node.name, type: 'hamigrate', id: String(guest.vmid), authid: call.authid },
     async (worker) => {

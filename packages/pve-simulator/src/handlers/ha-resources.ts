@@ -140,7 +140,8 @@ function disarm(call: ApiCall): null {
     world.haDisarmMode = call.needed('resource-mode')
     world.haArmed = 'disarming'
     // Services in error cannot be frozen, and the manager drops them until HA is armed again.
-    for (const service of world.services.values()) if (service.crm !== 'error') service.crm = 'freeze'
+    if (!world.haIgnoresAll())
+      for (const service of world.services.values()) if (service.crm !== 'error') service.crm = 'freeze'
     world.touch()
   })
   world.scheduler.after(13, () => {

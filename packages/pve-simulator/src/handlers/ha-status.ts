@@ -43,8 +43,8 @@ const serviceNumbers = (service: HaService): Row => ({
   max_relocate: service.maxRelocate ?? 1,
 })
 
-function serviceRow(service: HaService): Row {
-  const state = verboseState(service)
+function serviceRow(world: World, service: HaService): Row {
+  const state = world.haIgnoresAll() ? 'ignore' : verboseState(service)
   if (service.deleted)
     return {
       id: `service:${service.sid}`,
@@ -129,7 +129,7 @@ function current(call: ApiCall): Row[] {
   if (master) rows.push(masterRow(world, master))
   if (world.pve !== '8.4') rows.push(fencing(world, master ?? node))
   if (master) rows.push(...world.members().map((member) => lrmStatus(world, member)))
-  rows.push(...[...world.services.values()].map(serviceRow))
+  rows.push(...[...world.services.values()].map((service) => serviceRow(world, service)))
   return rows
 }
 

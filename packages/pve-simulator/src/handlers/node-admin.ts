@@ -107,7 +107,12 @@ function power(call: ApiCall): null {
   logLines(node, world.seconds(), [`systemd-logind[655]: System is ${restarts ? 'rebooting' : 'powering down'}.`])
   stopGuestsForShutdown(world, node)
   const { powerCuts } = node
-  world.scheduler.after(5, () => {
+  const waitsForHa = restarts && node.quorate
+  world.scheduler.after(5, function goDown() {
+    if (waitsForHa && node.powerCuts === powerCuts && hasUnfrozenServices(world, node)) {
+      world.scheduler.after(5, goDown)
+      return
+    }
     if (hadScheduler) node.services.set('pvescheduler', 'running')
     if (node.powerCuts !== powerCuts) return
     logLines(node, world.seconds(), ['systemd[1]: Shutting down.', 'systemd-journald[402]: Journal stopped'])
@@ -116,6 +121,11 @@ function power(call: ApiCall): null {
   })
   return null
 }
+
+/** A reboot waits for the manager to freeze them, which it only does once armed (docs/dev/pve-behaviour.md §14.7). */
+const hasUnfrozenServices = (world: World, node: Node): boolean =>
+  world.haIgnoresAll() &&
+  [...world.services.values()].some((service) => service.node === node.name && service.crm === 'started')
 
 const at = '/nodes/{node}/services'
 

@@ -254,6 +254,11 @@ export class World {
     return service?.deleted ? undefined : service
   }
 
+  /** Disarmed in this mode, HA keeps the last state of its services, and their guests are handled like any other. */
+  haIgnoresAll(): boolean {
+    return this.haArmed !== 'armed' && this.haDisarmMode === 'ignore'
+  }
+
   record(node: string, entry: { user: string; msg: string; tag?: string; pri?: number }): void {
     this.log.push({
       uid: this.log.length + 1,

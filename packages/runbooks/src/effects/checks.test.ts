@@ -66,6 +66,35 @@ testGuard('node-power', 'shutdown', { ...withHaAndCeph, overrides: ['ceph:alder'
   ['a check blocks that was overridden for another node', votes(2), 'safety.ha-resets'],
 ])
 
+const disarmed = (mode: 'freeze' | 'ignore', ...serving: string[]): Situation => ({
+  'safety.ha': { resources: [], watched: [], disarmed: mode, serving },
+})
+const policy = (name: string): Situation => ({
+  'GET /cluster/options': { mac_prefix: '', ha: { shutdown_policy: name } },
+})
+const ignored = disarmed('ignore', 'alder')
+const reboot: Situation = {
+  input: { node: 'alder', command: 'reboot' },
+  guest: { ha: { managed: true, state: 'started' } },
+}
+const disarmedRows: Row[] = [
+  ['HA ignores its guest', ignored, 'safety.ha-hangs'],
+  ['that guest was stopped after disarming', { ...ignored, guest: { status: 'stopped' } }, 'safety.ha-hangs'],
+  ['HA ignores guests of other nodes', disarmed('ignore', 'beech'), null],
+  ['the agent has no quorum', { ...ignored, quorate: false }, null],
+  ['the policy freezes nothing', { ...ignored, ...policy('failover') }, null],
+  ['its guest is frozen', disarmed('freeze'), 'safety.ha-kills'],
+  ['its frozen guest is off', { ...disarmed('freeze'), guest: { status: 'stopped' } }, null],
+]
+
+testChecks('node-power', reboot, disarmedRows)
+
+testGuard('node-power', 'reboot', reboot, disarmedRows)
+
+testChecks('node-power', combine(shutdown, ignored), [
+  ['a shutdown waits for a migration', policy('migrate'), 'safety.ha-hangs'],
+])
+
 const problem = (changes: Partial<ProblemNow>): Situation => {
   const found = {
     id: 'p1',

@@ -3,32 +3,33 @@ import { block, listChecks, ok, warn } from '../define-runbook.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { InstallsPackages, StopsNode } from '../effect.ts'
+import { checkDisarmedHa, withHaGuests } from './disarmed-ha.ts'
 import { checkNextBoot } from './next-boot.ts'
 import { checkQuorum } from './quorum.ts'
 import { overridableBlock, type SafetyContext, type EffectResult } from './result.ts'
 
 const cephRules = ['ceph-unhealthy']
 
-export async function checkNodeStop(
-  { node, ownGuestMoves = false }: StopsNode,
-  { pve }: SafetyContext,
-): Promise<EffectResult> {
-  const [quorum, ceph, boot] = await Promise.all([
+export async function checkNodeStop(effect: StopsNode, { pve }: SafetyContext): Promise<EffectResult> {
+  const { node, ownGuestMoves = false } = effect
+  const [quorum, ceph, boot, disarmed] = await Promise.all([
     checkQuorum(node, pve),
     checkCeph(node, pve),
     checkNextBoot(node, pve),
+    checkDisarmedHa(effect, pve),
   ])
   const stopsSteward = pve.self.node === node && !(ownGuestMoves && pve.self.vmid !== null)
   return {
     ...quorum,
     ...(ceph.impact && !quorum.impact && { impact: ceph.impact }),
     checks: listChecks(
-      quorum.checks,
+      await withHaGuests(quorum.checks, node, pve),
+      disarmed,
       ceph.checks,
       boot,
       stopsSteward && warn('self', say('node-power.self', { node })),
     ),
-    replaces: [...(quorum.replaces ?? []), ...(ceph.replaces ?? [])],
+    replaces: [...(quorum.replaces ?? []), ...(ceph.replaces ?? []), ...disarmed.flatMap(({ rules = [] }) => rules)],
   }
 }
 

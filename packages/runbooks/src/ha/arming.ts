@@ -23,12 +23,6 @@ async function readFencing(pve: PveReader): Promise<Fencing> {
   return { state: row?.['armed-state'] ?? null, mode: row?.resource_mode === 'ignore' ? 'ignore' : 'freeze' }
 }
 
-/** The mode in which HA is disarmed; null if it is armed. */
-export async function readDisarmedMode(pve: PveReader): Promise<Mode | null> {
-  const { state, mode } = await readFencing(pve)
-  return state === 'disarmed' || state === 'disarming' ? mode : null
-}
-
 const shared = {
   subject: () => ({ kind: 'cluster', id: 'ha' }) as const,
   changes: ['ha'],

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { guest } from '../guest/testing/guest.ts'
-import { nodePower, type ShutdownPolicy } from './power.ts'
+import type { ShutdownPolicy } from '../shared/node/shutdown-policy.ts'
+import { nodePower } from './power.ts'
 
 const node = { name: 'alder', online: true, memoryFree: null, version: null, maintenance: false }
 const plan = (command: 'reboot' | 'shutdown', policy: ShutdownPolicy | null, maintenance = false) => {

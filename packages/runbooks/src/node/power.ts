@@ -10,8 +10,7 @@ import type { Step } from '../step.ts'
 import type { WithOptional } from '../stored-readings.ts'
 import { type Json } from '../text.ts'
 import { cephChecks, cephSteps, readCephBefore, upgradeCeph, type CephBeforeReboot } from './ceph.ts'
-import { readDisarmedMode } from '../ha/arming.ts'
-import { nullIfUnreadable } from '../reader/errors.ts'
+import { readShutdownPolicy, type ShutdownPolicy } from '../shared/node/shutdown-policy.ts'
 
 const Input = z.object({
   node: z.string().regex(/^[A-Za-z0-9][A-Za-z0-9-]{0,62}$/),
@@ -59,7 +58,7 @@ export const nodePower = defineRunbook<Input, Readings>({
       readShutdownPolicy(pve),
     ])
     const hasHaGuests = guests.some(({ status, ha }) => status === 'running' && ha.managed)
-    const disarmed = hasHaGuests && (await readDisarmedMode(pve).catch(nullIfUnreadable))
+    const disarmed = hasHaGuests && (await pve.safety.ha())?.disarmed
     return {
       node: { ...node },
       ...(disarmed && { disarmed }),
@@ -124,8 +123,8 @@ function forecast(
   { node, guests, tasks, policy, allSeen, disarmed }: Readings,
 ): RunCheck[] {
   const running = guests.filter((guest) => guest.status === 'running')
-  const stays = running.filter((guest) => !guest.ha.managed)
-  const byHa = running.filter((guest) => guest.ha.managed)
+  const stays = running.filter((guest) => disarmed || !guest.ha.managed)
+  const byHa = running.filter((guest) => !stays.includes(guest))
   const busy = tasks.filter((task) => !/proxy|shell/.test(task.type))
   return listChecks(
     !allSeen && warn('unseen', say('node-power.unseen', { node: name })),
@@ -135,7 +134,7 @@ function forecast(
     byHa.length > 0 &&
       warn(
         'ha',
-        say(`node-power.ha-${disarmed ?? haFate({ command, policy, node })}`, {
+        say(`node-power.ha-${haFate({ command, policy, node })}`, {
           count: byHa.length,
           names: joinGuestNames(byHa),
         }),
@@ -153,7 +152,7 @@ export function nodePowerStep({ node, command, empty }: Input, { uptime }: Pick<
       parameters: { command },
       shell: ['systemctl', command === 'reboot' ? 'reboot' : 'poweroff'],
     }),
-    effects: [{ kind: 'stops-node', node, ownGuestMoves: empty === true }],
+    effects: [{ kind: 'stops-node', node, ownGuestMoves: empty === true, staysOff: command === 'shutdown' }],
     neverRepeat: say('node-power.once'),
     async guard(pve) {
       const running = empty ? (await pve.node.guests(node)).filter(({ status }) => status === 'running') : []
@@ -179,15 +178,4 @@ async function isGone(pve: PveReader, node: string) {
   if ((await pve.node.uptime(node)) !== null) return say('node-power.not-yet', { node })
   const row = (await pve.cluster.nodes()).find((candidate) => candidate.name === node)
   return row && !row.online ? null : say('node-power.not-yet', { node })
-}
-
-const shutdownPolicies = ['conditional', 'freeze', 'failover', 'migrate'] as const
-export type ShutdownPolicy = (typeof shutdownPolicies)[number]
-
-/** How HA treats the guests of a node that shuts down; null without Sys.Audit, when PVE returns only the tags. */
-async function readShutdownPolicy(pve: PveReader): Promise<ShutdownPolicy | null> {
-  const options = await pve.get('/cluster/options')
-  if (options.mac_prefix === undefined) return null
-  // PVE's default, also used for an unknown value (pve-ha-manager: src/PVE/HA/LRM.pm).
-  return shutdownPolicies.find((policy) => policy === options.ha?.shutdown_policy) ?? 'conditional'
 }

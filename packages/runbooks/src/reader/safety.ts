@@ -45,6 +45,10 @@ export type HaNow = {
   resources: readonly { sid: string; node: string }[]
   /** Nodes whose watchdog is running. */
   watched: readonly string[]
+  /** Nodes with a resource that HA takes for running. While disarmed, it notices no shutdown or migration. */
+  serving?: readonly string[]
+  /** The mode in which HA is disarmed, or is being disarmed. */
+  disarmed?: 'freeze' | 'ignore'
 }
 
 export type CephNow = {

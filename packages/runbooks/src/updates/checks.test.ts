@@ -38,6 +38,11 @@ testChecks('node-update', update, [
   nodeOffline,
   noQuorum,
   haResets,
+  [
+    'disarmed HA would hold up the reboot',
+    { 'safety.ha': { resources: [], watched: [], disarmed: 'ignore', serving: ['alder'] } },
+    'safety.ha-hangs',
+  ],
   ...majorRows,
   ['nothing is waiting', { 'node.updates': [] }, 'update.none'],
 ])

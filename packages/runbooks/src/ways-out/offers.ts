@@ -1,5 +1,6 @@
 /** Ways out that several checks share. */
 import type { InputOf } from '@steward/contracts'
+import { say } from '../say.ts'
 import { either, field, form, page, plan, steps, type Blocked, type Offer } from './builders.ts'
 
 const ofGuest =
@@ -33,9 +34,15 @@ export const deleteNewerSnapshots = steps('delete-snapshots', page('guest-snapsh
 export const wake = orNodes(plan('way.wake', 'node-wake', ofNode))
 export const emptyNode = plan('way.empty-node', 'node-empty', ofNode)
 export const discardNetwork = orNodes(plan('way.discard-network', 'network-discard', ofNode))
-export const disarmHa = steps(
-  'disarm-ha',
-  plan('way.disarm-ha', 'ha-disarm', () => ({ mode: 'ignore' })),
+/** Not by maintenance mode: a node in it never confirms that HA is disarmed (pve-ha-manager: src/PVE/HA/LRM.pm). */
+export const moveHaGuests: Offer = ({ params: { haGuestsOn: id } }) =>
+  typeof id === 'string' ? { kind: 'page', page: 'node', id, label: say('way.move-ha-guests') } : null
+export const disarmHa = either(
+  moveHaGuests,
+  steps(
+    'disarm-ha',
+    plan('way.disarm-ha', 'ha-disarm', () => ({ mode: 'ignore' })),
+  ),
 )
 export const armHa = plan('way.arm-ha', 'ha-arm', () => ({}))
 export const leaveHaRule = steps('leave-ha-rule', page('ha'))

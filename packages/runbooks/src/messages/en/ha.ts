@@ -119,7 +119,8 @@ export const ha = {
   'done.ha.disarm': 'HA is disarmed',
   'ha.undo-arm': 'Disarms HA again',
   'ha.undo-disarm': 'Arms HA again',
-  'ha.disarmed-lead': 'Until HA is armed again, it restarts no guest and resets no node',
+  'ha.disarmed-lead':
+    'Until HA is armed again, it restarts no guest and resets no node. Meanwhile, a node with running HA guests cannot reboot cleanly.',
   'ha.cannot-disarm': 'This version of PVE cannot arm or disarm HA',
   'ha.other-mode': 'HA is already disarmed in the other mode. Arm it first.',
   'ha.mode': 'HA guests meanwhile',

@@ -27,10 +27,6 @@ export const node = {
   'node-power.no-guests': 'No guests are running on the node',
   'node-power.guests-stop_one': '{{count}} guest is shut down: {{names}}',
   'node-power.guests-stop_other': '{{count}} guests are shut down: {{names}}',
-  'node-power.ha-ignore':
-    'While HA is disarmed, its guests can keep the node from going down: {{names}}. Arm HA, and migrate them first.',
-  'node-power.ha-freeze':
-    'HA is disarmed and frozen, so these guests are stopped without a shutdown: {{names}}. Arm HA, and migrate them first.',
   'node-power.ha-moves_one': 'HA migrates {{count}} guest to other nodes: {{names}}',
   'node-power.ha-moves_other': 'HA migrates {{count}} guests to other nodes: {{names}}',
   'node-power.ha-waits_one': 'HA stops {{count}} guest and starts it again when the node is back: {{names}}',

@@ -23,6 +23,7 @@ export const plan = {
   'way.wake': 'Wake the node',
   'way.discard-network': 'Discard pending changes',
   'way.disarm-ha': 'Disarm HA',
+  'way.move-ha-guests': 'Move HA guests first',
   'way.arm-ha': 'Arm HA',
   'way.remove-qdevice': 'Remove QDevice',
   'way.refresh-packages': 'Refresh package lists',
@@ -46,7 +47,7 @@ export const plan = {
   'prepared.half-rolled-back': 'A rollback was interrupted. Roll back again first.',
   'way.empty-node': 'Migrate its guests',
   'prepared.ha-guests':
-    'Migrate or shut down the node’s HA guests first: {{names}}. With HA disarmed, they would keep the node from going down.',
+    'Migrate or shut down the HA guests of {{haGuestsOn}} first. With HA disarmed, they can keep the node from going down.',
   'prepared.needless': 'This preparation is no longer needed',
   'prepared.arms-later': 'HA stays disarmed until the node is back. Steward schedules arming it for then.',
   'prepared.deletes': 'Snapshots that are deleted first: {{names}}',

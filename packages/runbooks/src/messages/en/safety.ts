@@ -62,6 +62,10 @@ export const safety = {
     'HA resets {{nodes}} about 60 s after quorum is lost, with all their guests: {{names}}. Bring back the missing vote, add a QDevice, or disarm HA first.',
   'safety.ha-resets-empty':
     'HA resets {{nodes}} about 60 s after quorum is lost, with any guest that is migrated there. Bring back the missing vote, add a QDevice, or disarm HA first.',
+  'safety.ha-hangs':
+    'HA is disarmed and still counts guests on {{node}} as running, so the node would hang while it goes down. Arm HA, then migrate or shut down these guests.',
+  'safety.ha-kills':
+    'HA is disarmed and frozen, so it cannot shut down or migrate {{names}} before the node goes down. Arm HA first.',
   'safety.ha-reset-costs': 'A reset of {{nodes}} is the same as a power failure',
   'safety.ceph-unknown': 'Could not check whether Ceph keeps working without {{node}}',
   'safety.ceph-safe': 'Ceph allows each OSD and monitor of {{node}} to stop',

@@ -119,7 +119,7 @@ export const ha = translationOf<typeof english>()({
   'done.ha.disarm': 'HA 已停用',
   'ha.undo-arm': '再次停用 HA',
   'ha.undo-disarm': '重新启用 HA',
-  'ha.disarmed-lead': '重新启用之前，HA 不会启动客户机，也不会重置节点',
+  'ha.disarmed-lead': '重新启用之前，HA 不会启动客户机，也不会重置节点。在此期间，运行着 HA 客户机的节点无法正常重启。',
   'ha.cannot-disarm': '此版本的 PVE 无法启用或停用 HA',
   'ha.other-mode': 'HA 已以另一种模式停用。请先启用。',
   'ha.mode': '期间的 HA 客户机',

@@ -26,8 +26,6 @@ export const node = translationOf<typeof english>()({
   'node-power.away': '{{node}} 离线',
   'node-power.no-guests': '节点上没有运行中的客户机',
   'node-power.guests-stop_other': '{{count}} 台客户机将关机：{{names}}',
-  'node-power.ha-ignore': 'HA 停用期间，这些 HA 客户机可能导致节点无法关闭：{{names}}。请先启用 HA 并迁移这些客户机。',
-  'node-power.ha-freeze': 'HA 已停用并冻结，这些客户机将不经关机直接停止：{{names}}。请先启用 HA 并迁移这些客户机。',
   'node-power.ha-moves_other': 'HA 会把 {{count}} 台客户机迁移到其他节点：{{names}}',
   'node-power.ha-waits_other': 'HA 会停止 {{count}} 台客户机，节点恢复后再启动：{{names}}',
   'node-power.ha-recovers_other': 'HA 会停止 {{count}} 台客户机，并在其他节点上启动：{{names}}',

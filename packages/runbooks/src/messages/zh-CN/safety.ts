@@ -54,6 +54,9 @@ export const safety = translationOf<typeof english>()({
     '失去仲裁约 60 秒后，HA 会重置 {{nodes}} 及其上所有客户机：{{names}}。请先恢复缺少的投票、添加 QDevice 或解除 HA。',
   'safety.ha-resets-empty':
     '失去仲裁约 60 秒后，HA 会重置 {{nodes}} 及迁移到其上的客户机。请先恢复缺少的投票、添加 QDevice 或解除 HA。',
+  'safety.ha-hangs':
+    'HA 已停用，且仍认为 {{node}} 上有客户机在运行，节点会在关闭过程中卡住。请先启用 HA，再迁移或关闭这些客户机。',
+  'safety.ha-kills': 'HA 已停用并冻结，无法在节点关闭前关闭或迁移 {{names}}。请先启用 HA。',
   'safety.ha-reset-costs': '重置 {{nodes}} 等同于断电',
   'safety.ceph-unknown': '无法检查 Ceph 在没有 {{node}} 时能否继续工作',
   'safety.ceph-safe': 'Ceph 允许停止 {{node}} 的每个 OSD 和监视器',

@@ -1,7 +1,7 @@
 import { deriveQuorumStatus, findStoppingNodes } from '@steward/cluster-state'
 import type { CallOptions, PveApi } from '@steward/pve-client'
 import type { HaNow, VotesNow } from '@steward/runbooks'
-import { hasArmedWatchdog } from '@steward/verdicts'
+import { hasArmedWatchdog, isHaDisarmed } from '@steward/verdicts'
 import { unixSeconds } from '../../../runtime/clock.ts'
 import { askQuorum, readQdevice, viaNode } from './cluster-reads.ts'
 import { votesOf } from './cluster.ts'
@@ -77,10 +77,18 @@ async function readStoppingNodes(context: ReaderContext, there: CallOptions): Pr
 export const readHa = async (context: ReaderContext): Promise<HaNow | null> =>
   (await askForHa(auditorApi(context), {}).catch(nullIfUnreadable)) ?? (await askEachNode(context, askForHa))[0] ?? null
 
+/** An agent does not wait for resources in these states (pve-ha-manager: src/PVE/HA/Tools.pm). */
+const idleStates = new Set(['stopped', 'freeze', 'error', 'request_start'])
+
 async function askForHa(api: PveApi, there: CallOptions): Promise<HaNow> {
   const { data } = await api.call('clusterHaStatus', {}, there)
-  if (data.some((row) => row['armed-state'] === 'disarmed')) return { resources: [], watched: [] }
+  const forShutdown: Pick<HaNow, 'serving' | 'disarmed'> = {
+    serving: data.flatMap(({ node, crm_state: state }) => (node && state && !idleStates.has(state) ? node : [])),
+    ...(isHaDisarmed(data) && { disarmed: data.some((row) => row.resource_mode === 'ignore') ? 'ignore' : 'freeze' }),
+  }
+  if (data.some((row) => row['armed-state'] === 'disarmed')) return { ...forShutdown, resources: [], watched: [] }
   return {
+    ...forShutdown,
     // HA leaves a frozen resource alone. If its node's watchdog still runs, `watched` has it.
     resources: data.flatMap(({ type, sid, node, state }) =>
       type === 'service' && sid !== undefined && node !== undefined && state !== 'ignored' && state !== 'freeze'

@@ -99,7 +99,28 @@ test('HA is disarmed for a reboot that loses quorum, and armed again', async () 
   expect(await succeed(plan)).toEqual(['ha-disarm', 'node-power', 'ha-arm'])
 
   await world.run('ha-disarm', { mode: 'freeze' })
-  expect(failedChecksOf(await world.plan('node-power', withGuest))).toContain('warning node-power.ha-freeze')
+  expect(failedChecksOf(await world.plan('node-power', withGuest))).toContain('block safety.ha-kills')
+})
+
+test('disarming HA is not offered for a node with HA guests', async () => {
+  await openWithHa(false)
+  const { checks } = await world.plan('node-power', { node: 'pve1', command: 'reboot' })
+  expect(checks.flatMap(({ waysOut = [] }) => waysOut)).toMatchObject([
+    { page: 'quorum' },
+    { page: 'node', id: 'pve1' },
+  ])
+})
+
+test('while HA ignores its guests, no plan takes their node down, even after their shutdown', async () => {
+  await openWithHa(true)
+  await world.run('ha-disarm', { mode: 'ignore' })
+  expect(await world.run('guest-power', { vmid: 101, action: 'shutdown' })).toMatchObject({ state: 'succeeded' })
+  for (const [runbook, input] of [
+    ['node-power', { node: 'pve1', command: 'reboot' }],
+    ['node-update', { node: 'pve1' }],
+    ['cluster-update', {}],
+  ] as const)
+    expect(failedChecksOf(await world.plan(runbook, input)), runbook).toContain('block safety.ha-hangs')
 })
 
 test('after a shutdown, HA is armed again once the node is back', async () => {
