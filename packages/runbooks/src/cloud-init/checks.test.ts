@@ -16,6 +16,8 @@ const volid = 'local:snippets/steward-guest-agent.yaml'
 testChecks('guest-cloudinit-custom', custom, [
   ...guestRows,
   ['there is no cloud-init drive', { config: { ide2: null } }, 'cloudinit.no-drive'],
+  ['it has a Markdown fence', { input: { yaml: '```yaml\npackages: [git]\n```' } }, 'wanted.fence'],
+  ['it has a no-break space', { input: { yaml: 'timezone:\u00A0UTC\npackages: [git]' } }, 'wanted.special-space'],
   ['the YAML is invalid', { input: { yaml: 'a: [' } }, 'snippet.syntax'],
   ['the storage holds no files', { input: { snippetStorage: 'fast' } }, 'snippet.no-storage'],
 ])

@@ -1,6 +1,7 @@
 import type { TranslatableMessage } from '@steward/contracts'
 import type { Document } from 'yaml'
 import { say } from '../say.ts'
+import { findPasteError } from '../shared/pasted-yaml.ts'
 
 const words = (text: string): ReadonlySet<string> => new Set(text.trim().split(/\s+/))
 
@@ -34,6 +35,8 @@ export async function checkOwnYaml(text: string, part: 'vendor' | 'user'): Promi
     version: '1.1',
   })
   const [error] = [...document.errors, ...document.warnings]
+  const pasted = (error || !isMap(document.contents)) && findPasteError(text)
+  if (pasted) return { problem: say(pasted.key) }
   if (error) return { problem: syntaxProblem(error.message) }
   try {
     // Only this finds aliases that have no anchor.

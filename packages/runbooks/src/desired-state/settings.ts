@@ -24,7 +24,7 @@ import type { Step } from '../step.ts'
 import type { WithOptional } from '../stored-readings.ts'
 import { diffDesiredState, keysNeedingRestart, type DesiredStateDifference, type NewDisk } from './difference.ts'
 import type { DesiredGuestRequest } from './schema.ts'
-import { guestDocumentOf } from './state.ts'
+import { diskOptions, guestDocumentOf, networkOptions } from './state.ts'
 
 export type DesiredStateReadings = ConfigReadings & {
   grow: readonly (DiskGrowthReadings & { disk: string; gib: number })[]
@@ -99,6 +99,25 @@ export const settingsChecks = (readings: DesiredStateReadings): RunCheck[] => [
 export const detachedDisksOf = ({ wanted, before }: DesiredStateReadings): string[] =>
   Object.keys(wanted).filter((key) => wanted[key] === null && isDrive(key) && !isCdrom(before[key] ?? ''))
 
+const listedOptions: ReadonlySet<string> = new Set([...networkOptions, ...diskOptions])
+const nameOf = (option: string): string => option.replace(/=.*/, '')
+
+/** Names what a document removes by leaving it out, which its author may have meant to keep. */
+function omissionChecks({ wanted, before }: DesiredStateReadings): RunCheck[] {
+  const cards = Object.keys(wanted).filter((key) => /^net\d+$/.test(key))
+  const removed = cards.filter((key) => wanted[key] === null)
+  const dropped = [...cards, ...Object.keys(wanted).filter(isDrive)].flatMap((key) => {
+    const kept = wanted[key]?.split(',').map(nameOf)
+    const options = (before[key] ?? '').split(',').filter((option) => listedOptions.has(nameOf(option)))
+    return options.flatMap((option) => (kept && !kept.includes(nameOf(option)) ? `${key} ${option}` : []))
+  })
+  // Advisory, because a scheduled change has been confirmed with these very lines.
+  return listChecks(
+    removed.length > 0 && warn('cards', say('wanted.cards-removed', { cards: removed.join(', ') })),
+    dropped.length > 0 && warn('dropped', say('wanted.options-removed', { options: dropped.join(', ') })),
+  ).map((check) => ({ ...check, advisory: true }))
+}
+
 function differenceChecks(readings: DesiredStateReadings): RunCheck[] {
   if (!readings.guest) return []
   const detached = detachedDisksOf(readings)
@@ -109,6 +128,7 @@ function differenceChecks(readings: DesiredStateReadings): RunCheck[] {
       warn('detached', say('wanted.detached', { disks: detached.join(', ') })),
       ...unprotectedChecks(readings.isProtected),
     ],
+    omissionChecks(readings),
     readings.add.length > 0 && [
       ...notTemplateChecks(readings),
       ...unprotectedChecks(readings.isProtected && readings.guest.kind === 'lxc'),

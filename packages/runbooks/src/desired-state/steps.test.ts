@@ -33,6 +33,20 @@ testCalls('guest-wanted', {}, [
 ])
 testWarnings('guest-wanted', wanted({ memory: 2048 }), [
   ['a disk is left out', wanted({ disks: {} }), 'wanted.detached'],
+  ['a card is left out', wanted({ networks: { net1: { bridge: 'vmbr0' } } }), 'wanted.cards-removed'],
+  [
+    'a card’s firewall is left out',
+    {
+      ...wanted({ networks: { net0: { bridge: 'vmbr0', tag: 20 } } }),
+      config: { net0: `${vmConfig.net0},firewall=1` },
+    },
+    'wanted.options-removed',
+  ],
+  [
+    'a disk’s option is left out',
+    { ...wanted({ disks: { scsi0: {} } }), config: { scsi0: `${vmConfig.scsi0},backup=0` } },
+    'wanted.options-removed',
+  ],
   [
     'a mount point is left out',
     { ...wanted({ disks: { rootfs: {} } }), guest: { kind: 'lxc' }, config: { mp0: 'fast:vm-101-disk-1,mp=/data' } },

@@ -13,6 +13,8 @@ test('aliases that expand beyond the document are refused and never followed', (
   ]
   expect(new Set(keysOf(bomb.join('\n')))).toEqual(new Set(['wanted.alias']))
   expect(keysOf('guests:\n  101: &x\n    <<: *x\n')).toContain('wanted.alias')
+  expect(keysOf(`a: &a ${'x'.repeat(10_000)}\nb: [${'*a, '.repeat(100)}]`)).toEqual(['wanted.alias'])
+  expect(keysOf('guests:\n  101:\n    <<: {__proto__: {cores: 2}}\n')).toEqual(['wanted.unknown'])
 })
 
 test('excessive nesting and oversized documents are refused with a message', () => {

@@ -53,6 +53,8 @@ test.each([
   ['guests:\n  101:\n    disks: { scsi0: null }', 3, 'wanted.needs-fields'],
   ['guests:\n  - 101', 1, 'wanted.needs-fields'],
   ['guests:\n  101:\n    boot: scsi0', 3, 'wanted.needs-list'],
+  ['guests:\n  101: *web', 2, 'wanted.no-anchor'],
+  ['guests:\n  101:\n    <<: web', 3, 'wanted.merge'],
   ['# nothing yet', 1, 'wanted.no-guests'],
   ['```yaml\nguests:\n  101: {}\n```', 1, 'wanted.fence'],
   ['guests:\n  101:\n    cores:\u00A02\n    name: a', 3, 'wanted.special-space'],
@@ -66,4 +68,13 @@ test.each([
   ['{notes: a}', { params: { names: expect.stringContaining('description') } }],
 ])('the error for the guest %j says what to write instead', (guest, says) => {
   expect(parseGuestDocument(`guests:\n  101: ${guest}\n`).wrong).toMatchObject([{ says }])
+})
+
+test('fifty guests can share their fields through an anchor', () => {
+  const others = Array.from({ length: 49 }, (_, at) => `  ${102 + at}: { name: web-${at}, <<: *web }`)
+  const { guests, wrong } = parseGuestDocument(
+    ['guests:', '  101: &web { name: web, memory: 2G }', ...others].join('\n'),
+  )
+  expect(wrong).toEqual([])
+  expect(guests?.['150']).toEqual({ name: 'web-48', memory: 2048 })
 })

@@ -1,6 +1,8 @@
 import { maxDocumentGuests, documentErrors, type DesiredGuest, DesiredGuestsInput } from './schema.ts'
 import type { RunRequest, TranslatableMessage } from '@steward/contracts'
-import { Document, isAlias, isCollection, isMap, isScalar, LineCounter, type Node, parseDocument, visit } from 'yaml'
+import { Document, isCollection, isMap, isScalar, LineCounter, type Node, parseDocument, visit } from 'yaml'
+import { findPasteError } from '../shared/pasted-yaml.ts'
+import { findAliasError } from './yaml-aliases.ts'
 
 /** The desired state of each guest, by VMID. */
 type DesiredGuests = Readonly<Record<string, DesiredGuest>>
@@ -35,10 +37,7 @@ export function writeGuestDocument(
   return document.toString({ lineWidth: 0, flowCollectionPadding: false })
 }
 
-/**
- * Parses a document that a user has edited or received. All values stay strings until the schema reads them. YAML
- * aliases are refused, because a few lines of them can expand to gigabytes.
- */
+/** Parses a document that a user has edited or received. All values stay strings until the schema reads them. */
 export function parseGuestDocument(text: string): ParsedGuestDocument {
   const lines = new LineCounter()
   const toPlace = (offset: number): TextPosition => {
@@ -61,21 +60,11 @@ export function parseGuestDocument(text: string): ParsedGuestDocument {
     ...toPlace(pos[0]),
     says: { key: syntax[code] ?? 'wanted.syntax' },
   }))
-  visit(document, {
-    Node(_, node) {
-      if (isAlias(node) || node.anchor !== undefined)
-        broken.push({ ...toPlace(node.range?.[0] ?? 0), says: { key: 'wanted.alias' } })
-    },
-  })
-  // Text that was copied from a web page or a chat causes errors far from their cause.
-  const pasted = broken.length > 0 && /^```|(?:^ *|:)[\u00A0\u3000]/m.exec(text)
-  if (pasted) {
-    const says = { key: pasted[0] === '```' ? 'wanted.fence' : 'wanted.special-space' }
-    return { guests: null, wrong: [{ ...toPlace(pasted.index), says }], placeOf }
-  }
+  const cause = broken.length > 0 ? findPasteError(text) : findAliasError(document, maxCharacters)
+  if (cause) return { guests: null, wrong: [{ ...toPlace(cause.offset), says: { key: cause.key } }], placeOf }
   if (broken.length > 0) return { guests: null, wrong: onceEach(broken), placeOf }
   if (document.contents === null) return nothing({ key: 'wanted.no-guests' })
-  const parsed = DesiredGuestsInput.safeParse(document.toJS({ maxAliasCount: 0 }))
+  const parsed = DesiredGuestsInput.safeParse(document.toJS({ maxAliasCount: -1 }))
   if (parsed.success) return { guests: parsed.data.guests, wrong: [], placeOf }
   const wrong = documentErrors(parsed.error).map(({ path, says }) => ({ ...(placeOf(path) ?? toPlace(0)), says }))
   return { guests: null, wrong: wrong.toSorted((a, b) => a.offset - b.offset), placeOf }
@@ -109,7 +98,7 @@ const onceEach = (wrong: readonly YamlError[]): YamlError[] =>
 /** Parses YAML; null if it is nested too deeply to parse. */
 function parse(text: string, lineCounter: LineCounter) {
   try {
-    return parseDocument(text, { schema: 'failsafe', version: '1.2', lineCounter, prettyErrors: false })
+    return parseDocument(text, { schema: 'failsafe', version: '1.2', merge: true, lineCounter, prettyErrors: false })
   } catch (error) {
     if (error instanceof RangeError) return null
     throw error
