@@ -193,3 +193,16 @@ test('for mangled logs, evidence is a line of the log, and the index misses no p
     expect(candidatesFor(first).filter(matches)).toEqual(patterns.filter(matches))
   }
 })
+
+test.each([' ', ''])('reads a backup log whose line breaks became %j', (separator) => {
+  const lines = [
+    'INFO: starting new backup job: vzdump 101 --storage local',
+    'INFO: Starting Backup of VM 101 (qemu)',
+    'INFO: 41% (13.1 GiB of 32.0 GiB) in 2m',
+    'zstd: error 70 : Write error : cannot write block : No space left on device',
+    'ERROR: vma_queue_write: write error - Broken pipe',
+    'TASK ERROR: job errors',
+  ]
+  expect(idsOf(lines.join('\n'))).not.toEqual([])
+  expect(idsOf(lines.join(separator))).toEqual(idsOf(lines.join('\n')))
+})

@@ -14,6 +14,8 @@ export type LogLine = {
 const maxLength = 1000
 const maxPrefixes = 12
 const maxContinuations = 4
+/** A log without its line breaks, with a heading, code fences or empty lines around it. */
+const maxJoinedLines = 5
 
 /** A failed command is quoted in full between its name and its error, so the middle says least. */
 export const shorten = (text: string): string =>
@@ -126,10 +128,21 @@ function withContinuation(line: LogLine, at: number, lines: readonly LogLine[]):
   return { ...line, text: shorten(paragraph.map(({ text }) => text).join(' ')) }
 }
 
+const levelInLine = /(?<!TASK )(?=(?:INFO|WARN|ERROR|TASK ERROR): )/
+
+/** Some forms and chats drop line breaks. In a log that has kept them, a level inside a line is only quoted. */
+function withLostBreaks(line: string, _: number, lines: readonly string[]): string[] {
+  const parts = lines.length <= maxJoinedLines ? line.split(levelInLine) : []
+  return parts.filter((part) => part.startsWith('INFO: ')).length > 1 && !/\\n|#012|"(?:t|MESSAGE)"/.test(line)
+    ? parts.map((part) => part.trimEnd())
+    : [line]
+}
+
 /** Reads a log as PVE returns it or as people paste it. Lines that cannot show a cause are left out. */
 export const readLog = (log: readonly string[]): LogLine[] =>
   log
     .flatMap((line) => line.split(/\r\n?|\n/))
+    .flatMap(withLostBreaks)
     .flatMap(readLine)
     .map(withContinuation)
     .filter(({ text }) => text !== '' && !echo.test(text) && !routine.some((pattern) => pattern.test(text)))
