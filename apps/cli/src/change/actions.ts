@@ -9,6 +9,7 @@ import { parseAddress, readToken, readTrustedRoots, type ConnectionFlags } from 
 import { decisions, type Decision } from './decisions.ts'
 import { CommandError, exitStatus, type Outcome } from './exit-status.ts'
 import { followRun } from './follow.ts'
+import { withVmids } from './guest-names.ts'
 import { makeChange } from './make-change.ts'
 import { readText } from './read-text.ts'
 import { parseInputFile, withArguments } from './run-input.ts'
@@ -42,7 +43,9 @@ export const runCommand = (runbook: string | undefined, args: readonly string[],
       return 'done'
     }
     const base = flags.input === undefined ? {} : parseInputFile(await readText(flags.input, t), flags.input, t)
-    return makeChange({ runbook, input: withArguments(base, args, schema, t) }, flags, await openSession(context))
+    const input = withArguments(base, args, schema, t)
+    const session = await openSession(context)
+    return makeChange({ runbook, input: await withVmids(input, session) }, flags, session)
   })
 
 export const followCommand = (run: string, flags: ChangeFlags): Promise<void> =>

@@ -56,15 +56,14 @@ function connectionError(reason: string, url: string, t: Translate): CommandErro
   return new NoResponse('noAccess', t('unreachable', { url, reason: reason === 'ABORT_ERR' ? 'ETIMEDOUT' : reason }))
 }
 
-function refusalError(
+export function refusalError(
   status: number,
   { message, text = message, fields = {}, says }: ErrorBody,
   t: Translate,
 ): CommandError {
-  const lines = [
-    text,
-    ...Object.entries(fields).map(([name, problem]) => `  ${name}: ${says?.[name]?.text ?? problem}`),
-  ]
+  const details = Object.entries(fields).map(([name, problem]) => `${name}: ${says?.[name]?.text ?? problem}`)
+  // The text may be that of the first field.
+  const lines = details.includes(text) ? details : [text, ...details.map((line) => `  ${line}`)]
   if (status === 401) return new CommandError('noAccess', ...lines, t('token-refused'))
   if (status === 429 || status >= 500) return new NoResponse('noAccess', ...lines)
   return new CommandError(status === 403 || status === 409 ? 'blocked' : 'badInput', ...lines)

@@ -1,7 +1,8 @@
 import type { RunPlan } from '@steward/contracts'
-import { destroyingEffects, detachedDisks, mayDestroyData } from './data-loss.ts'
+import { destroyingEffects, detachedDisks, guestsLosingCards, mayDestroyData } from './data-loss.ts'
 import { CommandError } from './exit-status.ts'
 import type { Session } from './session.ts'
+import { shellWord } from './shell-word.ts'
 import type { Translate } from './strings.ts'
 
 export type ConfirmFlags = { yes?: boolean; confirm?: string; dryRun?: boolean }
@@ -14,10 +15,10 @@ export function nameToConfirm(plan: RunPlan, cluster: string): string | null {
   // The server confirms a batch by its size, which would also fit other guests.
   const isCount = plan.subject.kind === 'bulk' && /^\d+$/.test(plan.confirm ?? '')
   if (plan.confirm !== null && !isCount) return plan.confirm
-  const detached = detachedDisks(plan)
-  if (detached.length === 0 && !mayDestroyData(plan)) return plan.confirm
+  const losing = [...detachedDisks(plan).map(({ vmid }) => vmid), ...guestsLosingCards(plan)]
+  if (losing.length === 0 && !mayDestroyData(plan)) return plan.confirm
   const { subject } = plan
-  const vmids = new Set([...detached.map(({ vmid }) => vmid), ...destroyingEffects(plan).flatMap(({ id }) => id ?? [])])
+  const vmids = new Set([...losing, ...destroyingEffects(plan).flatMap(({ id }) => id ?? [])])
   if (subject.kind === 'guest') vmids.add(subject.id)
   if (vmids.size === 0)
     return plan.confirm ?? (subject.kind === 'node' || subject.kind === 'storage' ? subject.id : cluster)
@@ -26,8 +27,7 @@ export function nameToConfirm(plan: RunPlan, cluster: string): string | null {
   return [...vmids].map((vmid) => titles.find((params) => String(params['vmid']) === vmid)?.['name'] ?? vmid).join(',')
 }
 
-export const confirmHint = (name: string, t: Translate): string =>
-  t('needs-name', { name: /^[\w.,-]+$/.test(name) ? name : `'${name.replaceAll("'", String.raw`'\''`)}'` })
+export const confirmHint = (name: string, t: Translate): string => t('needs-name', { name: shellWord(name) })
 
 /** Returns only if the flags or the user agree. */
 export async function confirmPlan(

@@ -1,4 +1,4 @@
-import type { EffectKind, PlannedEffect, RunPlan } from '@steward/contracts'
+import type { EffectKind, PlannedAction, PlannedEffect, RunPlan } from '@steward/contracts'
 import { isDiskKey, parseDisk } from '@steward/pve-format'
 
 // The plan of a batch has the steps and effects of all its child runs, and their worst impact.
@@ -12,12 +12,14 @@ export const destroyingEffects = ({ effects = [] }: RunPlan): PlannedEffect[] =>
 export const mayDestroyData = (plan: RunPlan): boolean =>
   !['none', 'settings'].includes(plan.impact.data) || destroyingEffects(plan).length > 0
 
+const configuredGuest = (act: PlannedAction): string | undefined =>
+  act.kind === 'pve' && typeof act.path === 'string' ? /\/(?:qemu|lxc)\/(\d+)\/config$/.exec(act.path)?.[1] : undefined
+
 /** The disks that a plan's calls remove from a configuration, or replace with another volume. */
 export function detachedDisks({ steps }: RunPlan): { vmid: string; disk: string }[] {
   return steps.flatMap(({ act, change }) => {
-    if (act.kind !== 'pve' || typeof act.path !== 'string') return []
-    const vmid = /\/(?:qemu|lxc)\/(\d+)\/config$/.exec(act.path)?.[1]
-    if (vmid === undefined) return []
+    const vmid = configuredGuest(act)
+    if (act.kind !== 'pve' || vmid === undefined) return []
     const { delete: deleted, ...written } = act.parameters
     const removed = typeof deleted === 'string' ? deleted.split(',') : []
     function isDetached(key: string): boolean {
@@ -30,4 +32,12 @@ export function detachedDisks({ steps }: RunPlan): { vmid: string; disk: string 
     }
     return [...removed, ...Object.keys(written)].filter(isDetached).map((disk) => ({ vmid, disk }))
   })
+}
+
+/** The guests that lose a network card, and its MAC address, only because a document leaves it out. */
+export function guestsLosingCards({ runbook, steps }: RunPlan): string[] {
+  if (runbook !== 'guest-wanted' && runbook !== 'guests-wanted') return []
+  return steps.flatMap(({ act, change }) =>
+    change.some(({ what, to }) => /^net\d+$/.test(what) && to === null) ? (configuredGuest(act) ?? []) : [],
+  )
 }

@@ -1,7 +1,15 @@
 import { toPrintableText } from '@steward/bff/printable-text'
-import type { PlannedAction, PlannedStep, PlannedText, RunCheck, RunPlan } from '@steward/contracts'
+import {
+  propertiesOf,
+  type PlannedAction,
+  type PlannedStep,
+  type PlannedText,
+  type RunCheck,
+  type RunPlan,
+} from '@steward/contracts'
 import { detachedDisks, mayDestroyData } from './data-loss.ts'
 import { textOf } from './session.ts'
+import { shellWord } from './shell-word.ts'
 import type { Translate } from './strings.ts'
 
 /** Warnings come last, next to the question. */
@@ -40,17 +48,43 @@ function formatAct(act: PlannedAction): string[] {
   return [act.shell === null ? `${act.method} ${withPlaceholders(act.path)}` : withPlaceholders(act.shell)]
 }
 
-function formatCheck({ id, level, says, command }: RunCheck, t: Translate): string[] {
+function formatCheck({ id, level, says, command, waysOut = [] }: RunCheck, t: Translate): string[] {
   if (level === 'ok') return []
   const vmid = /^(\d+)\//.exec(id)?.[1]
   const text = vmid === undefined ? textOf(says) : `[${vmid}] ${textOf(says)}`
-  return [t(level, { text }), ...(command === undefined ? [] : [`  ${command}`])]
+  return [
+    t(level, { text }),
+    ...(command === undefined ? [] : [`  ${command}`]),
+    ...waysOut.map((way) => `  → ${formatWayOut(way, t)}`),
+  ]
 }
 
+function formatWayOut(way: NonNullable<RunCheck['waysOut']>[number], t: Translate): string {
+  const label = textOf(way.label)
+  if (way.kind === 'page') return t('way-page', { label })
+  if (way.kind === 'field' && way.field !== null) return `${label}${t('colon')}${way.field}`
+  if (!('runbook' in way)) return label
+  const fields = Object.entries(propertiesOf(way.input)).map(
+    ([name, value]) => `${name}=${typeof value === 'string' ? value : JSON.stringify(value)}`,
+  )
+  // A form's input is incomplete, and the help lists the rest.
+  const words = [way.runbook, ...fields, ...(way.kind === 'form' ? ['--help'] : [])]
+  return `${label}${t('colon')}steward run ${words.map(shellWord).join(' ')}`
+}
+
+const losses = new Set(['removed', 'overwritten', 'rolled-back', 'disk-deleted'])
+
+/** A general sentence is only used for a loss or an outage that nothing else names. */
 function formatImpact(plan: RunPlan, t: Translate): string[] {
   const { impact, rollback, declares } = plan
   const lines = detachedDisks(plan).map((disk) => t('detaches', disk))
-  if (impact.downtime !== 'none') lines.push(t(`downtime-${impact.downtime}`))
-  if (mayDestroyData(plan)) lines.push(t('data-loss'))
+  const { affected = [] } = impact
+  const groups = [...new Set(affected.map(({ how }) => how))].filter((how) => how !== 'started')
+  for (const how of groups) {
+    const names = affected.flatMap((item) => (item.how === how ? item.name : []))
+    lines.push(`${t(`affected-${how}`)}${t('colon')}${names.join(', ')}`)
+  }
+  if (impact.downtime !== 'none' && groups.length === 0 && !impact.says) lines.push(t(`downtime-${impact.downtime}`))
+  if (mayDestroyData(plan) && !groups.some((how) => losses.has(how))) lines.push(t('data-loss'))
   return [...lines, ...[impact.says, rollback, declares].flatMap((message) => (message ? textOf(message) : []))]
 }

@@ -3,8 +3,10 @@ import { runbooks } from '@steward/runbooks'
 import { describeInput } from '@steward/runbooks/api-docs'
 import { expect, test } from 'vitest'
 import { formatFields, runbooksIn } from './catalogue.ts'
+import { refusalError } from './client.ts'
 import { parseAddress, readToken } from './connection.ts'
 import { requestForDocument } from './document.ts'
+import { withVmids } from './guest-names.ts'
 import { parseInputFile, withArguments } from './run-input.ts'
 import { translatorFor } from './strings.ts'
 
@@ -20,6 +22,7 @@ function inputOf(line: string) {
 
 test.each([
   ['guest-clones vmid=101 name=007 start=no tags=a,1', { vmid: 101, name: '007', start: false, tags: ['a', '1'] }],
+  ['prepared-change input={"vmid":101}', { input: { vmid: 101 } }],
   ['guest-config memory=4G', { memory: 4096 }],
   ['guest-clones gib=1T name=4G', { gib: 1024, name: '4G' }],
   ['guest-clones tags=null keys=["a,b"]', { tags: null, keys: ['a,b'] }],
@@ -52,4 +55,24 @@ test('the token is neither an argument nor sent unencrypted', async () => {
   expect(() => parseAddress('http://127.0.0.1.example.org', t)).toThrow('unencrypted')
   expect(parseAddress('http://localhost:8088', t)).toBe('http://localhost:8088')
   expect(parseAddress('nas.lan:8088/steward/', t)).toBe('https://nas.lan:8088/steward')
+})
+
+test('a name stands for a VMID if exactly one guest has it', async () => {
+  const rows = ['web-1', 'db', 'db'].map((name, at) => ({ name, vmid: 101 + at }))
+  const resolve = (line: string) => withVmids(inputOf(line), { api: async () => Object({ rows }), t })
+  expect(await resolve('guest-config vmid=web-1 name=db')).toEqual({ vmid: 101, name: 'db' })
+  expect(await resolve('backup-prune vmids=web-1,103')).toEqual({ vmids: [101, 103] })
+  await expect(resolve('guest-config vmid=db')).rejects.toThrow('102, 103')
+  await expect(resolve('guest-config vmid=web')).rejects.toThrow('no guest named')
+})
+
+test('the error of a field is printed once', () => {
+  const body = {
+    code: 'bad-input',
+    message: '',
+    requestId: '1',
+    text: 'cores: Too many',
+    fields: { cores: 'Too many' },
+  } as const
+  expect(refusalError(400, body, t).lines).toEqual(['cores: Too many'])
 })

@@ -58,6 +58,7 @@ describe.each<[string, Partial<RunPlan>, string]>([
     { steps: [removal(101, 'scsi1', 'nas:a'), removal(102, 'mp0', 'nas:b')] },
     'web,db',
   ],
+  ['leaves out a network card', { steps: [removal(101, 'net0', 'virtio')] }, 'web'],
   ['replaces a volume', { steps: [rewrite('nas:b')] }, 'web'],
   ['deletes a snapshot', { effects: [{ kind: 'deletes-snapshot', id: '101' }] }, 'web'],
   ['prunes backups', { impact: impact('old-backups'), subject: { kind: 'guest', id: '101' } }, 'web'],
@@ -121,4 +122,27 @@ test.each([
 ] as const)('after %s, the secret is printed: %s', async (runbook, isPrinted) => {
   const { status, output } = await changeIn({ flags, plan: { runbook } })
   expect([status, output.includes('new-secret')]).toEqual([0, isPrinted])
+})
+
+test('the impact names what is affected', async () => {
+  const affected = [{ how: 'removed' as const, name: 'web' }]
+  const { output } = await changeIn({ plan: { impact: { ...impact('lost'), downtime: 'for-good', affected } } })
+  expect(output).toContain('Deleted permanently: web')
+  expect(output).not.toMatch(/Stopped permanently|can destroy data/)
+})
+
+test('a block is followed by its ways out', async () => {
+  const waysOut: RunCheck['waysOut'] = [
+    {
+      kind: 'steps',
+      label: message('Unlock'),
+      runbook: 'prepared-change',
+      input: { first: 'unlock', input: { vmid: 101 } },
+    },
+    { kind: 'field', label: message('Edit'), field: 'storage', hasForm: true },
+  ]
+  const { output } = await changeIn({
+    plan: { blocked: true, checks: [{ id: 'lock', level: 'block', says: message('Locked'), waysOut }] },
+  })
+  expect(output).toContain(`→ Unlock: steward run prepared-change first=unlock 'input={"vmid":101}'\n  → Edit: storage`)
 })

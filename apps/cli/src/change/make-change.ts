@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto'
-import { propertiesOf, type RunbookId, type RunPlan } from '@steward/contracts'
+import { propertiesOf, type RunbookId, type RunCheck, type RunPlan } from '@steward/contracts'
 import { confirmHint, confirmPlan, nameToConfirm, type ConfirmFlags } from './confirm.ts'
 import { CommandError, NoResponse, type Outcome } from './exit-status.ts'
 import { followRun } from './follow.ts'
@@ -47,16 +47,21 @@ const makesToken: ReadonlySet<RunbookId> = new Set(['api-token-create', 'api-tok
 /** A batch lists the blocks of its child runs among their warnings. The plan of each guest tells them apart. */
 async function withBlocksOfGuests(plan: RunPlan, { api }: Session): Promise<RunPlan> {
   if (!plan.blocked || plan.runbook !== 'guests-wanted') return plan
-  const blocks = new Set<string>()
+  const blocks = new Map<string, RunCheck>()
   for (const [vmid, guest] of Object.entries(propertiesOf(propertiesOf(plan.input).guests))) {
     if (!plan.checks.some(({ id }) => id.startsWith(`${vmid}/`))) continue
     const { checks } = await api<RunPlan>('/runs/plan', {
       runbook: 'guest-wanted',
       input: { ...propertiesOf(guest), vmid: Number(vmid) },
     })
-    for (const { id, level } of checks) if (level === 'block') blocks.add(`${vmid}/${id}`)
+    for (const check of checks) if (check.level === 'block') blocks.set(`${vmid}/${check.id}`, check)
   }
-  return { ...plan, checks: plan.checks.map((check) => (blocks.has(check.id) ? { ...check, level: 'block' } : check)) }
+  return {
+    ...plan,
+    checks: plan.checks.map((check) =>
+      blocks.has(check.id) ? { ...blocks.get(check.id), ...check, level: 'block' } : check,
+    ),
+  }
 }
 
 async function start({ runbook, input, hash, confirm }: RunPlan, session: Session): Promise<number> {
