@@ -6,6 +6,7 @@ export { PveError, unresolvedNodeName, type PveErrorKind } from './errors.ts'
 export { defaultTimeouts, type Timeouts } from './http-request.ts'
 export {
   createTransport,
+  noEndpoint,
   type EndpointHealth,
   type PveTransport,
   type RequestRecord,

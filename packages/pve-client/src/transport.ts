@@ -150,11 +150,7 @@ export function createTransport(options: TransportOptions): PveTransport {
         if (!mayFailOver(request, failure)) break
       }
     }
-    outcome ??= toError(
-      request,
-      null,
-      new HttpRequestFailure('unreachable', 'no endpoint is available', { sent: false }),
-    )
+    outcome ??= toError(request, null, new HttpRequestFailure('unreachable', noEndpoint, { sent: false }))
     if (outcome instanceof PveError) throw outcome
     return outcome
   }
@@ -224,6 +220,8 @@ function pausedError(request: TransportRequest, member: Member, now: number): Pv
     seenFingerprint,
   })
 }
+
+export const noEndpoint = 'no endpoint is available'
 
 const toError = (request: TransportRequest, via: string | null, failure: HttpRequestFailure): PveError => {
   const { kind, message: reason, seenFingerprint, cause } = failure

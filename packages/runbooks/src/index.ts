@@ -54,7 +54,7 @@ export {
 export type { Json } from './text.ts'
 export type { Step } from './step.ts'
 export { advanceRun, effectOfCancelling } from './engine/advance.ts'
-export { ReadFailed, ReadRefused, PveUnreachable, SecondFactorNeeded } from './reader/errors.ts'
+export { NoNodeAddress, ReadFailed, ReadRefused, PveUnreachable, SecondFactorNeeded } from './reader/errors.ts'
 export { RunReplaced, TicketExpired, type LogLine, type EnginePorts, type WriteResult } from './engine/ports.ts'
 export { nullIfUnreadable } from './reader/errors.ts'
 export { isRunbookOffered, permissionsForPlan } from './permissions.ts'

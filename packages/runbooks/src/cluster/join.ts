@@ -14,6 +14,7 @@ import { restoreAfterJoinSteps, backUpAndRemoveSteps } from './guests-to-move-st
 import { joiningNodeChecks, joinClusterChecks } from './join-checks.ts'
 import { JoinSchema, parseNodeLine, joiningNodeTarget, type JoinInput } from './join-input.ts'
 import { chooseJoinLinks, readJoin, upgradeJoin, type JoiningNodeReadings, type JoinReadings } from './join-readings.ts'
+import { askMember } from './ask-member.ts'
 
 /** Each joining node with the readings for its turn, in which the nodes before it are already members. */
 function arrivalsOf(input: JoinInput, readings: JoinReadings): { input: JoinInput; readings: JoinReadings }[] {
@@ -254,7 +255,7 @@ async function checkAllMembers(
   { node, members }: { node: string; members: readonly Pick<MemberNow, 'name'>[] },
 ): Promise<TranslatableMessage | null> {
   for (const { name } of members) {
-    const against = await isMember(await pve.at({ node: name }), node).catch(async (error: unknown) => {
+    const against = await askMember(pve, name, (there) => isMember(there, node)).catch(async (error: unknown) => {
       // A member that has failed meanwhile must not keep the node's guests from being restored.
       if (error instanceof PveUnreachable && (await pve.node.liveness(name)) !== 'online') return null
       throw error

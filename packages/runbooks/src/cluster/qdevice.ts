@@ -8,6 +8,7 @@ import { say } from '../say.ts'
 import type { Step } from '../step.ts'
 import { touched } from '../touched.ts'
 import { membershipLock } from './create.ts'
+import { askMember } from './ask-member.ts'
 
 const Input = z.object({
   // `pvecm qdevice setup` takes no host name (pve-cluster: src/PVE/CLI/pvecm.pm).
@@ -50,7 +51,7 @@ export async function qdeviceHost(
   members: readonly Pick<Member, 'name' | 'online'>[],
 ): Promise<string | null> {
   for (const { name } of members.filter(({ online }) => online)) {
-    const device = await (await pve.at({ node: name })).cluster.qdevice()
+    const device = await askMember(pve, name, ({ cluster }) => cluster.qdevice())
     if (device) return device.host
   }
   return null
@@ -173,7 +174,7 @@ async function reachedByAll(
 /** Each node has its own connection to the QDevice, and only that node reports it. */
 async function votesOnAll(pve: PveReader, names: readonly string[]): Promise<TranslatableMessage | null> {
   for (const node of names) {
-    const device = await (await pve.at({ node })).cluster.qdevice()
+    const device = await askMember(pve, node, ({ cluster }) => cluster.qdevice())
     if (device?.state !== 'Connected') return say('qdevice.not-connected', { node, state: device?.state ?? '–' })
   }
   return null

@@ -9,6 +9,9 @@ export class PveUnreachable extends Error {
   }
 }
 
+/** Steward has no address of the node whose own view was asked for, so waiting does not help. */
+export class NoNodeAddress extends PveUnreachable {}
+
 /** Thrown by a reader when PVE refuses a read permanently; the message is PVE's. */
 export class ReadRefused extends Error {
   override readonly name = 'LookRefused'

@@ -1,5 +1,5 @@
-import { PveError, unresolvedNodeName } from '@steward/pve-client'
-import { ReadFailed, ReadRefused, PveUnreachable, TicketExpired } from '@steward/runbooks'
+import { noEndpoint, PveError, unresolvedNodeName } from '@steward/pve-client'
+import { NoNodeAddress, ReadFailed, ReadRefused, PveUnreachable, TicketExpired } from '@steward/runbooks'
 import { AppError, toAppError } from '../../../runtime/app-error.ts'
 
 /** Failures before the call was sent, so that PVE has changed nothing. */
@@ -37,6 +37,8 @@ export function toEngineError(error: unknown): unknown {
     return new PveUnreachable(error.message, { cause: error, node: error.node ?? null })
   if (!(error instanceof PveError)) return error
   if (error.kind === 'unauthorized') return new TicketExpired(error.reason)
+  if (error.reason === noEndpoint)
+    return new NoNodeAddress(error.reason, { cause: error, node: toUnreachableError(error).node })
   if (wasNotSent(error) || isOutcomeUnknown(error)) return toUnreachableError(error)
   if (error.kind === 'failed' || error.kind === 'no-quorum') return new ReadFailed(pveErrorMessage(error))
   return new ReadRefused(pveErrorMessage(error))
