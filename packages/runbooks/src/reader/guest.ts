@@ -123,7 +123,11 @@ export type GuestReader = {
   /** Finds a guest by its VMID on any node; null if there is no such guest. */
   find(vmid: number): Promise<GuestNow | null>
   /** The guest that has a VMID; null when the VMID is free. `name`: null for a guest that the user may not see. */
-  ownerOf(vmid: number): Promise<{ name: string | null } | null>
+  ownerOf(
+    vmid: number,
+    /** The last poll may still list a guest that has just been removed. */
+    options?: { fresh: boolean },
+  ): Promise<{ name: string | null } | null>
   config(guest: GuestLocation): Promise<ConfigNow>
   /** The configuration as the next start uses it; null in a very large batch, which does without it. */
   atNextStart(guest: GuestLocation): Promise<ConfigValues | null>

@@ -110,7 +110,7 @@ export const backupRestore = defineRunbook<Input, Readings>({
     const owner = await pve.guest.find(number)
     const own = owner && (await pve.guest.config(owner)).values
     const vmid = wanted ?? (await pve.cluster.freeVmid())
-    const takenBy = await pve.guest.ownerOf(vmid)
+    const takenBy = await pve.guest.ownerOf(vmid, { fresh: true })
     return {
       target: target && { ...target },
       quorate,

@@ -82,7 +82,7 @@ export const guestClone = defineRunbook<CloneInput, CloneReadings>({
     const readings = await readGuest(vmid, pve)
     const config = readings.guest ? (await pve.guest.config(readings.guest)).values : {}
     const references = await pve.cluster.vmidReferences([newid], { unlessInBatch: true })
-    const isInUse = references.found.length > 0 && (await pve.guest.ownerOf(newid)) !== null
+    const isInUse = references.found.length > 0 && (await pve.guest.ownerOf(newid, { fresh: true })) !== null
     const addresses = staticIpsOf({ ...config, ...lines })
     const conflicts = recheck && {
       vmid: await readVmid(newid, pve),

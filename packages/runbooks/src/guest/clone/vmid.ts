@@ -24,7 +24,7 @@ export type VmidReadings = {
 
 export async function readVmid(vmid: number | undefined, pve: PveReader): Promise<VmidReadings | null> {
   if (vmid === undefined) return null
-  const [owner, range] = await Promise.all([pve.guest.ownerOf(vmid), pve.cluster.vmidRange()])
+  const [owner, range] = await Promise.all([pve.guest.ownerOf(vmid, { fresh: true }), pve.cluster.vmidRange()])
   return {
     owner,
     range: range && { ...range },

@@ -39,7 +39,7 @@ export function guestReader(
       const found = shared?.guest ? shared.guest(vmid) : findGuest(context, guestStatusReader(context, onGuest), vmid)
       return markDuplicateName(clusterView(), await found)
     },
-    ownerOf: async (vmid) => vmids.ownerOf(vmid),
+    ownerOf: async (vmid, options) => vmids.ownerOf(vmid, options),
     config: async (guest) => readConfig(api(), guest, onConfig),
     disks: async (guest) => disksOfConfig((await readConfig(api(), guest)).values),
     configured: async (vmid) => readConfiguredGuest(api(), clusterView(), vmid),

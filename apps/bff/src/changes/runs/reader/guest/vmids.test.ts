@@ -11,6 +11,8 @@ type World = {
   promised?: readonly number[]
   /** VMIDs of guests that were created since the last reading. */
   made?: readonly number[]
+  /** The VMID of a guest that was removed since. */
+  removed?: number
   /** PVE's lists, by the name of the call. */
   lists?: Record<string, object[]>
   /** VMIDs with backups in the last complete list of the storage. */
@@ -25,6 +27,7 @@ function reads({
   guests,
   promised = [],
   made = [],
+  removed,
   lists = {},
   remembered,
   isAdmin = true,
@@ -34,7 +37,7 @@ function reads({
     clusterOptions: () => (range ? { 'next-id': range } : {}),
     clusterResources: () => [...guests, ...made].map((vmid) => ({ vmid })),
     clusterNextId(params) {
-      if (made.includes(params.vmid ?? 0))
+      if (params.vmid !== removed && [...guests, ...made].includes(params.vmid ?? 0))
         throw new PveError({
           kind: 'failed',
           reason: `VM ${params.vmid} already exists`,
@@ -117,4 +120,8 @@ test('the owner of a taken VMID is named', async () => {
   expect(await reads({ guests: [101] }).ownerOf(101)).toEqual({ name: 'web' })
   expect(await reads({ guests: [101] }).ownerOf(102)).toBeNull()
   expect(await reads({ guests: [], made: [102] }).ownerOf(102)).toEqual({ name: '102' })
+})
+
+test('the VMID of a guest that has just been removed is free', async () => {
+  expect(await reads({ guests: [100], removed: 100 }).ownerOf(100, { fresh: true })).toBeNull()
 })

@@ -69,13 +69,15 @@ export function vmidReads(deps: Deps): VmidReads {
       if (left.length >= count) return left.slice(0, count)
       throw new ReadRefused(`unable to get any free VMID in range [${lower}, ${upper}]`)
     },
-    async ownerOf(vmid) {
+    async ownerOf(vmid, options) {
       const row = clusterState().guests.get(String(vmid))
-      if (row) return { name: clusterView().view.access.row.guests(row) === null ? null : (row.name ?? row.id) }
+      const polled = row && { name: clusterView().view.access.row.guests(row) === null ? null : (row.name ?? row.id) }
+      if (polled && !options?.fresh) return polled
       try {
         await api().call('clusterNextId', { vmid })
         return null
       } catch (error) {
+        if (polled) return polled
         // PVE knows all guests of the cluster, including those created since the last reading.
         if (
           error instanceof PveError &&
