@@ -54,6 +54,12 @@ test('replacing it with a backup is refused, with the commands for a shell', asy
   ])
 })
 
+test('it is not shut down to prepare another change', async () => {
+  const plan = await world.plan('prepared-change', { first: 'shutdown', runbook: 'guest-delete', input: { vmid } })
+  expect(plan.blocked).toBe(true)
+  expect(ownChecks(plan)).toMatchObject([{ level: 'block', command: 'qm shutdown 900' }, { level: 'block' }])
+})
+
 test('a batch of shutdowns leaves it out, and a batch of reboots does not', async () => {
   const planBatch = (action: string) =>
     world.plan('many', { runs: [vmid, other].map((id) => ({ runbook: 'guest-power', input: { vmid: id, action } })) })

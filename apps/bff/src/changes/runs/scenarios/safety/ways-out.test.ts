@@ -71,7 +71,7 @@ test('only the newer snapshots are deleted for a rollback', async () => {
 async function openWithHa(connected: boolean, rules: object[] = []) {
   world = await openWorldOf({
     cluster: { name: 'lab', qdevice: { host: '10.0.0.9', connected } },
-    nodes: [{ name: 'pve1' }, { name: 'pve2' }],
+    nodes: [{ name: 'pve1', updates: [{ Package: 'vim', OldVersion: '9.0', Version: '9.1' }] }, { name: 'pve2' }],
     storages: [nas],
     guests: [{ vmid: 101, name: 'web', node: 'pve1', config: { scsi0: 'nas:101/vm-101-disk-0.raw,size=1G' } }],
     ha: { resources: [{ sid: 'vm:101' }], rules },
@@ -119,8 +119,14 @@ test('while HA ignores its guests, no plan takes their node down, even after the
     ['node-power', { node: 'pve1', command: 'reboot' }],
     ['node-update', { node: 'pve1' }],
     ['cluster-update', {}],
-  ] as const)
-    expect(failedChecksOf(await world.plan(runbook, input)), runbook).toContain('block safety.ha-hangs')
+  ] as const) {
+    const plan = await world.plan(runbook, input)
+    expect(plan.blocked, runbook).toBe(true)
+    expect(
+      plan.checks.map(({ says }) => says.key),
+      runbook,
+    ).toContain('safety.ha-hangs')
+  }
 })
 
 test('after a shutdown, HA is armed again once the node is back', async () => {
