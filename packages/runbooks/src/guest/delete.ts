@@ -3,10 +3,10 @@ import type { RunCheck, TranslatableMessage } from '@steward/contracts'
 import { baseTemplateVmid, isEmptyVmConfig, isSettingEnabled, ownerOfVolume, parseDisks } from '@steward/pve-format'
 import * as z from 'zod'
 import { pveAct } from '../acts.ts'
-import { block, defineRunbook, listChecks, ok, warn } from '../define-runbook.ts'
+import { block, defineRunbook, inform, listChecks, ok, warn } from '../define-runbook.ts'
 import { guestAclPath } from '../permissions.ts'
 import type { GuestNow, GuestLocation, LiveTask, PveReader } from '../pve-reader.ts'
-import { PveUnreachable, ReadRefused } from '../reader/errors.ts'
+import { nullIfUnreadable, PveUnreachable, ReadRefused } from '../reader/errors.ts'
 import { findStrayDisks, noStrayDisks, type StrayDisks } from './backup/stray-disks.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
@@ -28,6 +28,7 @@ const Input = z.object({
   /** Stops a running guest first. */
   stop: z.literal(true).optional(),
 })
+type Use = { id: string; says: TranslatableMessage }
 type Readings = LockReadings &
   StrayDisks & {
     protectedNow: boolean
@@ -35,6 +36,8 @@ type Readings = LockReadings &
     doomed: GuestFingerprint | null
     /** Linked clones that depend on this template's disks. */
     neededBy: readonly string[]
+    /** What else loses the guest. Missing in the runs of earlier releases. */
+    uses?: readonly Use[]
     /** Set if a restore has left the guest incomplete, but without a lock. */
     remains?: { unusedVolumes: readonly string[] }
   }
@@ -60,6 +63,7 @@ export const guestDelete = defineRunbook<z.infer<typeof Input>, Readings>({
       doomed: guestFingerprint(config),
       protectedNow: isSettingEnabled(values, 'protection'),
       tasks: [...tasks],
+      uses: await readUses(vmid, pve),
       ...(await findStrayDisks(guest, values, pve)),
       neededBy: guest.template ? await findLinkedClones(guest, storagesOfData(values), pve) : [],
     }
@@ -75,6 +79,7 @@ export const guestDelete = defineRunbook<z.infer<typeof Input>, Readings>({
         !creationLocks.has(readings.guest.lock ?? '') &&
         block('whole', say('delete.whole', { name: readings.guest.name })),
       readings.guest && checksFor(readings, readings.guest, input.stop),
+      readings.uses?.map(({ id, says }) => inform(id, says)),
     ),
   steps: ({ stop }, readings) => {
     const guest = requireGuest(readings)
@@ -92,6 +97,26 @@ export const guestDelete = defineRunbook<z.infer<typeof Input>, Readings>({
   confirm: ({ vmid }, { guest }) => displayName(vmid, guest),
   permissions: [{ privilege: 'VM.Allocate', on: guestAclPath }],
 })
+
+/** PVE removes the guest's permissions with it. Those of Steward's tokens show as their schedule or board. */
+async function readUses(vmid: number, pve: PveReader): Promise<Use[]> {
+  const [acl, dependents] = await Promise.all([
+    pve.get('/access/acl').catch(nullIfUnreadable),
+    pve.access.dependents(vmid),
+  ])
+  const holders = new Set(
+    acl?.flatMap(({ path, type, ugid }) => (path === `/vms/${vmid}` && type !== 'token' ? ugid : [])),
+  )
+  return [
+    ...(holders.size > 0
+      ? [{ id: 'shared', says: say('delete.shared', { names: [...holders].toSorted().join(', ') }) }]
+      : []),
+    ...dependents.map(({ kind, id, params }) => ({
+      id: `${kind}-${id}`,
+      says: say(kind === 'board' ? 'delete.on-board' : 'delete.in-schedule', params),
+    })),
+  ]
+}
 
 function checksFor(readings: Readings, guest: GuestNow, stop = false): RunCheck[] {
   const { protectedNow, tasks, neededBy, strayDisks, uncertainDisks } = readings

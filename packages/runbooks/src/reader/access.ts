@@ -14,7 +14,8 @@ export type AccessDependent = {
 }
 
 export type AccessReader = {
-  dependents(): Promise<readonly AccessDependent[]>
+  /** With a VMID: the recurring schedules and the boards that name this guest, also boards without a token. */
+  dependents(vmid?: number): Promise<readonly AccessDependent[]>
   /** A user's sessions in Steward. Only for steps. */
   countSessions(user: string): Promise<number>
   /** Changes nothing in PVE. Only for steps. */

@@ -7,7 +7,7 @@ import type { BoardTokens } from '../../users/boards/tokens.ts'
 import type { RestoreTestToken } from '../restore-tests/token.ts'
 import { targetOf } from '../schedules/guests.ts'
 
-export type DependentsOf = (cluster: Cluster, user: string) => Promise<AccessDependent[]>
+export type DependentsOf = (cluster: Cluster, user: string, vmid?: number) => Promise<AccessDependent[]>
 type Deps = {
   schedules: () => readonly Schedule[]
   runs: () => readonly RunRecord[]
@@ -53,21 +53,34 @@ function toDependent(
   }
 }
 
+function listsGuest({ recurring }: Schedule, vmid: number): boolean {
+  const action = recurring?.definition.action
+  return action !== undefined && 'guests' in action && 'vmids' in action.guests && action.guests.vmids.includes(vmid)
+}
+
 /** Lists what in Steward relies on a user or token of PVE. Only administrators learn what the others' are about. */
 export const createDependentsOf =
   ({ schedules, runs, boardTokens, testToken }: Deps): DependentsOf =>
-  async (cluster, user) => {
+  async (cluster, user, vmid) => {
     const { id, token } = cluster.record
     const isAdmin = isAdminOfAllGuests({ cluster, user })
+    const describe = (schedule: Schedule) =>
+      toDependent(schedule, cluster, isAdmin || schedule.recurring?.owner === user)
+    const inCluster = schedules().filter((schedule) => schedule.cluster === id)
+    if (vmid !== undefined)
+      return [
+        ...inCluster.filter((schedule) => listsGuest(schedule, vmid)).map(describe),
+        ...(isAdmin ? await boardTokens().showing(id, vmid) : []).map((board) =>
+          ofToken('board', board.id, board.name),
+        ),
+      ]
     return [
       ...(token ? [ofToken('reader', token.slice(0, token.lastIndexOf('=')))] : []),
       ...((await testToken.isSetUp(id)) ? [ofToken('restore-tests', await testToken.idOf())] : []),
       ...(await boardTokens().inCluster(id)).map(({ identity, name }) =>
         ofToken('board', identity, isAdmin ? name : identity),
       ),
-      ...schedules().flatMap((schedule) =>
-        schedule.cluster === id ? toDependent(schedule, cluster, isAdmin || schedule.recurring?.owner === user) : [],
-      ),
+      ...inCluster.map(describe),
       ...runs()
         .filter((run) => run.cluster === id && run.parent === null && run.user !== user)
         .map((run): AccessDependent => ({

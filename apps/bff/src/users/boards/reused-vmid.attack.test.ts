@@ -35,6 +35,8 @@ test('a tile neither shows nor controls the successor of its guest, until an adm
   await until('the first guest', async () => (await shown())?.state === 'works')
   expect((await shown())?.actions).toEqual(['restart', 'shutdown'])
   const inOpenEditor = await savedTiles()
+  const removal = await world.root.call('planRun', { params, body: { runbook: 'guest-delete', input: { vmid } } })
+  expect(removal.checks.map(({ says }) => says.key)).toContain('delete.on-board')
 
   await runTask('POST', `/${vmid}/status/stop`)
   await runTask('DELETE', `/${vmid}`)

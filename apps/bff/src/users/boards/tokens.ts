@@ -22,6 +22,8 @@ export type BoardTokens = {
   has(board: string, cluster: string): boolean
   /** The ID of each token, with the name of its board. */
   inCluster(cluster: string): Promise<{ identity: string; name: string }[]>
+  /** The boards with a tile for this guest. */
+  showing(cluster: string, vmid: number): Promise<Pick<StoredBoard, 'id' | 'name'>[]>
   list(board: StoredBoard): Promise<BoardAccess[]>
   /** Creates the token with an administrator's own permissions. */
   make(board: StoredBoard, cluster: Cluster, admin: PveApi): Promise<CreateBoardTokenReply>
@@ -72,6 +74,18 @@ export async function createBoardTokens({ clock, registry, store }: Deps): Promi
         const access = find(id, cluster)
         return access ? { identity: access.identity, name } : []
       }),
+    showing: async (cluster, vmid) =>
+      (await store.list()).filter(({ tiles }) =>
+        tiles
+          .flatMap(({ watches }) => watches)
+          .some(
+            (subject) =>
+              subject.cluster === cluster &&
+              subject.kind === 'guest' &&
+              subject.id === String(vmid) &&
+              !isReplacedGuest(subject),
+          ),
+      ),
     async actorOf(board, { cluster: id, address }) {
       const access = find(board, id)
       const cluster = registry.find(id)

@@ -14,6 +14,9 @@ export const removal = {
   'delete.protected': 'Protection is enabled. Disable it first to remove or replace the guest.',
   'delete.task': 'Task {{type}} of {{user}} is running',
   'delete.half-made': 'Creation was interrupted. The stale lock ({{lock}}) is removed first.',
+  'delete.shared': 'Shared with {{names}}',
+  'delete.on-board': 'The board {{name}} has a tile for this guest',
+  'delete.in-schedule': 'The schedule “{{action}}: {{name}}” lists this guest',
   'delete.ha': 'Managed by HA. The guest is also removed from HA, backup jobs and replication.',
   'delete.template':
     'This is a template. On LVM-thin, its linked clones keep working without it. On other storages, PVE refuses to remove it while they exist.',

@@ -14,6 +14,9 @@ export const removal = translationOf<typeof english>()({
   'delete.protected': '已启用保护。如需删除或替换，请先取消保护。',
   'delete.task': '{{user}} 的任务 {{type}} 正在运行',
   'delete.half-made': '创建过程已中断，会先清除残留的锁（{{lock}}）。',
+  'delete.shared': '已共享给 {{names}}',
+  'delete.on-board': '看板 {{name}} 上显示了此客户机',
+  'delete.in-schedule': '计划任务“{{action}}：{{name}}”包含此客户机',
   'delete.ha': '由 HA 管理。客户机也会从 HA、备份作业和复制中移除。',
   'delete.template':
     '这是模板。在 LVM-thin 上，删除后其链接克隆仍可使用。在其他存储上，存在链接克隆时 PVE 会拒绝删除。',

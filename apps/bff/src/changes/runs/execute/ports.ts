@@ -234,7 +234,7 @@ function readersOf(deps: PortDeps, cluster: Cluster, { taken, ways }: { taken: T
     shell: shellReads({ channel, cluster: record.cluster, user: record.user, actor: record.actor }),
     saveScreenshot: (mark: string, png: Buffer) => deps.saveScreenshot(record.cluster, mark, png),
     guestUpdates: deps.guestUpdatesOf(cluster, record),
-    dependents: () => deps.dependentsOf(cluster, record.user),
+    dependents: (vmid?: number) => deps.dependentsOf(cluster, record.user, vmid),
     sessions: {
       count: async (user: string) => deps.sessions.ofUser(record.cluster, user).length,
       end: (user: string) => deps.accessChanges().signOut(cluster, user),

@@ -84,7 +84,7 @@ export async function createPlanReader(
       const steps = (await store.list(cluster.record.id)).flatMap(({ record }) => record.steps)
       return steps.flatMap((step) => leftoverStateOf(step) ?? [])
     },
-    dependents: () => deps.dependentsOf(cluster, user),
+    dependents: (vmid) => deps.dependentsOf(cluster, user, vmid),
     changesOf,
     guestUpdates,
   })

@@ -61,6 +61,15 @@ test('a plan names Steward’s token and the schedules that would stop', async (
   expect(await checksOf('pool-remove', { poolid: 'family' })).toContain('“Start: family” selects this pool')
 })
 
+test('the plan to remove a guest names its shares and schedules', async () => {
+  await world.run('guest-share', { vmid: 101, userid: 'kim@pve', password: 'a-long-s3cret-word' })
+  await saveHourly(world, { kind: 'start', guests: { vmids: [101] } })
+  const checksOf = async (vmid: number) =>
+    (await world.plan('guest-delete', { vmid })).checks.map(({ says }) => inEnglish(says)).join()
+  expect(await checksOf(101)).toMatch(/Shared with .*kim@pve.*“Start: .*” lists this guest/)
+  expect(await checksOf(103)).not.toMatch(/kim@pve|lists this guest/)
+})
+
 test('a share for a user with other permissions ends by a schedule', async () => {
   await world.run('guest-share', { vmid: 103, user: 'mia@pve', expire: nowOf(world) + 120 })
   expect(await permissions('MIA@', '1')).toMatchObject({ total: 3, rows: { length: 1 } })
