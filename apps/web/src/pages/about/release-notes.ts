@@ -10,6 +10,8 @@ export const releaseNotes = [
       'newShortPages',
       'newGuestKeys',
       'newCloneBlocks',
+      'newDisarmedHaBlock',
+      'newCardConfirm',
       'newVmSources',
       'newPrintedSecret',
     ],

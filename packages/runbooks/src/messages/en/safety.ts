@@ -1,7 +1,7 @@
 /** Safety checks of effects, and open problems in plans. */
 export const safety = {
   'safety.problem': 'Open problem: {{rule}}',
-  'safety.new-problem': 'Would be reported afterwards: {{rule}}',
+  'safety.new-problem': 'Afterwards: {{rule}}',
   'safety.problem-hidden':
     'An open problem that you have no permission to see affects this change. Ask an administrator.',
   'safety.unchecked': 'Could not be checked: {{rule}}',

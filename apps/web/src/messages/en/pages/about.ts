@@ -203,6 +203,10 @@ export const about = {
   newShortPages: 'Healthy pages are shorter. To create a save point, select guests and choose More.',
   newGuestKeys:
     'Container clones get your SSH key and their own host keys. Add SSH key gives running guests another key.',
+  newDisarmedHaBlock:
+    'Stopping a node is blocked if disarmed HA would make it hang or kill its guests. An administrator can override this.',
+  newCardConfirm:
+    'A YAML document that removes a network card now needs a confirmation, because the guest loses that network.',
   newCloneBlocks:
     'Cloning a container is now refused with a user or password, or with keys but without a start. Such clones stopped halfway.',
   newVmSources:
