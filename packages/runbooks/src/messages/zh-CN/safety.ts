@@ -3,7 +3,7 @@ import type { safety as english } from '../en/safety.ts'
 
 export const safety = translationOf<typeof english>()({
   'safety.problem': '未解决的问题：{{rule}}',
-  'safety.new-problem': '变更后将报告：{{rule}}',
+  'safety.new-problem': '变更后：{{rule}}',
   'safety.problem-hidden': '一个你无权查看的问题与该操作有关，请联系管理员。',
   'safety.unchecked': '无法检查：{{rule}}',
   'safety.nearly-full': '存储 {{storage}} 仅剩 {{free}}% 可用',
