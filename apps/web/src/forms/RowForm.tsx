@@ -53,7 +53,7 @@ type Props = {
 /** A runbook's fields inline in a row: without steps or drafts, and reporting the input on every keystroke. */
 export function RowForm(props: Props) {
   const [form] = useState(() =>
-    findRowForm(props.runbook, props.names && [...Object.keys(props.given), ...props.names]),
+    findRowForm(props.runbook, props.names && [...Object.keys(props.given), ...props.names], props.config),
   )
   if (!form) throw new Error(`the runbook ${props.runbook} has no form`)
   return <Filled {...props} form={form} />

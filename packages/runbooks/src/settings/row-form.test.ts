@@ -35,3 +35,9 @@ test('a disk is judged by its size in GiB, whichever unit was typed', () => {
   expect(grow('16G').problems['gib']?.key).toBe('disk.larger')
   expect(grow('40,5').problems['gib']?.key).toBe('rule.size')
 })
+
+test('a row that shows MiB reads a plain number as MiB', () => {
+  const row = findRowForm('guest-config', ['memory'], { memory: '64' })
+  expect(filled(row, { memory: '128' }).input).toEqual({ vmid: 101, memory: 128 })
+  expect(filled(findRowForm('guest-config', ['memory'], config), { memory: '8' }).input['memory']).toBe(8192)
+})
