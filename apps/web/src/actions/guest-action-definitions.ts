@@ -241,7 +241,7 @@ export const guestActionDefinitions: readonly GuestActionDefinition[] = [
     id: 'clone',
     icon: 'plus',
     group: 'change',
-    ...dialog({ runbook: 'guest-clones', main: ['name'], opensResult: true }),
+    ...dialog({ runbook: 'guest-clones', main: ['name', 'start'], opensResult: true }),
     head: ({ template }) => (template ? 'usual' : undefined),
     templates: 'too',
   },

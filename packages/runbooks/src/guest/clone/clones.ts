@@ -1,6 +1,6 @@
 import type { RunCheck } from '@steward/contracts'
 import { decodeSshKeys, offsetAddress, isAgentEnabled, systemDisk, type ConfigValues } from '@steward/pve-format'
-import { block, defineRunbook, listChecks, noImpact, ok, warn, type ChildRun } from '../../define-runbook.ts'
+import { block, defineRunbook, inform, listChecks, noImpact, ok, warn, type ChildRun } from '../../define-runbook.ts'
 import type { Effect } from '../../effect.ts'
 import type { VmidReferences, PveReader } from '../../pve-reader.ts'
 import { nullIfUnreadable } from '../../reader/errors.ts'
@@ -304,6 +304,7 @@ function checksFor(wanted: Wanted, readings: Readings): RunCheck[] {
     fixChecks(readings.fixes),
     vmidReferenceChecks(readings.references, requireGuest(readings).kind),
     takenNames.length > 0 && warn('name', say('clone.names-taken', { names: listNames(takenNames) })),
+    wanted.gib !== undefined && inform('disk', say('clone.grows', { gib: wanted.gib })),
     tiny && warn('disk-tiny', tiny),
     readings.guest?.kind === 'lxc' ? containerAccessChecks(wanted, readings) : accessChecks(wanted, readings),
     networkChecks(wanted, readings),

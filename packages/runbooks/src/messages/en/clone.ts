@@ -80,6 +80,7 @@ export const clone = {
   'clone.snippet-local': 'cicustom files are on {{storage}} of {{node}} only. Clones cannot start on another node.',
   'clone.target-local': 'Storage {{storage}} is not shared. A clone on another node needs a shared storage.',
   'clone.container-runs': 'PVE copies containers only while they are stopped',
+  'clone.grows': 'The boot disk is enlarged to {{gib}} GiB',
   'clone.is-linked': 'Linked clones take up almost no space at first',
   'clone.identity':
     '{{name}} is not a template: clones keep its SSH host keys and machine-id, and may get the same DHCP address',

@@ -79,6 +79,7 @@ export const clone = translationOf<typeof english>()({
   'clone.snippet-local': 'cicustom 文件只在 {{node}} 的 {{storage}} 上，克隆无法在其他节点上启动。',
   'clone.target-local': '存储 {{storage}} 不是共享存储。克隆到其他节点需要共享存储。',
   'clone.container-runs': 'PVE 只能在容器停止时复制它',
+  'clone.grows': '启动盘将扩容至 {{gib}} GiB',
   'clone.is-linked': '链接克隆起初几乎不占用空间',
   'clone.identity': '{{name}} 不是模板：克隆会保留其 SSH 主机密钥和machine-id，可能得到相同的 DHCP 地址',
   'clone.runs-frozen': '来源正在运行：Guest Agent 会短暂冻结文件系统，程序中仍可能有未保存的数据',
