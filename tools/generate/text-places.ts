@@ -6,7 +6,8 @@ function placesIn(schema: JsonSchema['items'], named: Record<string, JsonSchema>
   if (typeof schema !== 'object' || Array.isArray(schema)) return []
   const name = schema.$ref?.split('/').at(-1)
   // The sentence of a check depends on the problem beside its message.
-  if (name === 'RunCheck') return [[path.join('.'), 'check']]
+  if (name === 'RunCheck')
+    return [[path.join('.'), 'check'], ...placesIn(named[name]?.properties?.['waysOut'], named, [...path, 'waysOut'])]
   if (name !== undefined) return placesIn(named[name], named, path)
   if (schema['x-text']) return [[path.slice(0, -1).join('.'), schema['x-text']]]
   return [
