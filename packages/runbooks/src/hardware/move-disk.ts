@@ -21,7 +21,7 @@ const Input = z.object({
   disk: diskField(),
   storage: storageField({
     label: 'hardware.move-to',
-    help: 'hardware.move-to-help',
+    why: (_, { guest }) => (guest?.kind === 'qemu' ? say('hardware.move-to-help') : null),
     fits(row, about) {
       const { guest, config } = about
       if (row.node !== guest?.node || !row.content.includes(guest.kind === 'lxc' ? 'rootdir' : 'images')) return false

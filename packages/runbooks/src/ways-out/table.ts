@@ -1,5 +1,5 @@
 import { anyField, field, instead, page, type Offers } from './builders.ts'
-import { backUp, leaveHaRule, moveDisk, otherNode } from './offers.ts'
+import { backUp, leaveHaRule, otherNode } from './offers.ts'
 import { access } from './tables/access.ts'
 import { backups } from './tables/backups.ts'
 import { cluster } from './tables/cluster.ts'
@@ -16,7 +16,7 @@ const byGroup = {
   'guest-updates': [page('guest-updates')],
   'other-guests': [page('guests')],
   'node-disks': [page('node-disks')],
-  'no-snapshot': [backUp, moveDisk],
+  'no-snapshot': [backUp, page('guest-hardware')],
   'guest-backups': [page('guest-backups')],
   firewall: [instead('way.add-rule'), page('firewall')],
   'ha-rule': [leaveHaRule],

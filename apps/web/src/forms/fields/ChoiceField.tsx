@@ -1,7 +1,7 @@
 import type { FormField } from '@steward/runbooks/forms'
-import { type ReactNode, useEffect } from 'react'
+import { type ComponentProps, type ReactNode, useEffect } from 'react'
 import { useT } from '../../messages/index.ts'
-import { translateRunMessage } from '../../runs/index.ts'
+import { translateRunMessage, WaysOut } from '../../runs/index.ts'
 import { SelectField } from '../../ui/index.ts'
 import type { Option } from './choices.ts'
 
@@ -48,7 +48,7 @@ export function ChoiceField({
   const hasValue = field.kind === 'choice' && (field.current ?? field.suggest) !== undefined
   const chosen = field.kind === 'choice' ? field.choices.find((choice) => choice.value === value) : undefined
   const help = chosen?.help === undefined ? frame.hint : translateRunMessage(t, { key: chosen.help })
-  return (
+  const select = (
     <SelectField
       {...frame}
       {...(help !== undefined && { hint: help })}
@@ -71,4 +71,18 @@ export function ChoiceField({
       ))}
     </SelectField>
   )
+  const hasNoStorage = field.kind === 'storage' && isNeeded && options.length === 0 && !unread && !waitsFor
+  return hasNoStorage ? (
+    <div>
+      {select}
+      <WaysOut ways={storageWays} place={{ isPage: true }} />
+    </div>
+  ) : (
+    select
+  )
 }
+
+const storageWays: ComponentProps<typeof WaysOut>['ways'] = [
+  { kind: 'page', page: 'storages', id: null, label: { key: 'way.page-storages' } },
+  { kind: 'form', runbook: 'storage-add', input: {}, label: { key: 'way.add-storage' } },
+]

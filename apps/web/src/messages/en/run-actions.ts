@@ -8,6 +8,7 @@ export const runActions = {
   backupFirstKeeps:
     '(A new backup can make PVE delete older ones. Check in its plan that the backup to be restored is not one of them.)',
   moreActions: 'More actions',
+  backToPlan: 'Back to “{{title}}”',
   fullPlan: 'Full plan',
   snapshotName: 'Name',
   stepOf: 'step {{step}} of {{total}}',

@@ -9,6 +9,7 @@ export const runActions = translationOf<typeof english>()({
   backupFirst: '先备份',
   backupFirstKeeps: '（新备份可能导致 PVE 删除旧备份。请在备份的执行计划中确认要还原的备份不在其中。）',
   moreActions: '更多操作',
+  backToPlan: '返回“{{title}}”',
   fullPlan: '完整执行计划',
   snapshotName: '名称',
   stepOf: '第 {{step}} 步，共 {{total}} 步',

@@ -9,6 +9,7 @@ import { ForceStop, hasSignInDetails, isRunFinished } from '../../runs/index.ts'
 import { Loading, PageHead, WithRuleStrings, WithRunStrings } from '../../ui/index.ts'
 import { RunDecisionPanel, RunHeaderActions } from './Decisions.tsx'
 import { PausedRunNotice } from './PausedRunNotice.tsx'
+import { BackToBlocked } from './result/BackToBlocked.tsx'
 import { FailureDetails } from './result/FailureDetails.tsx'
 import { useNextRuns, type NextRun } from './result/next-runs.ts'
 import { ResultActions } from './result/ResultActions.tsx'
@@ -103,6 +104,7 @@ function Shown({ run }: { run: RunReply }) {
           isFinished ? <ResultActions run={run} guests={guests} next={inHead} /> : <RunHeaderActions run={run} />
         }
       />
+      <BackToBlocked run={run} />
       <PausedRunNotice run={run} />
       {isActive && run.children === null && run.steps.length > 1 && !hasBranches && <RunProgressLine run={run} />}
       {run.runbook === 'guest-power' && !isFinished && <ForceStop guest={run.subject.id} />}

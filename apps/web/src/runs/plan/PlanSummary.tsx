@@ -5,13 +5,14 @@ import { Checks } from './Checks.tsx'
 import { includedGuestsOf, isPassed } from './group-checks.ts'
 import { PlanImpact, PlanNotes } from './PlanNotes.tsx'
 import type { PlanPlace } from './WaysOut.tsx'
+import { netChanges } from './net-changes.ts'
 
 type Props = PlanPlace & { plan: RunPlan; showsValues?: boolean; showsComparison?: boolean }
 
 /** What a user must read before the button: the impact, and the checks that have not passed. */
 export function PlanSummary({ showsValues = false, showsComparison = true, ...place }: Props) {
   const { plan, isPage } = place
-  const values = plan.steps.flatMap(({ change }) => change)
+  const values = netChanges(plan.steps.flatMap(({ change }) => change))
   const checks = plan.checks.filter((check) => !isPassed(check))
   return (
     <div className={cx('grid grid-cols-1 content-start gap-3 empty:hidden', !isPage && 'text-sm')}>

@@ -7,6 +7,7 @@ import { Button, ButtonLink } from '../../ui/index.ts'
 import { confirmRun } from '../run-host-state.ts'
 import { toPlanSearch } from '../run-request.ts'
 import { translateRunMessage } from '../run-strings.ts'
+import { mainRequestOf, rememberBlocked } from './blocked-change.ts'
 import type { WayOut } from './common-ways-out.ts'
 
 /** Where a plan is shown. */
@@ -76,12 +77,18 @@ function Way({ way, place: { plan, isPage, onEdit, onLeave } }: { way: WayOut; p
   const cluster = useClusterId()
   const router = useRouter()
   const label = translateRunMessage(useT(), way.label)
-  const link = (to: LinkOptions) => <ButtonLink {...to}>{label}</ButtonLink>
+  const remember = () =>
+    plan?.blocked && 'runbook' in way && way.kind !== 'steps' && rememberBlocked(cluster, plan, way.runbook)
+  const link = (to: LinkOptions) => (
+    <ButtonLink {...to} onClick={remember}>
+      {label}
+    </ButtonLink>
+  )
   if (way.kind === 'none') return <span className="text-sm text-ink-2">{label}</span>
   if (way.kind === 'page') return link(pages[way.page](cluster, way.id ?? ''))
   if (way.kind === 'field') {
     if (onEdit === null) return null
-    if (!onEdit && plan && way.hasForm) return link(formLinkOf(cluster, plan))
+    if (!onEdit && plan && way.hasForm) return link(formLinkOf(cluster, mainRequestOf(plan)))
     return <Button onClick={onEdit ?? onLeave ?? (() => router.history.back())}>{label}</Button>
   }
   if (way.kind === 'form') return link(formLinkOf(cluster, way))

@@ -55,7 +55,7 @@ export function planBatch(
     ...own.checks,
     ...(own.blocked ? [] : [summary]),
     ...uncheckedStarts(children),
-    ...children.flatMap(({ plan }) => troubles(plan)),
+    ...children.flatMap(({ plan }) => troubles(plan)).map((check) => withFormOf(book, check)),
   ]
   const hash = createHash('sha256')
     .update(JSON.stringify([book.id, atOnce, able.map((child) => child.plan.hash)]))
@@ -199,6 +199,14 @@ function troubles({ subject, checks, missing, blocked }: RunPlan): RunCheck[] {
     ? [{ id: subject.id, level: 'warning', says: say('many.part-blocked', { what: subject.id }) }]
     : lifted
 }
+
+/** The fields of a child run can only be edited in the form of its batch, if that has one. */
+const withFormOf = ({ form }: Runbook, { waysOut, ...check }: RunCheck): RunCheck => ({
+  ...check,
+  ...(waysOut && {
+    waysOut: waysOut.map((way) => (way.kind === 'field' ? { ...way, hasForm: form !== undefined } : way)),
+  }),
+})
 
 const distinct = (missing: RunPlan['missing']) => [
   ...new Map(missing.map((permission) => [permission.command, permission])).values(),
