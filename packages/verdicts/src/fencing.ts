@@ -26,12 +26,13 @@ export function armedNodes(rows: readonly PveHaRow[]): string[] {
 
 type HaPlacement = { resources: readonly { node: string }[]; watched: readonly string[] }
 
-/** The online nodes that HA resets if quorum is lost with `node`. Its own resources may first move to any of them. */
+/** The online nodes that HA resets if quorum is lost with `node`. Its resources, and an offline node's, may first move to any. */
 export function nodesResetWithout(
   node: string,
   online: readonly string[],
   { resources, watched }: HaPlacement,
 ): string[] {
   const hasResources = (name: string) => resources.some((resource) => resource.node === name)
-  return online.filter((name) => name !== node && (hasResources(node) || hasResources(name) || watched.includes(name)))
+  const mayMove = resources.some((resource) => resource.node === node || !online.includes(resource.node))
+  return online.filter((name) => name !== node && (mayMove || hasResources(name) || watched.includes(name)))
 }

@@ -22,6 +22,11 @@ const nodeStopRows: Row[] = [
   ['quorum needs the node’s vote', votes(2), 'safety.ha-resets'],
   ['quorum needs its two votes', votes(3, { alder: 2 }), 'safety.ha-resets'],
   ['it has no vote', votes(2, { alder: 0 }), null],
+  [
+    'HA is about to recover the guests of a lost node',
+    { ...votes(2), 'safety.ha': { resources: [{ sid: 'vm:105', node: 'lost' }], watched: [] } },
+    'safety.ha-resets',
+  ],
   ['its HA guests would move to a node that resets', { ...votes(2), ...haOn('alder') }, 'safety.ha-resets'],
   [
     'an idle node’s watchdog is armed',

@@ -31,8 +31,9 @@ export const node = {
   'node-power.ha-moves_other': 'HA migrates {{count}} guests to other nodes: {{names}}',
   'node-power.ha-waits_one': 'HA stops {{count}} guest and starts it again when the node is back: {{names}}',
   'node-power.ha-waits_other': 'HA stops {{count}} guests and starts them again when the node is back: {{names}}',
-  'node-power.ha-recovers_one': 'HA stops {{count}} guest and starts it on another node: {{names}}',
-  'node-power.ha-recovers_other': 'HA stops {{count}} guests and starts them on other nodes: {{names}}',
+  'node-power.ha-recovers_one': 'HA stops {{count}} guest and, if quorum holds, starts it on another node: {{names}}',
+  'node-power.ha-recovers_other':
+    'HA stops {{count}} guests and, if quorum holds, starts them on other nodes: {{names}}',
   'node-power.ha-unknown_one':
     'HA stops or migrates {{count}} guest. No permission to read which (Sys.Audit on /): {{names}}',
   'node-power.ha-unknown_other':

@@ -28,7 +28,7 @@ export const node = translationOf<typeof english>()({
   'node-power.guests-stop_other': '{{count}} 台客户机将关机：{{names}}',
   'node-power.ha-moves_other': 'HA 会把 {{count}} 台客户机迁移到其他节点：{{names}}',
   'node-power.ha-waits_other': 'HA 会停止 {{count}} 台客户机，节点恢复后再启动：{{names}}',
-  'node-power.ha-recovers_other': 'HA 会停止 {{count}} 台客户机，并在其他节点上启动：{{names}}',
+  'node-power.ha-recovers_other': 'HA 会停止 {{count}} 台客户机，若仲裁仍在则在其他节点上启动：{{names}}',
   'node-power.ha-unknown_other':
     'HA 会停止或迁移 {{count}} 台客户机，没有读取关机策略的权限（/ 上的 Sys.Audit）：{{names}}',
   'node-power.task': '{{user}} 的任务 {{type}} 正在该节点上运行，会被中断',

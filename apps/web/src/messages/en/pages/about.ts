@@ -204,7 +204,7 @@ export const about = {
   newGuestKeys:
     'Container clones get your SSH key and their own host keys. Add SSH key gives running guests another key.',
   newDisarmedHaBlock:
-    'Stopping a node is blocked if disarmed HA would make it hang or kill its guests. An administrator can override this.',
+    'Stopping a node is blocked if disarmed HA would make it hang or kill its guests, or if quorum would be lost while HA recovers the guests of an offline node. An administrator can override this.',
   newCardConfirm:
     'A YAML document that removes a network card now needs a confirmation, because the guest loses that network.',
   newCloneBlocks:

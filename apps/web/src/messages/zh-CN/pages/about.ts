@@ -173,7 +173,8 @@ export const about = translationOf<typeof english>()({
   newOneActivity: '动态按时间合并为一个列表。问题只列出可能导致该问题的更改，当前故障排在建议之前。',
   newShortPages: '状态正常的页面更简短。要创建还原点，请选中客户机后点击“更多”。',
   newGuestKeys: '容器克隆可获得你的 SSH 密钥和独立的主机密钥。“添加 SSH 密钥”可为运行中的客户机追加密钥。',
-  newDisarmedHaBlock: 'HA 已停用时，若关闭或重启节点会使其卡住或强制终止客户机，操作将被阻止。管理员可以强制继续。',
+  newDisarmedHaBlock:
+    'HA 已停用时，若关闭或重启节点会使其卡住或强制终止客户机，操作将被阻止；HA 正在恢复离线节点的客户机而该操作会导致失去仲裁时也是如此。管理员可以强制继续。',
   newCardConfirm: '会移除网卡的 YAML 文档现在需要确认，因为客户机将失去该网络。',
   newCloneBlocks: '克隆容器时若指定用户或密码，或指定密钥但不启动，现在会被拒绝。此类克隆以前会中途失败。',
   newVmSources: '“创建虚拟机”提供现成系统和导入。加入节点时可选择已连接的节点、粘贴 URL，并支持双因素认证。',
