@@ -1,6 +1,6 @@
 import type { RunPlan } from '@steward/contracts'
 import { Link, useLocation } from '@tanstack/react-router'
-import { lazy, type ReactNode, Suspense, useState } from 'react'
+import { lazy, type ReactNode, Suspense, useEffect, useEffectEvent, useState } from 'react'
 import { serverNow, useSession, openSignInDialog } from '../../api/index.ts'
 import { FormError, useCluster, useClusterId } from '../../cluster/index.ts'
 import { formatDateTime } from '../../format/index.ts'
@@ -13,7 +13,6 @@ import { nextNight } from './next-night.ts'
 import { emptyRootCredentials, RootFields, type RootCredentialInput, toRootCredentials } from './RootFields.tsx'
 import { scheduleSearchOf } from './schedule-search.ts'
 import type { PlanView } from './use-plan.ts'
-import { useEarlyPress } from './use-early-press.ts'
 
 const LaterFields = lazy(() => import('./ScheduleFields.tsx').then((module) => ({ default: module.ScheduleFields })))
 
@@ -71,11 +70,11 @@ export function StartBar({
     })
     setRoot(emptyRootCredentials)
   }
-  const keepPress = useEarlyPress({ ...view, plan }, start)
-  function pressEarly() {
-    keepPress()
-    view.settle()
-  }
+  const { pressEarly, isPressDue } = view
+  const onPressDue = useEffectEvent(start)
+  useEffect(() => {
+    if (isPressDue) onPressDue()
+  }, [isPressDue])
   return (
     <form
       id={formId}

@@ -1,10 +1,10 @@
 // @vitest-environment happy-dom
 import { act, renderHook } from '@testing-library/react'
-import { expect, test, vi } from 'vitest'
+import { expect, test } from 'vitest'
 import { useEarlyPress } from './use-early-press.ts'
 
 type View = Parameters<typeof useEarlyPress>[0]
-const plan: View['plan'] = {
+const plan: NonNullable<View['plan']> = {
   checks: [],
   impact: { downtime: 'none', data: 'none', says: null },
   confirm: null,
@@ -13,7 +13,8 @@ const plan: View['plan'] = {
 
 test.for<[string, Partial<View>, number]>([
   ['starts once if its plan says nothing new', {}, 1],
-  ['waits for its plan', { isOutdated: true }, 0],
+  ['is dropped if its plan cannot be made', { plan: undefined }, 0],
+  ['waits for its plan', { isWaiting: true }, 0],
   ['is dropped if the user types on', { inputText: '40' }, 0],
   [
     'is dropped for a new warning',
@@ -22,11 +23,20 @@ test.for<[string, Partial<View>, number]>([
   ],
   ['is dropped for a new downtime', { plan: { ...plan, impact: { ...plan.impact, downtime: 'restart' } } }, 0],
 ])('a press right after typing %s', ([, next, starts]) => {
-  const start = vi.fn<() => void>()
-  const initialProps: View = { plan, isOutdated: true, inputText: '4' }
-  const { result, rerender } = renderHook((view) => useEarlyPress(view, start), { initialProps })
-  act(() => result.current())
-  rerender({ ...initialProps, isOutdated: false, ...next })
-  rerender({ ...initialProps, isOutdated: false, ...next })
-  expect(start).toHaveBeenCalledTimes(starts)
+  for (const shown of [plan, undefined]) {
+    let due = 0
+    const initialProps: View = { plan: shown, isWaiting: true, inputText: '4' }
+    const { result, rerender } = renderHook(
+      (view) => {
+        const press = useEarlyPress(view)
+        due += Number(press.isDue)
+        return press
+      },
+      { initialProps },
+    )
+    act(() => result.current.keep())
+    rerender({ ...initialProps, plan, isWaiting: false, ...next })
+    rerender({ ...initialProps, plan, isWaiting: false, ...next })
+    expect(due).toBe(starts)
+  }
 })

@@ -14,6 +14,7 @@ import {
 } from '../../api/index.ts'
 import { useClusterId } from '../../cluster/index.ts'
 import { newIdempotencyKey, type RunRequest } from '../run-request.ts'
+import { useEarlyPress } from './use-early-press.ts'
 
 /** The interval at which the plan is requested again while another run changes the same object. */
 const askAgainMs = 3000
@@ -48,6 +49,7 @@ export function usePlan(latest: RunRequest, onStarted: (id: number) => void) {
   const plan = query.data
   /** The plan on the screen is still that of an earlier input. */
   const isOutdated = isTyping || query.isPlaceholderData
+  const early = useEarlyPress({ plan, isWaiting: isOutdated || query.isPending, inputText: JSON.stringify(latest) })
   const [read, setRead] = useState<string | null>(null)
   if (isOutdated && read !== null) setRead(null)
   if (plan && read === null && !isOutdated) setRead(plan.hash)
@@ -108,9 +110,12 @@ export function usePlan(latest: RunRequest, onStarted: (id: number) => void) {
     start: (given: Given) => submit.run(given),
     busy: submit.busy || isAskedAgain || isOutdated,
     isOutdated,
-    inputText: JSON.stringify(latest),
-    /** Requests the plan of the latest input without waiting for more keystrokes. */
-    settle,
+    /** Keeps a press until the plan of the latest input has arrived, which is requested at once. */
+    pressEarly: () => {
+      early.keep()
+      settle()
+    },
+    isPressDue: early.isDue,
     startError: submit.error,
     /** Steward was unreachable at the press, is back, and has no such run. */
     nothingStarted: began === 'nothing',
