@@ -1,4 +1,4 @@
-import { uncheckedRequest, type TranslatableMessage } from '@steward/contracts'
+import { textPropertiesOf, uncheckedRequest, type TranslatableMessage } from '@steward/contracts'
 import * as z from 'zod'
 import { defineRunbook, noImpact } from './define-runbook.ts'
 import { say } from './say.ts'
@@ -65,6 +65,9 @@ function batchTitle({ runs }: BatchInput): TranslatableMessage {
   const [only] = actions
   const name = runs.length === 1 && only === 'guest-clone' ? Named.safeParse(runs[0]?.input).data?.name : undefined
   if (name !== undefined) return say('many.title-create', { name })
+  const [target, ...otherTargets] = new Set(runs.map(({ input }) => textPropertiesOf(input)['target']))
+  if (actions.size === 1 && only === 'guest-migrate' && target !== undefined && otherTargets.length === 0)
+    return say('many.title-migrate', { count: runs.length, target, context: 'to' })
   const title = actions.size === 1 && only !== undefined && isTitled(only) ? actionTitles[only] : null
   return title ? title(runs.length) : say('many.title', { count: runs.length })
 }

@@ -81,3 +81,4 @@ export {
 export { useSummary } from './use-summary.ts'
 export { VotesDiagram } from './VotesDiagram.tsx'
 export { resourceLabel, resourceNoun, resourceQuery, resourcesOn } from './resources.ts'
+export { NodeRecoveryLink } from './NodeRecoveryLink.tsx'

@@ -1,12 +1,13 @@
 import { type RunPlan, uncheckedRequest } from '@steward/contracts'
 import { type ReactNode, useEffect } from 'react'
-import { ErrorNotice, FormError, useClusterId } from '../cluster/index.ts'
+import { FormError, useClusterId } from '../cluster/index.ts'
 import { useT } from '../messages/index.ts'
 import { paths } from '../routes/index.ts'
 import {
   followRun,
   needsFullPlan,
   PlanDetails,
+  PlanError,
   PlanSummary,
   StartBar,
   toPlanSearch,
@@ -65,11 +66,20 @@ export function RowPlan({
     return (
       <>
         {!error ? (
-          <Loading rows={3} what={t('run:planReading')} />
+          <form
+            id={start.formId}
+            onSubmit={(event) => {
+              event.preventDefault()
+              view.pressEarly()
+            }}
+          >
+            {' '}
+            <Loading rows={3} what={t('run:planReading')} />
+          </form>
         ) : error.code === 'bad-input' ? (
           <FormError error={error} />
         ) : (
-          <ErrorNotice error={error} onAgain={view.again} />
+          <PlanError error={error} runRequest={runRequest} onAgain={view.again} />
         )}
         <p className="-ms-2">{cancel}</p>
       </>

@@ -12,7 +12,7 @@ import { say } from '../say.ts'
 import type { Step } from '../step.ts'
 import { removeFileStep } from '../storage/delete-file.ts'
 import { upgradeWithDefaults } from '../stored-readings.ts'
-import { unlockGuestStep, creationLocks, readLock, lockReadingDefaults, type LockReadings } from './power/clear-lock.ts'
+import { unlockGuestStep, readLock, lockReadingDefaults, type LockReadings } from './power/clear-lock.ts'
 import { powerStep } from './power/step.ts'
 import { guestExistsCheck, lockFileChecks, unlockedChecks } from '../shared/guest/checks.ts'
 import { guestFingerprint, matchesFingerprint, type GuestFingerprint } from '../shared/guest/identity.ts'
@@ -20,6 +20,7 @@ import { displayName, nameWithVmid, requireGuest, Vmid } from '../shared/guest/r
 import { guestTargetState } from '../shared/guest/target-state.ts'
 import { storagesOfData } from './backup/full-storage.ts'
 import { readUnprovenRestore } from '../shared/guest/unproven-restore.ts'
+import { creationLocks } from '../shared/guest/creation-locks.ts'
 
 const Input = z.object({
   vmid: Vmid,

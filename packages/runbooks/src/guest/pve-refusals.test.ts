@@ -18,6 +18,7 @@ import { guestDelete } from './delete.ts'
 import { guestMigrate } from './migrate/migrate.ts'
 import { guestSnapshot } from './snapshot/snapshot.ts'
 import { guest } from './testing/guest.ts'
+import { ReadRefused } from '../reader/errors.ts'
 
 const unasked = async () => Promise.reject(new Error('nothing outside is asked here'))
 const refused = async () => Promise.reject(new ReadRefused('no permission'))
@@ -67,6 +68,8 @@ function holding(values: ConfigValues, more: Partial<GuestNow> = {}, others: Rea
       server: async () => ({ port: 0, proxies: [], sourceAddress: null, isInContainer: false }),
       greeting: async () => null,
     },
+    get: () => Promise.reject(new ReadRefused('Permission check failed')),
+    access: { dependents: async () => [] },
     now: () => 0,
     may: () => true,
   }

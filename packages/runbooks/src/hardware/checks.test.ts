@@ -1,4 +1,5 @@
 import type { PassthroughDevice } from '@steward/pve-format'
+import { expect, test } from 'vitest'
 import {
   configEdited,
   diskDeletionRows,
@@ -11,7 +12,7 @@ import {
 import { disk, gib, slots, snapshot } from '../testing/samples.ts'
 import type { Situation } from '../testing/situation.ts'
 import { testWarnings } from '../testing/step-tables.ts'
-import { testChecks, testGuard, testUndoGuard, type Row } from '../testing/tables.ts'
+import { planIn, testChecks, testGuard, testUndoGuard, type Row } from '../testing/tables.ts'
 
 const add: Situation = { input: { vmid: 101, storage: 'fast', gib: 8, bus: 'sata' } }
 
@@ -109,3 +110,16 @@ testWarnings('guest-disk-move', { ...move, config: { scsi0: `${disk},size=32G` }
   ['the free space is unknown', { nas: { free: null } }, 'safety.space-unchecked'],
   ['the disk leaves shared storage', { fast: { shared: true }, nas: { shared: false } }, 'hardware.leaves-shared'],
 ])
+
+test.for([
+  ['nfs', true],
+  ['zfspool', false],
+] as const)('moving a container from a thin pool to %s costs its snapshots: %s', async ([kind, isSaid]) => {
+  const { plan } = await planIn('guest-disk-move', {
+    input: { vmid: 101, disk: 'rootfs', storage: 'nas' },
+    guest: { kind: 'lxc', status: 'stopped' },
+    fast: { kind: 'lvmthin' },
+    nas: { kind },
+  })
+  expect(plan.checks.some(({ says }) => says.key === 'hardware.no-snapshots-after')).toBe(isSaid)
+})

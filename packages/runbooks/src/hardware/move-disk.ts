@@ -49,6 +49,8 @@ type Readings = GuestReadings & {
   hostPath?: string
   /** Set if other nodes can use the disk where it is now. */
   isShared?: true
+  /** Set if a container's disk leaves a storage with snapshots for one on which it becomes a raw file. */
+  losesSnapshots?: true
   /** The format of the disk's file; null if it is not a file. */
   format: string | null
   size: number | null
@@ -78,6 +80,11 @@ export const guestDiskMove = defineRunbook<Input, Readings>({
     return {
       ...readings,
       ...(isShared && { isShared }),
+      ...(guest.kind === 'lxc' &&
+        to &&
+        hasContainerSnapshots(storages.find((row) => row.storage === from)) &&
+        needsQcow2(to.kind) &&
+        !hasContainerSnapshots(to) && { losesSnapshots: true }),
       digest,
       from,
       ...(isHostPath({ volume }) && { hostPath: volume }),
@@ -107,6 +114,9 @@ export const guestDiskMove = defineRunbook<Input, Readings>({
   ],
 })
 
+const hasContainerSnapshots = (storage?: Pick<StorageNow, 'kind'>): boolean =>
+  ['zfspool', 'lvmthin', 'rbd', 'btrfs'].includes(storage?.kind ?? '')
+
 function moveChecks({ disk, storage, keepSource }: Input, readings: Readings, guest: GuestNow): RunCheck[] {
   const { from, hostPath, snapshots, to } = readings
   if (hostPath !== undefined) return [block('disk', say('hardware.host-path', { disk, path: hostPath }))]
@@ -119,10 +129,12 @@ function moveChecks({ disk, storage, keepSource }: Input, readings: Readings, gu
     disk.startsWith('tpmstate') && guest.status === 'running' && block('tpm', say('hardware.move-tpm')),
     readings.isShared && !to.shared && warn('shared', say('hardware.leaves-shared', { storage, node: guest.node })),
     from === storage && !isConversion(disk, readings) && block('same', say('hardware.move-same', { storage })),
+    readings.losesSnapshots &&
+      inform('snapshots-after', say('hardware.no-snapshots-after', { name: guest.name, storage })),
     keepSource && inform('source', say('hardware.source-stays', { storage: from })),
     !keepSource &&
       snapshots.length > 0 &&
-      block('snapshots', say('hardware.in-snapshots', { names: snapshots.join(', ') })),
+      block('snapshots', say('hardware.in-snapshots', { names: snapshots.join(', '), context: 'move' })),
   )
 }
 

@@ -2,6 +2,7 @@
 import type { InputOf } from '@steward/contracts'
 import { say } from '../say.ts'
 import { either, field, form, page, plan, steps, type Blocked, type Offer } from './builders.ts'
+import { creationLocks } from '../shared/guest/creation-locks.ts'
 
 const ofGuest =
   <const More extends object>(more: More) =>
@@ -34,9 +35,11 @@ export const deleteNewerSnapshots = steps('delete-snapshots', page('guest-snapsh
 export const wake = orNodes(plan('way.wake', 'node-wake', ofNode))
 export const emptyNode = plan('way.empty-node', 'node-empty', ofNode)
 export const discardNetwork = orNodes(plan('way.discard-network', 'network-discard', ofNode))
-/** Not by maintenance mode: a node in it never confirms that HA is disarmed (pve-ha-manager: src/PVE/HA/LRM.pm). */
+/** Not by maintenance mode: a node in it may never confirm that HA is disarmed (pve-ha-manager: src/PVE/HA/LRM.pm). */
 export const moveHaGuests: Offer = ({ params: { haGuestsOn: id } }) =>
-  typeof id === 'string' ? { kind: 'page', page: 'node', id, label: say('way.move-ha-guests') } : null
+  typeof id === 'string'
+    ? { kind: 'form', runbook: 'guest-migrate', input: {}, label: say('way.move-ha-guests') }
+    : null
 export const disarmHa = either(
   moveHaGuests,
   steps(
@@ -104,3 +107,10 @@ export const editInterface = either(
   ),
   page('nodes'),
 )
+
+/** A hibernated guest and one that was never finished cannot simply be unlocked. */
+export const endLock: Offer = (blocked) => {
+  const { lock } = blocked.params
+  if (lock === 'suspended') return resume(blocked)
+  return (creationLocks.has(String(lock)) ? removeRemains : unlock)(blocked)
+}

@@ -17,6 +17,16 @@ test.for<[string, Record<string, string>, object]>([
   expect(check?.waysOut).toMatchObject([way])
 })
 
+test.for([
+  ['backup', { runbook: 'guest-clear-lock' }],
+  ['suspended', { runbook: 'guest-power', input: { action: 'resume' } }],
+  ['clone', { runbook: 'guest-delete', input: { halfMade: true } }],
+] as const)('the lock %s has its own way out', ([lock, way]) => {
+  const checks = [{ id: 'a', level: 'block' as const, says: { key: 'check.lock', params: { lock } } }]
+  const [check] = withWaysOut(book, { checks, input: { vmid: 101 }, subject: { kind: 'guest', id: '101' } })
+  expect(check?.waysOut?.at(-1)).toMatchObject(way)
+})
+
 test('a block of a schedule has its way out too', () => {
   const [check] = withGeneralWaysOut([{ id: 'ssh', level: 'block', says: { key: 'schedule.no-ssh' } }])
   expect(check?.waysOut).toMatchObject([{ page: 'ssh-access' }])

@@ -312,7 +312,7 @@ export const run = {
   planMissing: 'Missing permissions, the change cannot be started',
   planAgain: 'Refresh',
   checks: 'Checks',
-  leftOut: 'skipped',
+  leftOut: 'Skipped',
   'level-ok': 'OK',
   'level-warning': 'Warning',
   'level-block': 'Failed',

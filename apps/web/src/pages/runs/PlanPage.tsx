@@ -1,12 +1,13 @@
 import { traitsOf, propertiesOf, type RunPlan } from '@steward/contracts'
 import { Link, useRouter, useSearch } from '@tanstack/react-router'
 import { type ReactNode, useMemo } from 'react'
-import { ErrorNotice, useClusterId } from '../../cluster/index.ts'
+import { useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths, useUrlSearch } from '../../routes/index.ts'
 import {
   endsWithSignInDetails,
   PlanDetails,
+  PlanError,
   PlanSummary,
   WaysOut,
   type PlanView,
@@ -96,7 +97,11 @@ export function PlanLoader({ runRequest, onStarted, onBack, renderSummary }: Pla
     <>
       <RunCrumbs />
       <PageHead title={t('run:planTitle')} />
-      {error ? <ErrorNotice error={error} onAgain={view.again} /> : <Loading rows={5} what={t('run:planReading')} />}
+      {error ? (
+        <PlanError error={error} runRequest={runRequest} onAgain={view.again} />
+      ) : (
+        <Loading rows={5} what={t('run:planReading')} />
+      )}
     </>
   )
 }

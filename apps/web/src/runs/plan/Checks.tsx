@@ -23,8 +23,8 @@ type Props = {
 }
 
 /** A manual step has not failed: its command is shown below. */
-function wordOf({ leftOut, level, command, overridden }: CheckLine) {
-  if (leftOut && level !== 'warning') return 'run:leftOut'
+function wordOf({ leftOut, level, command, overridden, waysOut }: CheckLine) {
+  if (leftOut && (level !== 'warning' || waysOut)) return 'run:leftOut'
   if (overridden) return 'run:level-overridden'
   return level === 'block' && command !== undefined ? 'run:level-hand' : (`run:level-${level}` as const)
 }

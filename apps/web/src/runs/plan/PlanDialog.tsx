@@ -1,7 +1,7 @@
 import type { RunPlan } from '@steward/contracts'
 import { Navigate } from '@tanstack/react-router'
 import { useState } from 'react'
-import { FormError, ErrorNotice, useClusterId } from '../../cluster/index.ts'
+import { FormError, useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { Button, Dialog, Loading, Notice } from '../../ui/index.ts'
@@ -14,6 +14,7 @@ import { scheduleSearchOf } from './schedule-search.ts'
 import { StartBar } from './StartBar.tsx'
 import { usePlan } from './use-plan.ts'
 import { PlanDetails } from './PlanDetails.tsx'
+import { PlanError } from './PlanError.tsx'
 
 type Props = { runRequest: RunRequest; title: string; onClose: () => void; onStarted: (id: number) => void }
 
@@ -49,7 +50,7 @@ export function PlanDialog({ runRequest: first, title, onClose, onStarted }: Pro
           ) : error.code === 'bad-input' ? (
             <FormError error={error} />
           ) : (
-            <ErrorNotice error={error} onAgain={view.again} />
+            <PlanError error={error} runRequest={runRequest} onAgain={view.again} />
           )}
           {cancel}
         </>

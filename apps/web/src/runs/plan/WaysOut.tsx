@@ -77,8 +77,7 @@ function Way({ way, place: { plan, isPage, onEdit, onLeave } }: { way: WayOut; p
   const cluster = useClusterId()
   const router = useRouter()
   const label = translateRunMessage(useT(), way.label)
-  const remember = () =>
-    plan?.blocked && 'runbook' in way && way.kind !== 'steps' && rememberBlocked(cluster, plan, way.runbook)
+  const remember = () => plan && 'runbook' in way && way.kind !== 'steps' && rememberBlocked(cluster, plan, way.runbook)
   const link = (to: LinkOptions) => (
     <ButtonLink {...to} onClick={remember}>
       {label}

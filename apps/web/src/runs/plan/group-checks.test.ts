@@ -57,3 +57,16 @@ test('guests that fail the same check get one batch as their way out, and no lin
     { label: { key: 'way.unlock' }, runbook: 'many', input: { runs } },
   ])
 })
+
+test('a skipped guest shows only its reason, with a way out that keeps the other guests in the change', () => {
+  const input = { first: 'unlock', input: { vmid: 102 } }
+  const waysOut = [{ kind: 'steps' as const, label: { key: 'way.unlock-first' }, runbook: 'prepared-change', input }]
+  const lines = groupChecks(
+    [
+      { id: '102/lock', level: 'warning', says: { key: 'check.lock' }, waysOut },
+      { id: '102/restart', level: 'warning', says: { key: 'migrate.restarts' } },
+    ],
+    new Set(['101']),
+  )
+  expect(lines).toMatchObject([{ waysOut: [{ runbook: 'guest-clear-lock', input: { vmid: 102 } }] }])
+})

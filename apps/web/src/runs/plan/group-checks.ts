@@ -11,12 +11,15 @@ const weight = { block: 0, warning: 1, ok: 2 } as const
  */
 export function groupChecks(checks: readonly RunCheck[], able?: ReadonlySet<string>): CheckLine[] {
   const lines = new Map<string, CheckLine>()
+  const refused = new Set(checks.flatMap(({ id, waysOut }) => (waysOut ? id.split('/', 1) : [])))
   const ways = new Map<string, WayOut[][]>()
   for (const { id, ...check } of checks) {
     // That all of a wizard's child runs are possible goes without saying.
     if (check.level === 'ok' && check.says.key === 'many.can-wizard' && checks.length > 1) continue
     const of = /^(\d+)(?:\/|$)/.exec(id)?.[1]
     const leftOut = of !== undefined && able !== undefined && !able.has(of)
+    // What would have happened to a guest that is skipped does not matter.
+    if (leftOut && !check.waysOut && refused.has(of)) continue
     const text = JSON.stringify([check.says, check.problem?.params])
     // Two checks may have the same id, such as quorum now and after a reboot.
     const key = `${of === undefined ? id : leftOut} ${check.level} ${text}`
@@ -26,7 +29,7 @@ export function groupChecks(checks: readonly RunCheck[], able?: ReadonlySet<stri
     if (check.waysOut) ways.set(key, [...(ways.get(key) ?? []), check.waysOut])
   }
   for (const line of lines.values())
-    if (line.waysOut && line.of.length > 1) line.waysOut = commonWaysOut(ways.get(line.key) ?? [])
+    if (line.waysOut && line.of.length > (able ? 0 : 1)) line.waysOut = commonWaysOut(ways.get(line.key) ?? [])
   return [...lines.values()].toSorted(
     (a, b) => weight[a.level] - weight[b.level] || Number(b.leftOut) - Number(a.leftOut),
   )

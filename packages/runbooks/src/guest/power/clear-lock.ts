@@ -11,6 +11,7 @@ import { upgradeWithDefaults } from '../../stored-readings.ts'
 import { guestExistsCheck, lockFileChecks } from '../../shared/guest/checks.ts'
 import { requireGuest, readGuest, guestTitleParams, Vmid, type GuestReadings } from '../../shared/guest/read-guest.ts'
 import { findNewestSnapshot } from '../../shared/guest/newest-snapshot.ts'
+import { creationLocks } from '../../shared/guest/creation-locks.ts'
 
 const Input = z.object({ vmid: Vmid })
 
@@ -23,7 +24,6 @@ const acrossNodes: Readonly<Record<string, readonly string[]>> = {
  * Locks of guests that were being created when the task was aborted: they are incomplete, so removing the lock is not
  * the solution.
  */
-export const creationLocks = new Set(['create', 'clone', 'import', 'restore'])
 
 export type LockReadings = GuestReadings & {
   digest: string

@@ -14,6 +14,8 @@ export const many = {
   'many.title-reboot_other': 'Reboot {{count}} guests',
   'many.title-migrate_other': 'Migrate {{count}} guests',
   'many.title-migrate_one': 'Migrate {{count}} guest',
+  'many.title-migrate_to_other': 'Migrate {{count}} guests to {{target}}',
+  'many.title-migrate_to_one': 'Migrate {{count}} guest to {{target}}',
   'many.title-backup_other': 'Back up {{count}} guests',
   'many.title-backup_one': 'Back up {{count}} guest',
   'many.title-snapshot_other': 'Take snapshots of {{count}} guests',

@@ -23,6 +23,7 @@ export const hardware = {
   'hardware.delete-costs': 'The disk is deleted with all its data',
   'hardware.still-there': '{{volume}} still exists',
   'hardware.in-snapshots': 'The disk is part of snapshots ({{names}}). Remove them first.',
+  'hardware.in-snapshots_move': 'The disk is part of snapshots ({{names}}). Keep the source, or remove them first.',
   'hardware.move-disk': 'Move a disk of {{name}}',
   'hardware.move-to': 'Target storage',
   'hardware.move-to-help':
@@ -42,6 +43,7 @@ export const hardware = {
   'hardware.not-moved': '{{disk}} is not on that storage',
   'hardware.keep-source': 'Keep the source as an unused disk',
   'hardware.keep-source-why': 'Deleting a ZFS volume also deletes the snapshots that other tools have taken of it',
+  'hardware.no-snapshots-after': 'On {{storage}}, {{name}} can no longer have snapshots',
   'hardware.source-stays': 'The source stays on {{storage}}, and takes its space until you remove it',
   'hardware.copy-back': 'Move it back to {{storage}}, and keep the ZFS volume as an unused disk',
   'hardware.move-back': 'Move it back to {{storage}}',

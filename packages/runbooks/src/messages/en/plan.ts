@@ -23,7 +23,7 @@ export const plan = {
   'way.wake': 'Wake the node',
   'way.discard-network': 'Discard pending changes',
   'way.disarm-ha': 'Disarm HA',
-  'way.move-ha-guests': 'Move HA guests first',
+  'way.move-ha-guests': 'Migrate HA guests, then disarm',
   'way.arm-ha': 'Arm HA',
   'way.remove-qdevice': 'Remove QDevice',
   'way.refresh-packages': 'Refresh package lists',

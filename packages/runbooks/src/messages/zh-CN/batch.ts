@@ -9,6 +9,7 @@ export const many = translationOf<typeof english>()({
   'many.title-stop_other': '停止 {{count}} 台客户机',
   'many.title-reboot_other': '重启 {{count}} 台客户机',
   'many.title-migrate_other': '迁移 {{count}} 台客户机',
+  'many.title-migrate_to_other': '将 {{count}} 台客户机迁移到 {{target}}',
   'many.title-backup_other': '备份 {{count}} 台客户机',
   'many.title-snapshot_other': '为 {{count}} 台客户机创建快照',
   'many.title-clone_other': '创建 {{count}} 台克隆',

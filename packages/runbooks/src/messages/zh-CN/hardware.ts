@@ -25,6 +25,7 @@ export const hardware = translationOf<typeof english>()({
   'hardware.delete-costs': '磁盘及其全部数据将被删除',
   'hardware.still-there': '{{volume}} 仍然存在',
   'hardware.in-snapshots': '该磁盘属于快照（{{names}}）。请先删除这些快照。',
+  'hardware.in-snapshots_move': '该磁盘属于快照（{{names}}）。请保留源磁盘，或先删除这些快照。',
   'hardware.move-disk': '移动 {{name}} 的磁盘',
   'hardware.move-to': '目标存储',
   'hardware.move-to-help':
@@ -43,6 +44,7 @@ export const hardware = translationOf<typeof english>()({
   'hardware.not-moved': '{{disk}} 不在该存储上',
   'hardware.keep-source': '将源磁盘保留为未使用的磁盘',
   'hardware.keep-source-why': '删除 ZFS 卷时，其他工具为其创建的快照也会被删除',
+  'hardware.no-snapshots-after': '移到 {{storage}} 后，{{name}} 将无法创建快照',
   'hardware.source-stays': '源磁盘保留在 {{storage}} 上，删除之前仍占用空间',
   'hardware.copy-back': '移回 {{storage}}，并将 ZFS 卷保留为未使用的磁盘',
   'hardware.move-back': '移回 {{storage}}',

@@ -23,7 +23,7 @@ export const plan = {
   'way.wake': '唤醒节点',
   'way.discard-network': '丢弃待应用的更改',
   'way.disarm-ha': '停用 HA',
-  'way.move-ha-guests': '先迁移 HA 客户机',
+  'way.move-ha-guests': '迁移 HA 客户机后再停用 HA',
   'way.arm-ha': '启用 HA',
   'way.remove-qdevice': '移除 QDevice',
   'way.refresh-packages': '刷新软件包列表',

@@ -65,6 +65,7 @@ export const actions = {
   all: 'Actions',
   moreOf: 'More actions: {{name}}',
   withReason: '{{what}}: {{reason}}',
+  recoverNode: 'Recover {{node}} or its guests',
   moreOptions: 'More options',
   noShutdown: 'no shutdown',
   'off-forbidden': 'no permission',

@@ -66,6 +66,7 @@ export const actions = translationOf<typeof english>()({
   all: '操作',
   moreOf: '更多操作：{{name}}',
   withReason: '{{what}}：{{reason}}',
+  recoverNode: '恢复 {{node}} 或其客户机',
   moreOptions: '更多选项',
   noShutdown: '不先关机',
   'off-forbidden': '没有权限',

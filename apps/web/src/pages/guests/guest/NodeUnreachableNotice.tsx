@@ -1,4 +1,5 @@
 import type { GuestRow } from '@steward/contracts'
+import { NodeRecoveryLink } from '../../../cluster/index.ts'
 import { useT } from '../../../messages/index.ts'
 import { sanitizeInlineName, UnknownValue } from '../../../ui/index.ts'
 
@@ -8,6 +9,7 @@ export function NodeUnreachableNotice({ guest }: { guest: GuestRow }) {
   return (
     <div className="pt-3 pb-7">
       <UnknownValue why={t('guest:away', { node: sanitizeInlineName(guest.node) })} />
+      <NodeRecoveryLink node={guest.node} />
     </div>
   )
 }

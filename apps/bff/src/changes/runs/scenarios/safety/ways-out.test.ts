@@ -107,7 +107,7 @@ test('disarming HA is not offered for a node with HA guests', async () => {
   const { checks } = await world.plan('node-power', { node: 'pve1', command: 'reboot' })
   expect(checks.flatMap(({ waysOut = [] }) => waysOut)).toMatchObject([
     { page: 'quorum' },
-    { page: 'node', id: 'pve1' },
+    { kind: 'form', runbook: 'guest-migrate' },
   ])
 })
 

@@ -1,0 +1,1 @@
+export const creationLocks = new Set(['create', 'clone', 'import', 'restore'])
