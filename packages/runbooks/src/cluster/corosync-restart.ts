@@ -52,9 +52,7 @@ export async function readCorosyncRestart(
     .map(({ name }) => name)
     .filter((node) => alone.reached.includes(node) && !cutOff.includes(node))
   // The guard of each restart asks the same, and must not be the first to refuse.
-  // Without quorum, HA recovers no resource of the other nodes.
-  const resources = ha?.resources.filter(({ node }) => alone.reached.includes(node)) ?? []
-  const reset = ha ? alone.reached.flatMap((node) => nodesResetWithout(node, alone.reached, { ...ha, resources })) : []
+  const reset = ha ? alone.reached.flatMap((node) => nodesResetWithout(node, alone.reached, ha)) : []
   return { ...alone, cutOff, moved, watched: ha && (ha.watched.length > 0 ? ha.watched : [...new Set(reset)]) }
 }
 
