@@ -422,6 +422,17 @@ describe('a task', () => {
     expect(toy.sent.map((call) => call.kind === 'pve' && call.parameters['name'])).toEqual(['old', 'new', 'new'])
   })
 
+  test.for([
+    [2, 'succeeded'],
+    [3, 'failed'],
+  ] as const)('whose worker PVE loses %i times has %s', async ([times, state]) => {
+    open(step(1, task))
+    const lost = () => ({ kind: 'refused' as const, words: 'got no worker upid - start worker failed' })
+    toy.answers = [...Array.from({ length: times }, () => lost), asTask('a')]
+    toy.ends = [taskOk]
+    expect(await toy.go()).toMatchObject({ state, steps: [{ tries: 3 }] })
+  })
+
   test('that failed may be repeated if the runbook has a reason', async () => {
     open(step(1, { ...task, retry: async () => ({ says: toySays('again'), afterSec: 5 }) }))
     toy.answers = [() => ({ kind: 'task', upid: 'a' }), asTask('b')]

@@ -170,11 +170,15 @@ async function refused(doing: StepContext, words: string): Promise<StepResult> {
   return completeStep(doing, 'done')
 }
 
+/** PVE has killed such a worker before it began (pve-common: src/PVE/RESTEnvironment.pm, fork_worker). */
+const retryOfLostWorker = ({ words }: TaskEndNow): Awaited<ReturnType<NonNullable<StepContext['step']['retry']>>> =>
+  words.startsWith('got no worker upid') ? { says: say('engine.worker-lost'), afterSec: 0, times: 2 } : null
+
 /** Repeats the step if the runbook has a reason for it; otherwise null. */
 async function sendAgain(doing: StepContext, end: TaskEndNow): Promise<StepResult | null> {
   const { run, step, record, ports } = doing
   if (isCancelling(run)) return null
-  const again = await step.retry?.(end, ports.pve, record.before)
+  const again = (await step.retry?.(end, ports.pve, record.before)) ?? retryOfLostWorker(end)
   if (!again || record.tries > (again.times ?? 1)) return null
   record.problem = again.says
   record.state = 'waiting'

@@ -1,5 +1,6 @@
 /** What all plans share: their impact, and the ways out of a failed check. */
 export const plan = {
+  'engine.worker-lost': 'PVE could not start the task, so it is requested again',
   'way.none-temporary': 'This passes by itself. Refresh in a moment.',
   'way.none-needless': 'Nothing needs to be done',
   'way.none-missing': 'There is nothing to change',

@@ -1,5 +1,6 @@
 /** What all plans share: their impact, and the ways out of a failed check. */
 export const plan = {
+  'engine.worker-lost': 'PVE 未能启动任务，将重新请求',
   'way.none-temporary': '此情况会自行消除，请稍后刷新。',
   'way.none-needless': '无需任何操作',
   'way.none-missing': '没有可更改的对象',
