@@ -49,7 +49,10 @@ export function useResultGuests(run: RunReply): ResultGuest[] {
   })
   if (created.length === 0)
     return (changed.length > changedUpTo ? [] : changed).flatMap((vmid) => {
-      const row = rowOf(vmid)
+      // PVE's list may still have a guest that was just removed.
+      const isRemoved =
+        run.state === 'succeeded' && run.impact.affected?.some((item) => item.vmid === vmid && item.how === 'removed')
+      const row = isRemoved ? undefined : rowOf(vmid)
       return row ? [{ vmid, name: row.name ?? row.id, state: 'changed', row, access: undefined }] : []
     })
   return created.map((guest, index) => {
