@@ -20,7 +20,7 @@ import { displayName, nameWithVmid, requireGuest, Vmid } from '../shared/guest/r
 import { guestTargetState } from '../shared/guest/target-state.ts'
 import { storagesOfData } from './backup/full-storage.ts'
 import { readUnprovenRestore } from '../shared/guest/unproven-restore.ts'
-import { creationLocks } from '../shared/guest/creation-locks.ts'
+import { creationLocks } from '../ways-out/creation-locks.ts'
 
 const Input = z.object({
   vmid: Vmid,

@@ -18,7 +18,6 @@ import { guestDelete } from './delete.ts'
 import { guestMigrate } from './migrate/migrate.ts'
 import { guestSnapshot } from './snapshot/snapshot.ts'
 import { guest } from './testing/guest.ts'
-import { ReadRefused } from '../reader/errors.ts'
 
 const unasked = async () => Promise.reject(new Error('nothing outside is asked here'))
 const refused = async () => Promise.reject(new ReadRefused('no permission'))

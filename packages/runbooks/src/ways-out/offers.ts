@@ -2,7 +2,7 @@
 import type { InputOf } from '@steward/contracts'
 import { say } from '../say.ts'
 import { either, field, form, page, plan, steps, type Blocked, type Offer } from './builders.ts'
-import { creationLocks } from '../shared/guest/creation-locks.ts'
+import { creationLocks } from './creation-locks.ts'
 
 const ofGuest =
   <const More extends object>(more: More) =>

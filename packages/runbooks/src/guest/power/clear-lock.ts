@@ -11,7 +11,7 @@ import { upgradeWithDefaults } from '../../stored-readings.ts'
 import { guestExistsCheck, lockFileChecks } from '../../shared/guest/checks.ts'
 import { requireGuest, readGuest, guestTitleParams, Vmid, type GuestReadings } from '../../shared/guest/read-guest.ts'
 import { findNewestSnapshot } from '../../shared/guest/newest-snapshot.ts'
-import { creationLocks } from '../../shared/guest/creation-locks.ts'
+import { creationLocks } from '../../ways-out/creation-locks.ts'
 
 const Input = z.object({ vmid: Vmid })
 

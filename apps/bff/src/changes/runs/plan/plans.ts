@@ -126,11 +126,7 @@ export function createPlanner(deps: Deps): Planner {
       return { plan, readings: made.readings, locks: made.locks, input: parsed, elsewhere: {}, ...(runAs && { runAs }) }
     }
     const referenceCache = referenceCacheOf(JSON.stringify(owner), isConfirmation)
-    const { pve, reach, elsewhere } = await createPlanReader(deps, actor, parsed, {
-      shared,
-      referenceCache,
-      ...(cache && { cache }),
-    })
+    const { pve, reach, elsewhere } = await createPlanReader(deps, actor, parsed, { shared, referenceCache, cache })
     const { kind, id } = book.subject(parsed)
     // A hidden guest looks missing to the user.
     const find = () => Promise.resolve(null)

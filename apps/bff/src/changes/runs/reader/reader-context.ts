@@ -44,7 +44,7 @@ export type ReaderDeps = {
   onConfig?: ((vmid: number, rows: CallReply<'qemuPending'>) => void) | undefined
   /** The readings that the child runs of a batch share. */
   shared?: SharedGuests | undefined
-  cache?: ReadCache
+  cache?: ReadCache | undefined
   referenceCache?: ReferenceCache | undefined
   /** Removes the run's secrets from PVE's messages. */
   hide?: (text: string) => string
