@@ -68,7 +68,12 @@ function holding(values: ConfigValues, more: Partial<GuestNow> = {}, others: Rea
       greeting: async () => null,
     },
     get: () => Promise.reject(new ReadRefused('Permission check failed')),
-    access: { dependents: async () => [] },
+    access: {
+      dependents: async () => [],
+      countSessions: async () => 0,
+      endSessions: () => Promise.reject(new Error('not in a plan')),
+      guests: async () => [],
+    },
     now: () => 0,
     may: () => true,
   }
