@@ -76,7 +76,8 @@ export function createRunService(deps: Deps): RunService {
   /** Nothing is written between a batch's confirmation and the plan of its first child run, so they share replies. */
   let confirmed: { key: string; user: string; cluster: string; cache: ReadCache } | null = null
   function takeConfirmedReplies({ user, cluster }: Actor, parent: number): ReadCache | undefined {
-    if (confirmed?.user !== user || confirmed.cluster !== cluster.record.id) return undefined
+    if (confirmed === null) return undefined
+    if (confirmed.user !== user || confirmed.cluster !== cluster.record.id) return undefined
     const { key, cache } = confirmed
     confirmed = null
     return executor.live(parent)?.key === key ? cache : undefined
