@@ -433,6 +433,14 @@ describe('a task', () => {
     expect(await toy.go()).toMatchObject({ state, steps: [{ tries: 3 }] })
   })
 
+  test('that has run is not repeated because a worker of its own was lost', async () => {
+    open(step(1, task))
+    toy.answers = [() => ({ kind: 'task', upid: 'a' }), asTask('b')]
+    toy.ends = [{ ...taskFailed, words: 'got no worker upid - start worker failed' }, taskOk]
+    await toy.go()
+    expect(toy.sent).toHaveLength(1)
+  })
+
   test('that failed may be repeated if the runbook has a reason', async () => {
     open(step(1, { ...task, retry: async () => ({ says: toySays('again'), afterSec: 5 }) }))
     toy.answers = [() => ({ kind: 'task', upid: 'a' }), asTask('b')]

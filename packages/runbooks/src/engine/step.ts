@@ -21,6 +21,7 @@ import {
 } from './step-end.ts'
 import { checkBeforeSending, prepareWrite } from './step-start.ts'
 import { recordTargetAfterFailure, targetChangedReason } from './target-state.ts'
+import { retryOfRefusal, type Retry } from './retry.ts'
 
 const verifySec = 20
 const maxTries = 2
@@ -162,7 +163,7 @@ async function refused(doing: StepContext, words: string): Promise<StepResult> {
   record.untouched = ((await undoDefinitionOf(step)?.verify(ports.proof, record.before)) ?? null) === null
   await recordTargetAfterFailure(doing)
   const end: TaskEndNow = { outcome: 'failed', words, warnings: 0 }
-  const again = await sendAgain(doing, end)
+  const again = await sendAgain(doing, end, retryOfRefusal(words))
   if (again) return again
   const says = step.explainFailure?.(end) ?? explainPveError({ words }, 'engine.refused').says
   if (!step.optional) return failStep(doing, { says, words, doubtful: false })
@@ -170,15 +171,11 @@ async function refused(doing: StepContext, words: string): Promise<StepResult> {
   return completeStep(doing, 'done')
 }
 
-/** PVE has killed such a worker before it began (pve-common: src/PVE/RESTEnvironment.pm, fork_worker). */
-const retryOfLostWorker = ({ words }: TaskEndNow): Awaited<ReturnType<NonNullable<StepContext['step']['retry']>>> =>
-  words.startsWith('got no worker upid') ? { says: say('engine.worker-lost'), afterSec: 0, times: 2 } : null
-
 /** Repeats the step if the runbook has a reason for it; otherwise null. */
-async function sendAgain(doing: StepContext, end: TaskEndNow): Promise<StepResult | null> {
+async function sendAgain(doing: StepContext, end: TaskEndNow, fallback?: Retry): Promise<StepResult | null> {
   const { run, step, record, ports } = doing
   if (isCancelling(run)) return null
-  const again = (await step.retry?.(end, ports.pve, record.before)) ?? retryOfLostWorker(end)
+  const again = (await step.retry?.(end, ports.pve, record.before)) ?? fallback
   if (!again || record.tries > (again.times ?? 1)) return null
   record.problem = again.says
   record.state = 'waiting'
