@@ -14,6 +14,11 @@ const plan: NonNullable<View['plan']> = {
 test.for<[string, Partial<View>, number]>([
   ['starts once if its plan says nothing new', {}, 1],
   ['is dropped if its plan cannot be made', { plan: undefined }, 0],
+  [
+    'is dropped for a new consequence',
+    { plan: { ...plan, checks: [{ id: 'a', level: 'ok', informs: true, says: { key: 'a' } }] } },
+    0,
+  ],
   ['waits for its plan', { isWaiting: true }, 0],
   ['is dropped if the user types on', { inputText: '40' }, 0],
   [
