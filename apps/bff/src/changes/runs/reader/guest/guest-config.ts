@@ -12,7 +12,8 @@ export async function readConfig(
   onConfig?: ReaderDeps['onConfig'],
 ): Promise<ConfigNow> {
   const { data } = await api.call(kind === 'qemu' ? 'qemuPending' : 'lxcPending', { node, vmid })
-  onConfig?.(vmid, data)
+  // PVE hides a container with environment variables from the reading token, which must not get it through a user.
+  if (kind === 'qemu') onConfig?.(vmid, data)
   const values = Object.fromEntries(data.flatMap(({ key, value }) => (value === undefined ? [] : [[key, value]])))
   const pending = Object.fromEntries(
     data.flatMap((row): [string, string | null][] =>
