@@ -20,10 +20,6 @@ const acrossNodes: Readonly<Record<string, readonly string[]>> = {
   migrate: ['qmigrate', 'vzmigrate', 'migrateall', 'bulk-migrate', 'hamigrate'],
   clone: ['qmclone', 'vzclone'],
 }
-/**
- * Locks of guests that were being created when the task was aborted: they are incomplete, so removing the lock is not
- * the solution.
- */
 
 export type LockReadings = GuestReadings & {
   digest: string
