@@ -3,13 +3,20 @@ import type { PollTarget, RoundContext } from '../readers/scheduler/round.ts'
 import { readableNodes } from '../readers/sources/pvestatd.ts'
 import { type JournalCall, readJournal } from './read-journal.ts'
 
+/** For this long after a boot, users wait to learn why the node was down. */
+const justBootedSec = 300
+
 /** A journal is read at once after a boot, and when a guest of the node has gone down. */
 export function journalTargets(context: RoundContext): PollTarget[] {
   const { nodes, guests } = context.clusterState
   const downSince = new Map<string, number>()
   for (const { node, downSince: at } of guests.values())
     if (at) downSince.set(node, Math.max(at, downSince.get(node) ?? 0))
-  return readableNodes(context).map((id) => ({ id, due: `${nodes.get(id)?.startedAt} ${downSince.get(id)}` }))
+  return readableNodes(context).map((id) => {
+    const startedAt = nodes.get(id)?.startedAt ?? 0
+    const hasJustBooted = context.nowSec() - startedAt < justBootedSec
+    return { id, due: `${startedAt} ${downSince.get(id)}`, ...(hasJustBooted && { hasFault: true }) }
+  })
 }
 
 export async function readNodeJournal(node: string, context: RoundContext): Promise<NodeJournal> {

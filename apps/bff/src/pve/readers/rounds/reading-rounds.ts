@@ -80,7 +80,7 @@ const readings: Readings = {
     source: () => pvestatdCalls,
     read: readPvestatd,
   },
-  nodeJournals: { targets: journalTargets, source: ofNode('journal'), read: readNodeJournal },
+  nodeJournals: { targets: journalTargets, explainsFaults: true, source: ofNode('journal'), read: readNodeJournal },
   nodeThinPools: { targets: thinPoolTargets },
   nodeZfs: { targets: zfsPoolTargets, source: ofNode('disks/zfs'), read: readZfs },
   nodeNetwork: { targets: nodesForNetwork, source: ofNode('network'), read: readNodeNetwork },

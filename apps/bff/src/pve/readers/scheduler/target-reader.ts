@@ -26,6 +26,8 @@ export const fewGuests = 100
 const manyTargets = 1000
 const heldBackRetryMs = 30_000
 const outOfTurnMs = 6000
+/** A node is listed as online some time before its API answers. */
+const quickRetries = 5
 
 export type Turn = { round: PollingRound; target: PollTarget }
 type Entry = {
@@ -35,6 +37,8 @@ type Entry = {
   failures: number
   /** Its call was not sent, because calls to the node were paused. */
   wasHeldBack?: boolean
+  /** It has failed while a fault waits for it, and is retried ahead of the others. */
+  isAwaited?: boolean
   due: string | undefined
 }
 
@@ -95,9 +99,12 @@ export function createTargetReader(deps: TargetReaderDeps) {
       entry.failures += 1
       const refused = error instanceof PveError && (error.kind === 'forbidden' || error.kind === 'unauthorized')
       entry.wasHeldBack = error instanceof CallPausedError
+      // A slow call that has failed may still occupy a worker.
+      entry.isAwaited = target.hasFault === true && !round.slow && !refused && entry.failures <= quickRetries
       // An urgent target is never read less often than usual: otherwise its return would be noticed late.
       // Nor is one that was held back because of another call, and so has not failed itself.
-      const backoff = (round.urgent || entry.wasHeldBack ? Math.min : Math.max)(every, backoffMs(entry.failures))
+      const isSoon = round.urgent || entry.wasHeldBack || entry.isAwaited
+      const backoff = (isSoon ? Math.min : Math.max)(every, backoffMs(entry.failures))
       // Trying costs no request during the pause, but thousands of guests would take the turns of other nodes.
       const again =
         entry.wasHeldBack && !now.clusterState.guests.has(target.id) ? Math.min(backoff, heldBackRetryMs) : backoff
@@ -152,7 +159,10 @@ export function createTargetReader(deps: TargetReaderDeps) {
     read,
     readNow,
     dueAt,
-    isUnread: (turn: Turn) => entryOf(turn) === null,
+    isUnread: (turn: Turn) => {
+      const entry = entryOf(turn)
+      return entry === null || (entry.isAwaited === true && entry.nextAtMs <= clock.monotonic())
+    },
     retryFailed() {
       for (const entry of entries.values()) if (entry.failures > 0) entry.nextAtMs = 0
     },
