@@ -39,6 +39,7 @@ test('a problem that waits to be confirmed is named at once, without an alarm', 
     problem: { rule: 'storage-filling' },
   })
   expect(headline(clusterStatus(), [row('node-cpu-high', { state: 'pending' })], 10).key).toBe('well')
+  expect(headline(clusterStatus(), [row('ha-service-stuck', { state: 'pending' })], 10).key).toBe('well')
   // A notice can wait.
   expect(headline(clusterStatus(), [row('cpu-kvm64', { state: 'pending', severity: 'notice' })], 10).key).toBe('well')
 })

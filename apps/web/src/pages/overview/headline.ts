@@ -56,8 +56,8 @@ const say = (key: Headline['key'], worst: Headline['worst'], params: HeadlinePar
   problem: null,
 })
 
-/** Every start and backup triggers these rules briefly, so they only make the headline once confirmed. */
-const peaks = new Set(['node-cpu-high', 'node-iowait-high'])
+/** Starts, backups and migrations trigger these rules briefly, so they only make the headline once confirmed. */
+const peaks = new Set(['node-cpu-high', 'node-iowait-high', 'ha-service-stuck', 'ha-request-unfulfilled'])
 
 type Known = { findings: readonly FindingRow[] | null; now: number; isStale: boolean }
 
