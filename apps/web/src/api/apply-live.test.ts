@@ -149,3 +149,12 @@ test('a list that was under way when its patch came is read again', async () => 
   await expect.poll(() => client.getQueryData(key)).toMatchObject({ version: 2 })
   stop()
 })
+
+test('PVE is not read again until a run has done something', () => {
+  const client = new QueryClient()
+  client.setQueryData(['pve'], [])
+  applyLiveMessage(client, 'home', { type: 'runs', ids: [12], listed: true, justStarted: true })
+  expect(client.getQueryState(['pve'])?.isInvalidated).toBe(false)
+  applyLiveMessage(client, 'home', { type: 'runs', ids: [12], listed: true })
+  expect(client.getQueryState(['pve'])?.isInvalidated).toBe(true)
+})

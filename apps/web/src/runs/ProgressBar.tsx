@@ -21,6 +21,7 @@ const otherClusterMs = 2000
 /** The progress and the result of the runs that were started without leaving a page. */
 export function ProgressBar({ runs }: { runs: readonly FollowedRun[] }) {
   const t = useT()
+  if (runs.length === 0) return null
   return (
     <section
       aria-label={t('run:followed')}

@@ -10,7 +10,7 @@ const ProgressBar = lazy(async () => ({ default: (await import('./ProgressBar.ts
 /** Shows what `confirmRun` and `followRun` ask for, on every page. */
 export function RunHost() {
   const router = useRouter()
-  const { asked, followed } = useRunHostState()
+  const { asked, followed, isRunExpected } = useRunHostState()
   useEffect(
     () => router.subscribe('onBeforeNavigate', ({ pathChanged }) => pathChanged && closeConfirmation()),
     [router],
@@ -30,7 +30,7 @@ export function RunHost() {
           </ClusterContext>
         </WithRunStrings>
       )}
-      {followed.length > 0 && (
+      {(isRunExpected || followed.length > 0) && (
         <WithRunStrings>
           <Suspense>
             <ProgressBar runs={followed} />

@@ -16,11 +16,12 @@ type State = {
   form: { cluster: string; request: FormRequest; label: string } | null
   asked: PendingConfirmation | null
   followed: readonly FollowedRun[]
+  isRunExpected: boolean
 }
 
 const maxFollowed = 3
 
-let state: State = { form: null, asked: null, followed: [] }
+let state: State = { form: null, asked: null, followed: [], isRunExpected: false }
 const listeners = new Set<() => void>()
 
 function change(next: Partial<State>): void {
@@ -45,6 +46,9 @@ export const openFormDialog = (cluster: string, request: FormRequest, label: str
   change({ form: { cluster, request, label } })
 
 export const closeConfirmation = (): void => change({ asked: null, form: null })
+
+/** Mounts the empty progress bar. React holds back a lazy component for 300 ms, which is longer than many runs take. */
+export const expectRun = (): void => change({ isRunExpected: true })
 
 /** Shows a run in the progress bar, which stays when the page changes. */
 export const followRun = (cluster: string, id: number): void =>

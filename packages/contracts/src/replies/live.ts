@@ -89,8 +89,15 @@ export const LiveMessage = z
       .object({ type: z.literal('changed'), topic: ChangedTopic })
       .describe('Other data has changed, and should be reloaded if it is in use.'),
     z
-      .object({ type: z.literal('runs'), ids: z.array(z.int()), listed: z.boolean() })
-      .describe('These runs have changed. `listed`: so has the list of runs.'),
+      .object({
+        type: z.literal('runs'),
+        ids: z.array(z.int()),
+        listed: z.boolean(),
+        justStarted: z.literal(true).optional(),
+      })
+      .describe(
+        'These runs have changed. `listed`: so has the list of runs. `justStarted`: all are in their first step.',
+      ),
   ])
   .describe('One message of the live stream.')
 export type LiveMessage = z.infer<typeof LiveMessage>

@@ -30,8 +30,8 @@ test('many saves become one message, with the runs and whether the list has chan
   publish(record({ state: 'succeeded', endedAt: 1 }))
   vi.advanceTimersByTime(500)
   expect(sent.filter(({ type }) => type === 'runs')).toEqual([
-    { type: 'runs', ids: [7, 8, 3], listed: true },
-    { type: 'runs', ids: [7], listed: false },
+    { type: 'runs', ids: [7, 8, 3], listed: true, justStarted: true },
+    { type: 'runs', ids: [7], listed: false, justStarted: true },
     { type: 'runs', ids: [7], listed: true },
   ])
   // Programs written for earlier releases wait for this message.

@@ -12,12 +12,14 @@ export function createRunUpdatePublisher(publish: (message: LiveMessage) => void
   const shown = new Map<number, string>()
   const changed = new Set<number>()
   let listed = false
+  let justStarted = true
   let timer: NodeJS.Timeout | null = null
   return (record) => {
     const row = rowOf(record)
     if (shown.get(record.id) !== row) listed = true
     if (record.endedAt === null) shown.set(record.id, row)
     else shown.delete(record.id)
+    justStarted &&= record.state === 'running' && record.steps.every(({ state }) => state !== 'done')
     changed.add(record.id)
     if (record.parent !== null) changed.add(record.parent)
     // The user is waiting for the end.
@@ -28,11 +30,12 @@ export function createRunUpdatePublisher(publish: (message: LiveMessage) => void
     }
     timer ??= setTimeout(
       () => {
-        publish({ type: 'runs', ids: [...changed], listed })
+        publish({ type: 'runs', ids: [...changed], listed, ...(justStarted && { justStarted }) })
         // The message of earlier releases, which programs wait for.
         publish({ type: 'changed', topic: 'runs' })
         changed.clear()
         listed = false
+        justStarted = true
         timer = null
       },
       isEnd ? 0 : gatherMs,

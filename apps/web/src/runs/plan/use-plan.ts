@@ -13,6 +13,7 @@ import {
   useSubmit,
 } from '../../api/index.ts'
 import { useClusterId } from '../../cluster/index.ts'
+import { expectRun } from '../run-host-state.ts'
 import { newIdempotencyKey, type RunRequest } from '../run-request.ts'
 import { useEarlyPress } from './use-early-press.ts'
 
@@ -46,6 +47,7 @@ export function usePlan(latest: RunRequest, onStarted: (id: number) => void) {
     retry: retriesIfPaused,
     refetchInterval: ({ state }) => (state.data && state.data.busyWith !== null ? askAgainMs : false),
   })
+  useEffect(() => expectRun(), [])
   const plan = query.data
   /** The plan on the screen is still that of an earlier input. */
   const isOutdated = isTyping || query.isPlaceholderData

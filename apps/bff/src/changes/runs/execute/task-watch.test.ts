@@ -7,7 +7,8 @@ test.each([
   { count: 1, endsAt: 300, knownAfter: 100 },
   { count: 4, endsAt: 700, knownAfter: 200 },
   { count: 4, endsAt: 2400, knownAfter: 300 },
-  { count: 1, endsAt: 10_000, knownAfter: 1000 },
+  { count: 1, endsAt: 3800, knownAfter: 300 },
+  { count: 1, endsAt: 15_000, knownAfter: 1000 },
   { count: 4, endsAt: 10_000, knownAfter: 2000 },
   { count: 40, endsAt: 10_000, knownAfter: 2000 },
 ])(
@@ -38,7 +39,8 @@ test.each([
     const seen = await Promise.all(waits)
     expect(seen.every(({ end }) => end !== 'cancelled' && end.outcome === 'ok')).toBe(true)
     expect(Math.max(...seen.map(({ at }) => at))).toBeLessThanOrEqual(endsAt + knownAfter)
-    expect(requestedAt.filter((at) => at > 2500).length).toBeLessThanOrEqual(9)
-    expect(requestedAt.length).toBeLessThanOrEqual(Math.min(count, 16) * 17 + 9)
+    const [oldFrom, earlyRequests] = count === 1 ? [8000, 35] : [2500, 17]
+    expect(requestedAt.filter((at) => at > oldFrom).length).toBeLessThanOrEqual(9)
+    expect(requestedAt.length).toBeLessThanOrEqual(Math.min(count, 16) * earlyRequests + 9)
   },
 )

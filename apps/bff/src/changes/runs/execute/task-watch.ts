@@ -24,6 +24,8 @@ const busyPollMs = 1500
 /** Most tasks end soon, so up to this many are polled closely at first, then less and less often. */
 const maxYoung = 16
 const youngMs = 2500
+/** A user is probably watching a task that runs alone. */
+const youngAloneMs = 8000
 const soonestMs = 50
 const shareOfAge = 0.3
 /**
@@ -70,15 +72,17 @@ export function createTaskWatch(clock: Clock): TaskWatch {
   }
 
   /** Null if the task goes on, or needs the attention that the common loop gives it. */
-  async function followYoung(upid: string, { api, cancelled }: WaitOptions): Promise<TaskEndNow | null> {
+  async function followYoung(upid: string, { api, cancelled, offline }: WaitOptions): Promise<TaskEndNow | null> {
     const since = clock.monotonic()
     const ageMs = () => clock.monotonic() - since
     young += 1
+    let isAlone = groups.size === 0
     try {
-      while (ageMs() < youngMs && !cancelled()) {
+      while (ageMs() < (isAlone ? youngAloneMs : youngMs) && !cancelled()) {
         if (stopping) break
         const end = await readTaskResult(api(), upid)
         if (end) return end
+        isAlone &&= young === 1 && !offline?.()
         await clock.sleep(Math.min(Math.max(soonestMs, Math.round(ageMs() * shareOfAge)), longestExactSleepMs))
       }
       return null
@@ -89,7 +93,7 @@ export function createTaskWatch(clock: Clock): TaskWatch {
 
   return {
     async wait(requestAuth, upid, { api, cancelled, offline = () => null }) {
-      const early = young < maxYoung ? await followYoung(upid, { api, cancelled }) : null
+      const early = young < maxYoung ? await followYoung(upid, { api, cancelled, offline }) : null
       if (early) return early
       return new Promise((resolve, reject) => {
         const group = groups.get(requestAuth) ?? new Set<Waiter>()
