@@ -11,9 +11,10 @@ test(
   async ({ page, openSignedIn }) => {
     await openSignedIn(page, '/c/home-lab/guests/900')
     await page.getByRole('button', { name: 'Clone', exact: true }).click()
+    await page.getByLabel('Name', { exact: true }).fill('web-#')
     await page.getByRole('link', { name: 'More options' }).click()
     await page.waitForURL(/runs\/ask/)
-    await page.getByLabel('Name', { exact: true }).fill('web-#')
+    await expect(page.getByRole('main').getByLabel('Name', { exact: true })).toHaveValue('web-#')
     await page.getByLabel('Number of clones').fill('3')
     await page.getByRole('button', { name: 'Next' }).click()
     // A guest without any way to sign in would be useless.

@@ -64,13 +64,13 @@ function Content({ request, label, config, onClose }: FormDialogProps & Pick<For
       given={{ vmid: guest.id }}
       first={{}}
     >
-      {({ fields, rareFields, input }) => (
+      {({ fields, rareFields, input, entered = {} }) => (
         // oxlint-disable-next-line jsx-a11y/no-static-element-interactions -- the keys come from the fields inside
         <div ref={focusFirstField} onKeyDown={press} className="-mb-3 grid grid-cols-1 gap-4">
           {fields}
           {isWizard && (
             <Link
-              {...paths.askRun(cluster, { runbook, vmid: guest.id })}
+              {...paths.askRun(cluster, { runbook, vmid: guest.id, given: entered })}
               className="link-action tap justify-self-start text-sm"
             >
               {t('actions:moreOptions')}

@@ -31,6 +31,8 @@ export type RowFormState = {
   rareFields?: ReactNode
   /** The validated input; null while a field is invalid. */
   input: Readonly<Record<string, unknown>> | null
+  /** The names and numbers that the user has entered, valid or not. They may go into an address. */
+  entered?: Readonly<Record<string, string>>
   /** The user has changed a field. */
   isTouched: boolean
   /** The fields that have a current value, in words. */
@@ -140,7 +142,14 @@ function Filled({ form, names, main, given, children, ...start }: Props & { form
     const isEdited = typed !== inWords(defaultValues[field.name])
     return { label: translateRunMessage(t, { key: field.label }), before, after: isEdited ? typed : before }
   })
+  const entered = shown.flatMap(({ name, kind }) => {
+    const value = about.typed[name]
+    return written.has(name) && (kind === 'text' || kind === 'number') && typeof value === 'string'
+      ? [[name, value] as const]
+      : []
+  })
   return children({
+    entered: Object.fromEntries(entered),
     changes,
     fields,
     rareFields: advanced.map(toField),

@@ -12,6 +12,7 @@ import {
   PveQueryBoundary,
   useClusterId,
   useGuests,
+  useStorages,
 } from '../cluster/index.ts'
 import { useT } from '../messages/index.ts'
 import { paths } from '../routes/index.ts'
@@ -172,7 +173,13 @@ function LikeAnother({ source, ...rest }: Shared & { source: GuestRow }) {
 function ChooseGuest({ form, missing }: { form: Form; missing: string | undefined }) {
   const t = useT()
   const navigate = useNavigate()
-  const guests = useGuests().rows
+  const { given } = useSearch({ strict: false })
+  // If the link names a storage, only the guests of its nodes can use it.
+  const { storage } = useUrlFieldValues()
+  const nodes = useStorages().rows.flatMap((row) => (row.storage === storage ? row.node : []))
+  const guests = useGuests().rows.filter(({ node }) => nodes.length === 0 || nodes.includes(node))
+  // Values that were meant for a removed guest do not apply to another.
+  const kept = given !== undefined && missing === undefined && { given }
   return (
     <Section label={t('run:askGuest')} heavy>
       {missing !== undefined && (
@@ -181,7 +188,9 @@ function ChooseGuest({ form, missing }: { form: Form; missing: string | undefine
       <SelectField
         label={t('run:askGuest')}
         value=""
-        onChange={({ target }) => void navigate({ to: '.', search: { runbook: form.runbook, vmid: target.value } })}
+        onChange={({ target }) =>
+          void navigate({ to: '.', search: { runbook: form.runbook, vmid: target.value, ...kept } })
+        }
       >
         <option value="">{t('run:choose')}</option>
         {guests.map(({ id, name }) => (

@@ -4,6 +4,7 @@ import * as z from 'zod'
 import { pveAct, type PveAct } from '../acts.ts'
 import { block, defineRunbook, listChecks, noImpact, inform, warn } from '../define-runbook.ts'
 import { takesSpace } from '../effect.ts'
+import type { FormContext } from '../form/field-types.ts'
 import { disk as diskField, guest as guestField, storage as storageField, toggle } from '../form/fields.ts'
 import { fieldValueOf } from '../form/suggest.ts'
 import { needsQcow2 } from '../guest/config/slots.ts'
@@ -15,6 +16,12 @@ import { say } from '../say.ts'
 import { stopTaskAct } from '../shared/stop-task.ts'
 import type { Step } from '../step.ts'
 import { snapshotsContainingVolume } from './remove-disk.ts'
+
+function isOnZfs(about: FormContext): boolean {
+  const disk = fieldValueOf(about, 'disk')
+  const { storage } = parseDisk(disk, about.config?.[disk] ?? '')
+  return about.storages.some((row) => row.storage === storage && isZfsStorage(row.kind))
+}
 
 const Input = z.object({
   vmid: guestField(),
@@ -32,12 +39,8 @@ const Input = z.object({
   }),
   keepSource: toggle({
     label: 'hardware.keep-source',
-    help: 'hardware.keep-source-why',
-    suggest(about) {
-      const disk = fieldValueOf(about, 'disk')
-      const { storage } = parseDisk(disk, about.config?.[disk] ?? '')
-      return about.storages.some((row) => row.storage === storage && isZfsStorage(row.kind))
-    },
+    why: (_, about) => (isOnZfs(about) ? say('hardware.keep-source-why') : null),
+    suggest: isOnZfs,
   }).optional(),
 })
 type Input = z.infer<typeof Input>

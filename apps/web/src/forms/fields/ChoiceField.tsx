@@ -48,10 +48,12 @@ export function ChoiceField({
   const hasValue = field.kind === 'choice' && (field.current ?? field.suggest) !== undefined
   const chosen = field.kind === 'choice' ? field.choices.find((choice) => choice.value === value) : undefined
   const help = chosen?.help === undefined ? frame.hint : translateRunMessage(t, { key: chosen.help })
+  const hasNoStorage = field.kind === 'storage' && isNeeded && options.length === 0 && !unread && !waitsFor
   const select = (
     <SelectField
       {...frame}
       {...(help !== undefined && { hint: help })}
+      {...(hasNoStorage && { hint: t('run:noStorage') })}
       value={known ? value : ''}
       onChange={({ target }) => onChange(target.value)}
     >
@@ -71,7 +73,6 @@ export function ChoiceField({
       ))}
     </SelectField>
   )
-  const hasNoStorage = field.kind === 'storage' && isNeeded && options.length === 0 && !unread && !waitsFor
   return hasNoStorage ? (
     <div>
       {select}

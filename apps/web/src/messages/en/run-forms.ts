@@ -12,6 +12,7 @@ export const runForms = {
   'backup-unfinished': 'unfinished',
   'backup-other-key': 'needs another key',
   backupOfRemoved: 'removed guest',
+  noStorage: 'No suitable storage on this node is online and allows this type of content.',
   noChoice: 'none available',
   'noChoice-vmid': 'select the VM first',
   'noChoice-node': 'select the node first',

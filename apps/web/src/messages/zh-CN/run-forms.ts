@@ -12,6 +12,7 @@ export const runForms = translationOf<typeof english>()({
   'backup-unfinished': '未完成',
   'backup-other-key': '需要另一个密钥',
   backupOfRemoved: '已删除的客户机',
+  noStorage: '此节点上没有在线且允许此内容类型的合适存储。',
   noChoice: '没有可用项',
   'noChoice-vmid': '请先选择虚拟机',
   'noChoice-node': '请先选择节点',
