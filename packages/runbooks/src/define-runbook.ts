@@ -131,6 +131,8 @@ type Execution<Input, Readings> = {
 type FollowUps<Input, Readings> = {
   /** Runs to suggest after success. `remarks` are the message keys of the steps' remarks. */
   next?(input: Input, readings: Readings, remarks: ReadonlySet<string>): readonly NextRun[]
+  /** Warnings about several runs of one ad-hoc batch, each of which is planned as if it ran alone. */
+  jointWarnings?(all: readonly Readings[]): RunCheck[]
   /** Runs to suggest after a failure. */
   alternatives?(input: Input, readings: Readings, remarks: ReadonlySet<string>): readonly NextRun[]
   /** For a batch whose order or limits matter: the run that does the child runs that are `left`. */

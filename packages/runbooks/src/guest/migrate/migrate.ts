@@ -103,6 +103,7 @@ export const guestMigrate = defineRunbook<Input, Readings>({
   title: ({ vmid, target }, { guest }) => say('migrate.title', { ...guestTitleParams(vmid, guest), target }),
   checks: (input, readings) =>
     listChecks(guestExistsCheck(readings), readings.guest && checksFor(input, readings, readings.guest)),
+  jointWarnings: memoryWarnings,
   steps: (input, readings) => [migrateStep(input, readings, requireGuest(readings))],
   impact: (_, { guest, disks }) => ({
     downtime: guest?.status !== 'running' ? 'none' : guest.kind === 'lxc' ? 'restart' : 'maybe',
@@ -140,6 +141,15 @@ function checksFor(input: Input, readings: Readings, guest: GuestNow): RunCheck[
     // A running container is stopped for its migration, which has its own check.
     !(guest.kind === 'lxc' && guest.status === 'running') && notOwnGuestChecks(readings),
   )
+}
+
+function memoryWarnings(all: readonly Readings[]): RunCheck[] {
+  const arriving = all.flatMap(({ guest, target }) => (guest?.status === 'running' && target ? { guest, target } : []))
+  return [...Map.groupBy(arriving, ({ target }) => target.name)].flatMap(([target, here]) => {
+    const needed = here.reduce((sum, { guest }) => sum + guest.memory, 0)
+    const isShort = here.length > 1 && needed > (here[0]?.target.memoryFree ?? Infinity)
+    return isShort ? { ...warn(`memory-${target}`, say('migrate.memory-together', { target })), advisory: true } : []
+  })
 }
 
 function targetChecks(input: Input, { target, own, allowed, disks }: Readings, guest: GuestNow): RunCheck[] {

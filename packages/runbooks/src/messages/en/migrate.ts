@@ -6,6 +6,7 @@ export const migrate = {
   'migrate.away': '{{target}} is offline',
   'migrate.target': 'PVE allows the migration to {{target}}',
   'migrate.maintenance': '{{target}} is in maintenance mode, HA would migrate the guest away again',
+  'migrate.memory-together': '{{target}} has less free memory than these guests are configured with together',
   'migrate.memory': '{{target}} has less free memory than the guest is configured with',
   'migrate.older': '{{target}} has an older PVE version. Live migration can fail.',
   'migrate.lxc-restart': 'The container is stopped, migrated and started again',

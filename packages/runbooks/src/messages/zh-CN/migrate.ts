@@ -9,6 +9,7 @@ export const migrate = translationOf<typeof english>()({
   'migrate.away': '{{target}} 离线',
   'migrate.target': 'PVE 允许迁移到 {{target}}',
   'migrate.maintenance': '{{target}} 处于维护模式，HA 会再次迁走客户机',
+  'migrate.memory-together': '{{target}} 的可用内存少于这些客户机的配置内存之和',
   'migrate.memory': '{{target}} 的可用内存少于客户机的配置内存',
   'migrate.older': '{{target}} 的 PVE 版本较旧，在线迁移可能失败。',
   'migrate.lxc-restart': '容器会先停止，迁移后重新启动',

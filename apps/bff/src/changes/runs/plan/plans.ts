@@ -202,7 +202,11 @@ export function createPlanner(deps: Deps): Planner {
     const joint = reader ? await checkOutages(outages, reader.pve, { atOnce, overrides: wanted.override }) : []
     const whole = {
       ...own.plan,
-      checks: [...own.plan.checks, ...joint],
+      checks: [
+        ...own.plan.checks,
+        ...joint,
+        ...(book.id === batchRunbookId ? jointWarningsOf(children.filter(canStart)) : []),
+      ],
       blocked: joint.some(({ level }) => level === 'block'),
     }
     const { plan, kept } = planBatch(
@@ -231,6 +235,11 @@ export function createPlanner(deps: Deps): Planner {
     return { ...made, plan: withOverrideOffer({ ...plan, checks }, actor), since }
   }
 }
+
+const jointWarningsOf = (children: readonly Pick<PreparedPlan, 'plan' | 'readings'>[]) =>
+  [...Map.groupBy(children, ({ plan }) => plan.runbook)].flatMap(
+    ([runbook, same]) => bookOf(runbook).jointWarnings?.(same.map(({ readings }) => readings)) ?? [],
+  )
 
 async function waysFor({ channel }: Deps, actor: Actor): Promise<ShellModeOf> {
   const run = { user: actor.user, actor }
