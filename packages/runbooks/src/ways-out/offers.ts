@@ -114,3 +114,8 @@ export const endLock: Offer = (blocked) => {
   if (lock === 'suspended') return resume(blocked)
   return (creationLocks.has(String(lock)) ? removeRemains : unlock)(blocked)
 }
+
+/** For a guest that ignores its shutdown. */
+export const stopAndRemove = plan('way.stop-and-remove', 'guest-delete', ({ runbook, input, vmid }) =>
+  runbook === 'guest-delete' && vmid !== null ? { ...input, vmid, stop: true } : null,
+)

@@ -31,3 +31,12 @@ test('a block of a schedule has its way out too', () => {
   const [check] = withGeneralWaysOut([{ id: 'ssh', level: 'block', says: { key: 'schedule.no-ssh' } }])
   expect(check?.waysOut).toMatchObject([{ page: 'ssh-access' }])
 })
+
+test('a running guest is shut down or stopped for its removal, the gentle way first', () => {
+  const checks = [{ id: 'a', level: 'block' as const, says: { key: 'delete.runs' } }]
+  const plan = { checks, input: { vmid: 101 }, subject: { kind: 'guest', id: '101' } as const }
+  expect(withWaysOut({ ...book, id: 'guest-delete' }, plan)[0]?.waysOut).toMatchObject([
+    { input: { first: 'shutdown' } },
+    { runbook: 'guest-delete', input: { vmid: 101, stop: true } },
+  ])
+})

@@ -127,10 +127,13 @@ export async function toRunReply(
   const batch = await readBatchProgress(stored, children, { store, canSee: (run) => canSeeRun(viewer, run) })
   const result = await readRunResult(stored, batch, context)
   const waiting = waitingManualStep([record, ...children.map((child) => child.record)])
+  // What an interrupted run has done is not known.
+  const hasFailedAtOnce = children[0]?.record.state === 'failed' && !whereabouts
   const offers = [
     ...(whereabouts?.next ?? []),
     ...againOf(record, batch),
-    ...(nextOf(batch && result.outcome ? { ...batch.origin.record, state: 'succeeded' } : record) ?? []),
+    ...(nextOf(batch && result.outcome ? { ...batch.origin.record, state: 'succeeded' } : record, hasFailedAtOnce) ??
+      []),
     ...revertRunOf(record),
   ]
   return {
@@ -199,7 +202,7 @@ function againOf({ state }: RunRecord, batch: BatchProgress | null): NextRun[] {
 }
 
 /** Possible next actions, depending on the result. */
-function nextOf(record: RunRecord) {
+function nextOf(record: RunRecord, hasFailedAtOnce: boolean) {
   const book = findRunbook(record.runbook)
   const remarks = new Set(record.steps.flatMap((step) => step.problem?.key ?? []))
   if (record.state === 'needs-attention') return leftIn(record)
@@ -216,8 +219,11 @@ function nextOf(record: RunRecord) {
   // A process that holds the lock file would block the alternatives too.
   const isLocked =
     remarks.has('engine.lock-file') || record.steps.some(({ problem }) => problem?.params?.['cause'] === 'guest-busy')
+  const isSequence = (hasFailed || record.state === 'cancelled') && book?.batch?.(record.input, record.facts).isSequence
+  // Then there is nothing to restore: a guest that has ignored its shutdown needs no start.
+  if (isSequence && hasFailedAtOnce) return litter
   // A cancel also skips the last part of a sequence, which restores what the first has changed.
-  const isCutShort = record.state === 'cancelled' && book?.batch?.(record.input, record.facts).isSequence
+  const isCutShort = record.state === 'cancelled' && isSequence
   const otherwise =
     (hasFailed || isCutShort) && !isLocked ? book?.alternatives?.(record.input, record.facts, remarks) : []
   return [...litter, ...(otherwise ?? [])]

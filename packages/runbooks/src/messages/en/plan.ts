@@ -36,6 +36,7 @@ export const plan = {
   'way.change-address': 'Change address',
   'way.no-mapping': 'Add without mapping',
   'way.disable-user': 'Disable user',
+  'way.stop-and-remove': 'Stop and remove',
   'way.shutdown-first': 'Shut down, move and start',
   'way.shutdown-first_guest-delete': 'Shut down and remove',
   'way.unlock-first': 'Unlock and continue',

@@ -36,6 +36,7 @@ export const plan = {
   'way.change-address': '更改地址',
   'way.no-mapping': '不映射并添加',
   'way.disable-user': '禁用用户',
+  'way.stop-and-remove': '停止并删除',
   'way.shutdown-first': '关机、移动并启动',
   'way.shutdown-first_guest-delete': '关机并删除',
   'way.unlock-first': '解锁并继续',

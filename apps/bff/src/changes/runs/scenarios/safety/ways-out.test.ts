@@ -55,6 +55,14 @@ test('a guest with a stale lock is unlocked and removed, but only with its typed
   expect(await guestNow()).toBeUndefined()
 })
 
+test('a guest that has ignored the shutdown before its removal is not offered a start', async () => {
+  await openWithGuest({ behaviour: 'ignores-acpi', config: { scsi0: 'local-lvm:vm-101-disk-0,size=1G' } })
+  const { runbook, input } = await withOfferedSteps('guest-delete', { vmid: 101 })
+  const run = await world.run(runbook, input, { confirm: 'web' })
+  expect(run.runs).toMatchObject([{ state: 'failed' }])
+  expect(run.next.map((next) => next.input)).not.toContainEqual({ vmid: 101, action: 'start' })
+})
+
 test('only the newer snapshots are deleted for a rollback', async () => {
   const names = ['one', 'two', 'three', 'four']
   const snapshots = names.map((name, at) => ({ name, age: 9000 - at * 1000, ...(at > 0 && { parent: names[at - 1] }) }))
