@@ -41,7 +41,16 @@ testChecks('guest-migrate', migration, [
   ['it uses a disk of the node', withDisk({ volid: '/dev/sdb' }), 'migrate.mount'],
   ['a local ISO is inserted', withDisk({ cdrom: true }), 'migrate.local-iso'],
   ['it is a linked clone', withDisk({ volid: 'fast:base-900-disk-0/vm-101-disk-0' }), 'migrate.clone'],
-  ['it runs with local snapshots', withDisk({ snapshots: ['before'] }), 'migrate.snapshots-running'],
+  [
+    'a shutdown would not help',
+    { ...withDisk({ snapshots: ['before'] }), fast: { kind: 'lvmthin' } },
+    'migrate.snapshots',
+  ],
+  [
+    'it runs with local snapshots',
+    { ...withDisk({ snapshots: ['before'] }), fast: { kind: 'zfspool' } },
+    'migrate.snapshots-running',
+  ],
 ])
 
 testChecks(

@@ -180,12 +180,13 @@ function volumeCheck(
   if (readings.bases.includes(volid)) return [block(`base-${volid}`, say('migrate.base', { volid }))]
   if (disk.snapshots.length === 0) return []
   const params = { volid, snapshots: disk.snapshots.join(', ') }
-  if (guest.kind === 'qemu' && guest.status === 'running')
-    return replicated ? [] : [block(`snapshots-${volid}`, say('migrate.snapshots-running', params))]
-  if (kind === null) return [warn(`snapshots-${volid}`, say('migrate.storage-unseen', { storage: storageOf(disk) }))]
-  return takesSnapshots(guest, kind, volid) && !readings.chained.includes(storageOf(disk))
-    ? []
-    : [block(`snapshots-${volid}`, say('migrate.snapshots', params))]
+  const isLive = guest.kind === 'qemu' && guest.status === 'running'
+  if (isLive && replicated) return []
+  // This comes first, because a shutdown would not help.
+  if (kind !== null && (!takesSnapshots(guest, kind, volid) || readings.chained.includes(storageOf(disk))))
+    return [block(`snapshots-${volid}`, say('migrate.snapshots', params))]
+  if (isLive) return [block(`snapshots-${volid}`, say('migrate.snapshots-running', params))]
+  return kind === null ? [warn(`snapshots-${volid}`, say('migrate.storage-unseen', { storage: storageOf(disk) }))] : []
 }
 
 /** Only these storages transfer a volume with its snapshots. */

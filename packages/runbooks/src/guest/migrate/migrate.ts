@@ -5,7 +5,7 @@ import { pveAct } from '../../acts.ts'
 import { block, defineRunbook, listChecks, ok, offering, warn } from '../../define-runbook.ts'
 import { guest, node, storage } from '../../form/fields.ts'
 import { guestAclPath } from '../../permissions.ts'
-import type { GuestNow, MigrationNow, NodeNow } from '../../pve-reader.ts'
+import type { GuestNow, MigrationNow, NodeNow, PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import { quorateCheck } from '../../shared/quorum.ts'
 import { stopTaskAct } from '../../shared/stop-task.ts'
@@ -250,6 +250,8 @@ export function migrateStep(
   const options = Object.entries(parameters).flatMap(([key, value]) =>
     key === 'target' ? [] : [`--${key}`, value === true ? '1' : String(value)],
   )
+  const returns = moveBack && moveBack !== 'unknown'
+  const lastTaskOnTarget = (pve: PveReader) => pve.guest.lastTask({ node: target, vmid })
   return {
     id: 'migrate',
     title: say('migrate.step', { target }),
@@ -273,10 +275,13 @@ export function migrateStep(
       const [failed] = await readFailedTargetStorages(guest, { target, storage, localVolumes }, pve)
       return failed?.says ?? null
     },
-    remark: async () =>
-      moveBack && moveBack !== 'unknown' ? say('migrate.ha-will-move', moveBackParams(moveBack, guest)) : null,
+    remark: async () => (returns ? say('migrate.ha-will-move', moveBackParams(moveBack, guest)) : null),
     retry: retryAfterCleanUp(guest),
-    async verify(pve) {
+    ...(returns && { capture: async (pve) => (await lastTaskOnTarget(pve))?.upid ?? '' }),
+    async verify(pve, before) {
+      // HA may move the guest on before a poll has seen it on the target. That migration proves its arrival.
+      const onward = returns ? await lastTaskOnTarget(pve) : null
+      if (onward && onward.upid !== before && /^(q|vz)migrate$/.test(onward.type)) return null
       const now = await pve.guest.find(vmid)
       if (!now) return say('migrate.nowhere')
       if (now.node !== target) return say('migrate.not-moved', { node: now.node })

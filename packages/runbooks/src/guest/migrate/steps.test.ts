@@ -1,6 +1,8 @@
-import { stopped } from '../../testing/samples.ts'
-import type { Situation } from '../../testing/situation.ts'
+import { expect, test } from 'vitest'
+import { stopped, task } from '../../testing/samples.ts'
+import { readerFor, type Situation } from '../../testing/situation.ts'
 import { testCalls, testVerify, testWarnings } from '../../testing/step-tables.ts'
+import { migrateStep } from './migrate.ts'
 
 const migration: Situation = { input: { vmid: 101, target: 'beech' } }
 
@@ -22,3 +24,16 @@ testVerify('guest-migrate', 'migrate', migration, [
   ['it is still locked', { guest: { node: 'beech', lock: 'migrate' } }, 'fails'],
   ['it has stopped', { guest: { ...stopped, node: 'beech' } }, 'fails'],
 ])
+
+test('a guest that HA has moved back at once has still arrived', async () => {
+  const onward = task('qmigrate')
+  const pve = readerFor({ 'guest.lastTask': onward })
+  const moveBack = { rule: 'home', nodes: ['alder'] } as never
+  const step = migrateStep(
+    { target: 'beech', storage: null },
+    { allowed: null, moveBack },
+    (await pve.guest.find(101))!,
+  )
+  expect(await step.verify(pve, '')).toBeNull()
+  expect(await step.verify(pve, onward.upid)).toMatchObject({ key: 'migrate.not-moved' })
+})

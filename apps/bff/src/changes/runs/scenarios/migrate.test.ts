@@ -36,7 +36,7 @@ const running = { online: '1', 'with-local-disks': '1' }
 /** Each case in PVE's code is compared with PVE's behaviour: PVE accepts exactly the migrations that the plan allows. */
 describe("a migration's plan predicts PVE's behaviour:", () => {
   test.each([
-    ['a local disk with a snapshot, running', { config: { scsi0: local } }, 'snapshots-running', running],
+    ['a local disk with a snapshot, running', { config: { scsi0: local } }, 'snapshots', running],
     ['the same, off', { state: 'stopped', config: { scsi0: local } }, 'snapshots', {}],
   ])('%s', async (_, given, key, args) => {
     await setGuest(101, given)
