@@ -16,6 +16,11 @@ const isInterrupted = ({ problem, steps }: RunRecord): boolean =>
     ({ state, intent }) => state === 'failed' && intent?.act.kind === 'pve' && 'target' in intent.act.parameters,
   )
 
+/** PVE keeps the lock of a failed rollback, and then refuses a retry. */
+const wasLeftLocked = ({ lock }: GuestRow, records: readonly RunRecord[]): boolean =>
+  lock === 'rollback' &&
+  records.some(({ runbook, steps }) => runbook === 'guest-rollback' && steps.some(({ state }) => state === 'failed'))
+
 /**
  * Where the guests of an interrupted run are, and the runs that recover them. Read from the current state each time, so
  * that each repair changes the result. null if the run was not interrupted.
@@ -35,7 +40,8 @@ export function locateInterruptedGuests(
     const row = guests.get(String(vmid))
     return (row && clusterView.view.access.row.guests(row)) ?? []
   })
-  if (!records.some(isInterrupted) && !rows.some(isOnOfflineNode)) return null
+  if (!records.some(isInterrupted) && !rows.some((row) => isOnOfflineNode(row) || wasLeftLocked(row, records)))
+    return null
   const ran = (row: GuestRow) =>
     !records.some((candidate) => mayLackData(row, candidate)) &&
     (row.lostWithNode || named.some(({ vmid, ran: did }) => vmid === row.vmid && did))
