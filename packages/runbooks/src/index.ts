@@ -103,6 +103,7 @@ export {
   makePlan,
   planFromReadings,
   planMissingPermission,
+  planOnOfflineNode,
   planWithoutQuorum,
   toPlannedSteps,
   type BuiltPlan,

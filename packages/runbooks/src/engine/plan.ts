@@ -222,6 +222,16 @@ export const planWithoutQuorum = (book: Runbook, input: unknown, guest: GuestNow
   }),
 })
 
+/** A plan for a guest that could not be read, because its node is offline. */
+export const planOnOfflineNode = (book: Runbook, input: unknown, node: string): BuiltPlan => ({
+  ...blockedPlan(book, input, null),
+  checks: withWaysOut(book, {
+    checks: [block('node', say('many.node-offline', { node }))],
+    input,
+    subject: book.subject(input),
+  }),
+})
+
 function blockedPlan(book: Runbook, input: unknown, guest: GuestNow | null): BuiltPlan {
   return {
     runbook: book.id,

@@ -44,15 +44,27 @@ function conflictsOf({ ruleErrors, ...cluster }: HaCluster, rule: Rule): RunChec
         block('conflict', say('ha-rule.two-node-rules', { name, rules: listNames(nodeRules.map(({ id }) => id)) })),
       ranked && together.length + apart.length > 1 && block('conflict', say('ha-rule.ranked', { name, id: ranked.id })),
       torn && block('conflict', say('ha-rule.torn', { id: torn.id })),
-      crowded && block('conflict', say('ha-rule.crowded', { id: crowded.id })),
+      crowded && crowdedCheck(ha, crowded),
     )
   })
 }
 
-/** PVE also counts a rule that is not strict as a limit. */
-function isCrowded(ha: HaCluster, { sids }: Rule): boolean {
+function crowdedCheck(ha: HaCluster, { id, sids }: Rule): RunCheck {
+  const rules = listNames([...new Set(limitsOf(ha, sids).map((rule) => rule.id))])
+  return block(
+    'conflict',
+    say('ha-rule.crowded', { id, ...(sids.length <= ha.nodes.length && { context: 'confined', rules }) }),
+  )
+}
+
+/** The node rule of each guest. PVE also counts one that is not strict as a limit. */
+function limitsOf(ha: HaCluster, sids: readonly string[]): Rule[] {
   const nodeRules = activeRulesOf(ha).filter(({ keep }) => keep === 'nodes')
-  const limits = sids.flatMap((sid) => nodeRules.find((rule) => rule.sids.includes(sid)) ?? [])
+  return sids.flatMap((sid) => nodeRules.find((rule) => rule.sids.includes(sid)) ?? [])
+}
+
+function isCrowded(ha: HaCluster, { sids }: Rule): boolean {
+  const limits = limitsOf(ha, sids)
   return (
     sids.length > ha.nodes.length ||
     limits.length > new Set(limits.flatMap(({ priorities }) => [...priorities.keys()])).size

@@ -113,7 +113,7 @@ export function createRunService(deps: Deps): RunService {
   return {
     find,
     async plan(actor, wanted) {
-      const { plan, readings: facts } = await planNow(actor, wanted)
+      const { plan, readings: facts } = await planNow(actor, { ...wanted, skipsOffline: true })
       return { ...plan, ...(await readRebuildDetails(actor.cluster, plan.subject, { ...plan, facts, steps: [] })) }
     },
     async start(actor, { hash, key, confirm, root, planned, continues, ...wanted }) {
@@ -123,7 +123,7 @@ export function createRunService(deps: Deps): RunService {
       const { freeze } = actor.cluster
       if (freeze) throw new AppError('frozen', `Changes to this cluster are stopped: ${freeze.reason}`)
       const cache = createReadCache(clock)
-      const made = await planNow(actor, { ...wanted, isConfirmation: true, cache })
+      const made = await planNow(actor, { ...wanted, skipsOffline: true, isConfirmation: true, cache })
       assertMayStart(made.plan, { hash, confirm })
       if (planned) {
         assertSchedulable(made, planned, unixSeconds(clock))

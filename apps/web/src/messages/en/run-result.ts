@@ -27,7 +27,7 @@ export const runResult = {
   columnActions: 'Actions',
   webPage: 'Web page',
   'guest-pending': 'Being created',
-  'guest-incomplete': 'Stopped halfway, and may have left disks behind',
+  'guest-incomplete': 'Not finished. What was created so far is still there.',
   'guest-not-created': 'Not created. Nothing was left behind.',
   'guest-removed': 'No longer in the guest list',
   'guest-booting': 'Booting',

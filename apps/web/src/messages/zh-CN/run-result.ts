@@ -25,7 +25,7 @@ export const runResult = translationOf<typeof english>()({
   columnActions: '操作',
   webPage: '网页',
   'guest-pending': '正在创建',
-  'guest-incomplete': '中途停止，可能留有磁盘',
+  'guest-incomplete': '未完成，已创建的内容仍保留。',
   'guest-not-created': '未创建，没有残留。',
   'guest-removed': '已不在客户机列表中',
   'guest-booting': '正在启动',

@@ -62,7 +62,7 @@ function Check({ line, place }: { line: CheckLine; place: PlanPlace | null }) {
         <CheckText check={line} />
         {of.length > 0 && <SaidOf ids={of} />}
         {command !== undefined && <CodeLine command={command} />}
-        {place && <WaysOut ways={waysOut} place={place} />}
+        {place && <WaysOut ways={waysOut} place={{ ...place, vmid: of[0] }} />}
       </span>
     </li>
   )

@@ -14,6 +14,8 @@ import type { WayOut } from './common-ways-out.ts'
 export type PlanPlace = {
   plan?: RunPlan
   isPage?: boolean
+  /** In a batch: the first guest that the check is about. */
+  vmid?: string | undefined
   /** Returns to the plan's fields; null if they are beside it. */
   onEdit?: (() => void) | null | undefined
   /** The user has chosen another plan. */
@@ -73,7 +75,7 @@ export function WaysOut({ ways, place }: { ways: readonly WayOut[]; place: PlanP
   )
 }
 
-function Way({ way, place: { plan, isPage, onEdit, onLeave } }: { way: WayOut; place: PlanPlace }) {
+function Way({ way, place: { plan, isPage, vmid, onEdit, onLeave } }: { way: WayOut; place: PlanPlace }) {
   const cluster = useClusterId()
   const router = useRouter()
   const label = translateRunMessage(useT(), way.label)
@@ -87,7 +89,7 @@ function Way({ way, place: { plan, isPage, onEdit, onLeave } }: { way: WayOut; p
   if (way.kind === 'page') return link(pages[way.page](cluster, way.id ?? ''))
   if (way.kind === 'field') {
     if (onEdit === null) return null
-    if (!onEdit && plan && way.hasForm) return link(formLinkOf(cluster, mainRequestOf(plan)))
+    if (!onEdit && plan && way.hasForm) return link(formLinkOf(cluster, mainRequestOf(plan, vmid)))
     return <Button onClick={onEdit ?? onLeave ?? (() => router.history.back())}>{label}</Button>
   }
   if (way.kind === 'form') return link(formLinkOf(cluster, way))

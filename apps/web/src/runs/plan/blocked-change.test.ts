@@ -19,3 +19,8 @@ test('only the run that has removed the obstacle leads back to the blocked plan'
   expect(blockedBefore('home', { ...run, runbook: 'guest-power' })).toBeNull()
   expect(blockedBefore('home', { ...run, startedAt: run.startedAt - 3600 })).toBeNull()
 })
+
+test('the fields of a guest that a batch skips are those of its own change', () => {
+  const runs = [101, 102].map((vmid) => ({ runbook: 'guest-migrate', input: { vmid, target: 'birch' } }))
+  expect(mainRequestOf({ runbook: 'many', input: { runs } }, '102')).toEqual(runs[1])
+})

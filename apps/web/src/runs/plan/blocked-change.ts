@@ -1,12 +1,18 @@
-import { propertiesOf, type RunPlan, type RunRow } from '@steward/contracts'
+import { propertiesOf, textPropertiesOf, type RunPlan, type RunRow } from '@steward/contracts'
 import { serverNow } from '../../api/index.ts'
 
 type Request = { runbook: string; input: unknown }
 type Blocked = Pick<RunPlan, 'runbook' | 'input' | 'title'>
 
-/** A prepared change has no form of its own: its fields are those of the change that it prepares. */
-export function mainRequestOf(request: Request): Request {
-  const { runbook, input } = propertiesOf(request.input)
+/**
+ * The request whose form has the fields of a plan. For a prepared change it is the change that it prepares, and for an
+ * ad-hoc batch that of the guest `vmid`.
+ */
+export function mainRequestOf(request: Request, vmid?: string): Request {
+  const { runs } = propertiesOf(request.input)
+  const children = Array.isArray(runs) ? runs.map(propertiesOf) : []
+  const child = children.find((run) => textPropertiesOf(run['input'])['vmid'] === vmid) ?? children[0]
+  const { runbook, input } = child ?? propertiesOf(request.input)
   return typeof runbook === 'string' ? { runbook, input } : request
 }
 

@@ -40,6 +40,7 @@ export const many = {
   'many.can-some_onSingle': '{{can}} of {{count}} will be changed, {{same}} is already running',
   'many.can-wizard': '{{can}} of {{count}} passed the checks. Up to {{perNode}} will run at a time.',
   'many.can-wizard_singly': '{{can}} of {{count}} passed the checks. They will run one after another.',
+  'many.node-offline': 'Node {{node}} is offline',
   'many.none-can': 'None of the changes can be made',
   'many.busy': 'Another change is still running on these guests',
   'many.part-blocked': '{{what}}: skipped, a check failed',

@@ -5,7 +5,7 @@ export const engine = {
   'engine.refused': 'PVE refused the request',
   'engine.remains': 'The last attempt has left an incomplete guest. Remove its remains, then retry.',
   'engine.other-guest':
-    '{{name}} was restored, started or changed in the meantime and is kept as it is. Start a new change if this is still needed.',
+    '{{name}} was restored, started or changed in the meantime and is kept as it is. If this is still needed, abort and start a new change.',
   'engine.left-volumes_one': 'Failed, {{volumes}} is left on the storage',
   'engine.left-volumes_other': 'Failed, {{count}} disks are left on the storage: {{volumes}}',
   'engine.left-gone_one': '{{names}} was removed and not restored',

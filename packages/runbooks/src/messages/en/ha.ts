@@ -164,6 +164,8 @@ export const ha = {
   'ha-rule.two-node-rules': 'Only one rule may choose nodes for {{name}} and the guests kept with it: {{rules}}',
   'ha-rule.ranked': '{{name}} cannot be kept with or apart from others while {{id}} has a first choice',
   'ha-rule.torn': '{{id}} would keep guests apart that another rule keeps together',
+  'ha-rule.crowded_confined':
+    '{{id}} cannot keep its guests apart on the nodes of {{rules}}. Add nodes there, or take a guest out.',
   'ha-rule.crowded': '{{id}} would keep more guests apart than they have nodes',
   'ha-group.purpose': 'A group keeps its HA guests on certain nodes',
   'ha-group.create-form': 'Add HA group',

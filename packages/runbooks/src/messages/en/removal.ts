@@ -23,9 +23,10 @@ export const removal = {
   'delete.guests-unread':
     'Another guest’s configuration could not be read. If that guest uses one of these disks, it loses data too',
   'delete.disk-used': 'Disk {{volid}} is used by {{guests}} as well. PVE would delete it',
-  'delete.needed_one': 'Linked clone {{names}} needs the disk of this template. Remove or move it first.',
+  'delete.needed_one':
+    'Linked clone {{names}} needs the disk of this template. Remove it, or move its disk to another storage.',
   'delete.needed_other':
-    '{{count}} linked clones need the disk of this template: {{names}}. Remove or move them first.',
+    '{{count}} linked clones need the disk of this template: {{names}}. Remove them, or move their disks to another storage.',
   'delete.changed': 'The guest was started, migrated, replaced or given other disks since the plan was made',
   'delete.still-there': 'The guest still exists',
   'delete.undo': 'A removed guest can only be restored from a backup',

@@ -19,7 +19,7 @@ export const snapshot = {
   'snapshot.no-datasets': 'The guest’s ZFS datasets are unknown, so other tools’ snapshots cannot be ruled out',
   'snapshot.step-check-zfs': 'Rule out newer ZFS snapshots of other tools',
   'snapshot.check-zfs':
-    'This command changes nothing. If it prints a snapshot other than {{snapshot}}, that one prevents the rollback: remove it and send the command again, or cancel.',
+    'This command changes nothing. If it prints a snapshot other than “{{snapshot}}”, that one prevents the rollback: remove it and send the command again, or cancel.',
   'savepoint.not-back': 'Not brought back: {{names}}. Later save points that are already removed: {{labels}}.',
   'snapshot.step-rollback': 'Roll back to the snapshot',
   'snapshot.template': 'PVE cannot take snapshots of templates',
@@ -33,7 +33,8 @@ export const snapshot = {
   'snapshot.there': 'Snapshot {{snapshot}} exists',
   'snapshot.missing': 'Snapshot {{snapshot}} not found',
   'snapshot.force': 'Force: removed from the configuration even if the disk snapshot cannot be deleted',
-  'snapshot.delete-costs': 'Merging the disks can take a long time and slow down the guest',
+  'snapshot.delete-costs':
+    'You can no longer roll back to this snapshot. On file storages, removing it can take a long time.',
   'snapshot.not-newest':
     'Snapshot {{snapshot}} is newer. Storage {{storages}} can only roll back to the newest one: remove newer snapshots first.',
   'snapshot.rollback-costs': 'All data written since the snapshot is lost',

@@ -29,6 +29,7 @@ export const many = translationOf<typeof english>()({
   'many.can-some_onSingle': '将更改 {{can}}/{{count}} 项，其余 {{same}} 台已在运行',
   'many.can-wizard': '{{can}}/{{count}} 项已通过检查，最多同时执行 {{perNode}} 项。',
   'many.can-wizard_singly': '{{can}}/{{count}} 项已通过检查，将逐项执行。',
+  'many.node-offline': '节点 {{node}} 已离线',
   'many.none-can': '所有操作均无法执行',
   'many.busy': '这些客户机上还有其他操作正在执行',
   'many.part-blocked': '{{what}}：检查未通过，已跳过',

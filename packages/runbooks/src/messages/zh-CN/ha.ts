@@ -163,6 +163,7 @@ export const ha = translationOf<typeof english>()({
   'ha-rule.two-node-rules': '只能有一条规则为 {{name}} 及与其同节点的客户机指定节点：{{rules}}',
   'ha-rule.ranked': '{{id}} 设有首选节点时，无法要求 {{name}} 与其他客户机同节点或分开',
   'ha-rule.torn': '{{id}} 要求分开的客户机，被另一条规则要求位于同一节点',
+  'ha-rule.crowded_confined': '{{id}} 无法在 {{rules}} 的节点上将客户机分开。请在其中添加节点，或移出一个客户机。',
   'ha-rule.crowded': '{{id}} 要求分开的客户机多于它们可用的节点',
   'ha-group.purpose': '群组使其 HA 客户机位于指定节点',
   'ha-group.create-form': '添加 HA 群组',

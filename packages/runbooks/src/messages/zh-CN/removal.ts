@@ -22,7 +22,7 @@ export const removal = translationOf<typeof english>()({
     '这是模板。在 LVM-thin 上，删除后其链接克隆仍可使用。在其他存储上，存在链接克隆时 PVE 会拒绝删除。',
   'delete.guests-unread': '无法读取另一个客户机的配置。如果该客户机也使用这些磁盘，其数据同样会丢失',
   'delete.disk-used': '磁盘 {{volid}} 也被 {{guests}} 使用，PVE 会将其删除',
-  'delete.needed_other': '{{count}} 个链接克隆依赖此模板的磁盘：{{names}}。请先删除或移动它们。',
+  'delete.needed_other': '{{count}} 个链接克隆依赖此模板的磁盘：{{names}}。请先删除它们，或将其磁盘移到其他存储。',
   'delete.changed': '执行计划生成后，客户机已被启动、迁移、替换或更换磁盘',
   'delete.still-there': '客户机仍然存在',
   'delete.undo': '删除的客户机只能从备份还原',

@@ -35,7 +35,7 @@ export const snapshot = translationOf<typeof english>()({
   'snapshot.there': '快照 {{snapshot}} 存在',
   'snapshot.missing': '快照 {{snapshot}} 不存在',
   'snapshot.force': '强制：即使无法删除磁盘快照，也会从配置中移除',
-  'snapshot.delete-costs': '合并磁盘可能耗时较长，期间客户机会变慢',
+  'snapshot.delete-costs': '此后无法再回滚到此快照。在文件存储上，删除可能耗时较长。',
   'snapshot.not-newest': '快照 {{snapshot}} 较新。存储 {{storages}} 只能回滚到最新的快照，请先删除较新的快照。',
   'snapshot.rollback-costs': '快照之后写入的所有数据都会丢失',
   'snapshot.once-rollback': 'PVE 未显示回滚是否完成。再次回滚可能丢失之后写入的数据。',

@@ -55,7 +55,7 @@ export function planBatch(
     ...own.checks,
     ...(own.blocked ? [] : [summary]),
     ...uncheckedStarts(children),
-    ...children.flatMap(({ plan }) => troubles(plan)).map((check) => withFormOf(book, check)),
+    ...children.flatMap(({ plan }) => troubles(plan)).map((check) => (isLoose ? check : withFormOf(book, check))),
   ]
   const hash = createHash('sha256')
     .update(JSON.stringify([book.id, atOnce, able.map((child) => child.plan.hash)]))
@@ -200,7 +200,7 @@ function troubles({ subject, checks, missing, blocked }: RunPlan): RunCheck[] {
     : lifted
 }
 
-/** The fields of a child run can only be edited in the form of its batch, if that has one. */
+/** The fields of a wizard's child run can only be edited in the wizard's form, if that has one. */
 const withFormOf = ({ form }: Runbook, { waysOut, ...check }: RunCheck): RunCheck => ({
   ...check,
   ...(waysOut && {

@@ -48,6 +48,8 @@ export type PlanRequest = {
   input: unknown
   override?: readonly string[] | undefined
   keepsBusy?: boolean
+  /** A batch names the guests of an offline node as blocked. A schedule gets the error, and waits for the node. */
+  skipsOffline?: boolean | undefined
   /** The user has seen this plan, and now starts it. */
   isConfirmation?: boolean
   /** Shares this plan's replies with another one. */
@@ -77,6 +79,16 @@ type Deps = PlanReaderDeps & {
   /** The key that identifies a cluster's own notifications to Steward, as PVE expects it. */
   keyOf: (cluster: string) => Promise<string>
   testActorFor: RestoreTestToken['actorFor']
+}
+
+type PlanOptions = Pick<PlanRequest, 'skipsOffline'> & {
+  shared?: SharedGuests | undefined
+  hasSiblings?: boolean
+  assumes?: ChildRun['assumes']
+}
+type ChildOptions = Pick<PlanRequest, 'override' | 'skipsOffline'> & {
+  siblings: readonly string[]
+  shared: SharedGuests
 }
 
 /** As many as a user may have calls in flight. */
@@ -109,7 +121,7 @@ export function createPlanner(deps: Deps): Planner {
   async function planOne(
     actor: Actor,
     { runbook, input, override: overrides = [], isConfirmation = false, cache }: PlanRequest,
-    { shared, ...options }: { shared?: SharedGuests | undefined; hasSiblings?: boolean; assumes?: ChildRun['assumes'] },
+    { shared, skipsOffline, ...options }: PlanOptions,
   ): Promise<Omit<PreparedPlan, 'since'>> {
     const { cluster, user } = actor
     const book = bookOf(runbook)
@@ -135,7 +147,7 @@ export function createPlanner(deps: Deps): Planner {
       readWays: () => waysFor(deps, actor),
       overrides,
       ...options,
-    }).catch((error: unknown) => planUnread(book, parsed, { error, pve: seen }))
+    }).catch((error: unknown) => planUnread(book, parsed, { error, pve: seen, skipsOffline }))
     const settled: Json = JSON.parse(JSON.stringify(made.settled))
     const plan = await finish(actor, book, { made, shared, input: settled })
     for (const { act } of plan.steps) if (act.kind === 'pve' && act.at && 'cluster' in act.at) await reach(act.at)
@@ -147,11 +159,7 @@ export function createPlanner(deps: Deps): Planner {
   async function planChild(
     actor: Actor,
     child: ChildRun,
-    {
-      siblings,
-      shared,
-      override,
-    }: { siblings: readonly string[]; shared: SharedGuests } & Pick<PlanRequest, 'override'>,
+    { siblings, shared, override, skipsOffline }: ChildOptions,
   ): Promise<PreparedChild> {
     const book = bookOf(child.runbook)
     if (book.batch)
@@ -162,7 +170,7 @@ export function createPlanner(deps: Deps): Planner {
       return planOne(
         actor,
         { ...child, override },
-        { shared, hasSiblings: siblings.length > 1, assumes: child.assumes },
+        { shared, skipsOffline, hasSiblings: siblings.length > 1, assumes: child.assumes },
       )
     const input = await secrets.seal(
       { cluster: actor.cluster.record.id, user: actor.user },
@@ -192,21 +200,18 @@ export function createPlanner(deps: Deps): Planner {
     const together = runs.length > smallBatchSize && !isSequence ? all : { ...all, guest: null, isHandful: true }
     const names = runs.map(({ id }, at) => id ?? String(at))
     const queue = new PQueue({ concurrency: childPlansAtOnce })
-    const options = { siblings: names, shared: together, override: wanted.override }
+    const options = { siblings: names, shared: together, override: wanted.override, skipsOffline: wanted.skipsOffline }
     const children = await queue
       .addAll(runs.map((child) => async () => ({ child, ...(await planChild(actor, child, options)) })))
       .finally(() => queue.clear())
     // A wizard orders its child runs itself.
-    const outages = book.id === batchRunbookId ? outagesOf(children.filter(canStart)) : []
+    const unordered = book.id === batchRunbookId ? children.filter(canStart) : []
+    const outages = outagesOf(unordered)
     const reader = outages.length > 1 ? await createPlanReader(deps, actor, input, { shared: together }) : null
     const joint = reader ? await checkOutages(outages, reader.pve, { atOnce, overrides: wanted.override }) : []
     const whole = {
       ...own.plan,
-      checks: [
-        ...own.plan.checks,
-        ...joint,
-        ...(book.id === batchRunbookId ? jointWarningsOf(children.filter(canStart)) : []),
-      ],
+      checks: [...own.plan.checks, ...joint, ...jointWarningsOf(unordered)],
       blocked: joint.some(({ level }) => level === 'block'),
     }
     const { plan, kept } = planBatch(

@@ -1,4 +1,4 @@
-import { findRunbook, ReadRefused } from '@steward/runbooks'
+import { findRunbook, PveUnreachable, ReadRefused } from '@steward/runbooks'
 import { expectBlock } from '@steward/runbooks/testing/assertions'
 import { expect, test } from 'vitest'
 import { planUnread } from './unread.ts'
@@ -25,3 +25,19 @@ test.each(['cluster-update', 'cluster-join', 'guest-config', 'guests-wanted', 's
     expect(needs).toContainEqual(expect.objectContaining({ path: '/nodes/alder', privilege: 'Sys.Modify' }))
   },
 )
+
+test('only a node that the cluster has lost blocks a child run, and only on request', async () => {
+  const plan = (online: boolean, skipsOffline: boolean) =>
+    planUnread(
+      findRunbook('guest-migrate')!,
+      { vmid: 101, target: 'beech' },
+      {
+        error: new PveUnreachable('no route', { node: 'alder' }),
+        pve: { cluster: { nodes: async () => [{ name: 'alder', online }] } } as never,
+        skipsOffline,
+      },
+    )
+  expectBlock((await plan(false, true)).checks, 'many.node-offline')
+  await expect(plan(true, true)).rejects.toThrow('no route')
+  await expect(plan(false, false)).rejects.toThrow('no route')
+})

@@ -1,7 +1,9 @@
 import { parsePermissionError } from '@steward/pve-format'
 import {
   planMissingPermission,
+  planOnOfflineNode,
   planWithoutQuorum,
+  PveUnreachable,
   ReadRefused,
   type BuiltPlan,
   type Json,
@@ -17,8 +19,12 @@ import { AppError } from '../../../runtime/app-error.ts'
 export async function planUnread(
   book: Runbook,
   input: Json,
-  { error, pve }: { error: unknown; pve: PveReader },
+  { error, pve, skipsOffline }: { error: unknown; pve: PveReader; skipsOffline?: boolean | undefined },
 ): Promise<BuiltPlan> {
+  if (skipsOffline && error instanceof PveUnreachable) {
+    const offline = (await pve.cluster.nodes()).find(({ name, online }) => name === error.node && !online)
+    if (offline) return planOnOfflineNode(book, input, offline.name)
+  }
   if (!(error instanceof ReadRefused)) throw error
   const subject = book.subject(input)
   const findGuest = async () => {
