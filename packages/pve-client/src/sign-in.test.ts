@@ -53,6 +53,21 @@ it('requests the second factor and sends it as `password`', async () => {
   })
 })
 
+it.each([
+  [' 123456 ', 'totp:123456'],
+  ['ABCD-0123-4567-89EF', 'recovery:abcd-0123-4567-89ef'],
+])('answers the challenge with the code "%s" that came with the password', async (otp, password) => {
+  const { server, transport } = await setUp((...request) => {
+    server.answer = respondOk(ticketReply)
+    return respondOk({ username: 'root@pam', ticket: half({ totp: true }), NeedTFA: 1 })(...request)
+  })
+  expect(await signIn(transport, { username: 'root', realm: 'pam', password: 'x', otp })).toMatchObject({
+    kind: 'ticket',
+  })
+  const [first, second] = server.seen.map(({ body }) => new URLSearchParams(body))
+  expect([first?.has('otp'), second?.get('password')]).toEqual([false, password])
+})
+
 it('renews with the ticket as password', async () => {
   const { server, transport } = await setUp(respondOk({ ...ticketReply, clustername: undefined }))
   const auth = { kind: 'ticket', ticket: 'PVE:root@pam:old', csrf: 'x' } as const
@@ -77,7 +92,7 @@ it('does not try another node after a refusal', async () => {
 it('is not repeated after a lost connection, because a one-time code may be used up', async () => {
   const { server, transport } = await setUp((_, __, request) => request.socket.destroy())
   await expect(
-    signIn(transport, { username: 'root', realm: 'pam', password: 'x', otp: '123456' }),
+    answerTfa(transport, { username: 'root@pam', challenge: half({ totp: true }), method: 'totp', response: '123456' }),
   ).rejects.toMatchObject({
     kind: 'reset',
   })

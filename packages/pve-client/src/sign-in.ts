@@ -31,7 +31,7 @@ export type SignInOptions = {
   username: string
   realm: string
   password: string
-  /** A TOTP code or a recovery key, if it is already known: saves one request. */
+  /** A TOTP code or a recovery key, with which a challenge is answered at once. */
   otp?: string
 }
 
@@ -42,19 +42,23 @@ export type SignInOptions = {
  */
 export async function signIn(transport: PveTransport, options: SignInOptions): Promise<TicketResult | TfaRequired> {
   const { username, realm, password, otp } = options
-  return askForTicket(transport, {
+  const first = await askForTicket(transport, {
     username,
     realm,
     password,
     // PVE 7 needs this flag to return the second-factor challenge; later versions ignore it (PVE::API2::AccessControl).
     'new-format': true,
-    ...(otp !== undefined && { otp: withKind(otp.trim()) }),
   })
+  if (first.kind === 'ticket' || otp === undefined) return first
+  // PVE's own parameter `otp` uses the code up and asks for another (docs/dev/pve-behaviour.md §3.3).
+  return answerTfa(transport, { ...first, ...withMethod(otp.trim()) })
 }
 
 /** PVE's recovery keys are four groups of four hexadecimal digits. */
-const withKind = (code: string): string =>
-  /^[0-9a-f]{4}(?:-[0-9a-f]{4}){3}$/i.test(code) ? `recovery:${code.toLowerCase()}` : `totp:${code}`
+const withMethod = (code: string): { method: 'totp' | 'recovery'; response: string } =>
+  /^[0-9a-f]{4}(?:-[0-9a-f]{4}){3}$/i.test(code)
+    ? { method: 'recovery', response: code.toLowerCase() }
+    : { method: 'totp', response: code }
 
 /** Answers the challenge of a sign-in. Recovery codes are refused while the cluster has no quorum. @throws PveError */
 export async function answerTfa(
@@ -110,7 +114,7 @@ async function askForTicket(
   args: CallArgs<'accessTicket'>,
 ): Promise<TicketResult | TfaRequired> {
   // A one-time code may be used up by an attempt whose answer was lost; a password is not.
-  const repeatable = args.otp === undefined && args['tfa-challenge'] === undefined
+  const repeatable = args['tfa-challenge'] === undefined
   const { data, via } = await createApi(transport, { kind: 'none' }).call('accessTicket', args, {
     answerMs,
     repeatable,

@@ -32,9 +32,9 @@ function login(call: ApiCall): Row {
   if (user.password === undefined || password !== user.password) throw refused()
   if (!needsSecond(user)) return fullTicketResponse(call, user)
   const otp = call.text('otp')
-  if (otp === undefined) return half(call, user)
-  verifySecond(call, user, otp)
-  return fullTicketResponse(call, user)
+  // A right code is used up, and still only gives the partial ticket (docs/dev/pve-behaviour.md §3.3).
+  if (otp !== undefined) verifySecond(call, user, otp)
+  return half(call, user)
 }
 
 const now = (call: ApiCall): number => nodeClockSeconds(call.world, call.node)

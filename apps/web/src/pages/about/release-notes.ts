@@ -14,6 +14,7 @@ export const releaseNotes = [
       'newCardConfirm',
       'newVmSources',
       'newPrintedSecret',
+      'newCodeWithPassword',
     ],
   },
   {
