@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
 import type { ReactNode } from 'react'
-import { apiQuery, currentAppPath } from '../../api/index.ts'
+import { apiQuery, currentAppPath, useSession } from '../../api/index.ts'
 import { useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
@@ -21,8 +21,10 @@ export function ConnectedNodeField({ label, at, value, onChange, onFill }: Props
   const cluster = useClusterId()
   const { data = [] } = useQuery({ ...apiQuery('listConnections'), refetchOnMount: 'always' })
   const { data: clusters = [] } = useQuery({ ...apiQuery('listClusterLines', { query: {} }), refetchOnMount: 'always' })
+  // A connection whose set-up is unfinished has no sign-in yet.
+  const ready = new Set(useSession()?.clusters.map(({ id }) => id))
   // Only its own administrators see a connection's address, and whether it is a single node.
-  const signedOut = clusters.filter(({ id, state }) => id !== cluster && state === null)
+  const signedOut = clusters.filter(({ id, state }) => id !== cluster && state === null && ready.has(id))
   const nodes = data.flatMap(({ id, name, endpoints }) => {
     const [first] = endpoints
     if (!first || id === cluster || !clusters.find((other) => other.id === id)?.state?.facts.singleNode) return []

@@ -7,7 +7,16 @@ import { currentCluster, ErrorNotice } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { PlainPage } from '../../shell/index.ts'
-import { Button, ButtonLink, SpiritLevel, Loading, Notice, PageHead, Section } from '../../ui/index.ts'
+import {
+  Button,
+  ButtonLink,
+  SpiritLevel,
+  Loading,
+  Notice,
+  PageHead,
+  sanitizeInlineName,
+  Section,
+} from '../../ui/index.ts'
 import { sessionAccessLevel } from './access-of.ts'
 import type { PrefilledAccount } from './DemoAccounts.tsx'
 import { EnterDemo } from './EnterDemo.tsx'
@@ -92,6 +101,13 @@ export function SignInPage() {
             {t('shell:reconnect')}
           </ButtonLink>
         </div>
+      )}
+      {requested !== undefined && requested !== cluster && (
+        <Notice tone="warn">
+          {t('session:otherCluster', {
+            name: sanitizeInlineName(clusters.find(({ id }) => id === cluster)?.name ?? cluster),
+          })}
+        </Notice>
       )}
       {state.data.replaced && <Notice>{t('session:replaced')}</Notice>}
       {demo && !challenge && <EnterDemo demo={demo} cluster={cluster} onDone={enter} onFill={setFilled} />}

@@ -1,5 +1,5 @@
 // @vitest-environment happy-dom
-import { cleanup, fireEvent, screen } from '@testing-library/react'
+import { act, cleanup, fireEvent, screen } from '@testing-library/react'
 import { afterEach, expect, test, vi } from 'vitest'
 import { renderPage } from '../../testing/render-page.tsx'
 import { SignInPage } from './SignInPage.tsx'
@@ -36,4 +36,10 @@ test('a chosen language applies at once, and again at the next visit', async () 
     expect(document.documentElement.lang).toBe(locale)
     expect(await openedHeading()).toBe(heading)
   }
+})
+
+test('a link to an unknown cluster says where the password would go', async () => {
+  const { router } = await renderPage(SignInPage, { path: '/sign-in' })
+  await act(() => router.navigate({ to: '/sign-in', search: { cluster: 'gone' } }))
+  expect((await screen.findByText(/is not set up/)).textContent).toContain('home')
 })
