@@ -26,6 +26,8 @@ export type BackupReader = {
   files(place: Place & { vmid?: number }): Promise<readonly BackupFile[]>
   /** The visible guests whose newest good backup was last listed on one of these storages of a node. Sends no request. */
   newestOn(node: string, storages: readonly string[]): Promise<readonly number[]>
+  /** The size of a guest's newest archive on a storage that the user may see. Sends no request. */
+  lastArchiveBytes(vmid: number): Promise<number | null>
   /** All lines of a backup's notes; a storage's list only has the first. */
   notes(place: Place & { volid: string }): Promise<string>
   /** The backups that PVE itself would prune under these rules, such as `keep-last=3`. */

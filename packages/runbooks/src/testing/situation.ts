@@ -293,6 +293,7 @@ function storageAnswers(situation: Situation): Answers {
     'backup.files': filesOn,
     'backup.timeZone': () => null,
     'backup.newestOn': [],
+    'backup.lastArchiveBytes': null,
     'backup.defaults': {},
     'backup.nextRuns': [now + 3600],
     'GET /cluster/backup': Object.entries(situation.jobs ?? {}).map(([id, options]) => ({ id, ...options })),

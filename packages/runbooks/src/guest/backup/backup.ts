@@ -227,7 +227,7 @@ async function readKept({ vmid, node, kind }: GuestNow, storage: string, pve: Pv
     timeZone,
     most,
     count,
-    lastBytes: newest?.bytes ?? null,
+    lastBytes: newest?.bytes ?? (await pve.backup.lastArchiveBytes(vmid)),
     deletes,
     ...(former.length > 0 && { former }),
   }

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { archive, backup, snapshot, stopped, vmConfig } from '../../testing/samples.ts'
 import { readerFor, type Situation } from '../../testing/situation.ts'
 import { testCalls, testFailureHandling, testLocks, testSteps, testWarnings } from '../../testing/step-tables.ts'
-import { plannedStep } from '../../testing/tables.ts'
+import { plannedStep, plannedSteps } from '../../testing/tables.ts'
 import { newBackupVerification, newestBackup } from './backup.ts'
 
 const over: Situation = { input: { vmid: 101, archive, from: 'alder', over: true } }
@@ -70,4 +70,9 @@ test('an unfinished backup is neither the proof of a new one nor the newest', as
   const pve = readerFor({ files: [backup(20, { fault: 'unfinished' }), backup(19)] })
   expect(await newBackupVerification(place).verify(pve, [archive])).toMatchObject({ key: 'backup.not-there' })
   expect(await newestBackup(pve, place)).toBe(archive)
+})
+
+test('the first backup on a storage is expected to be as large as the last one elsewhere', async () => {
+  const [step] = await plannedSteps('guest-backup', { ...backUp, 'backup.lastArchiveBytes': 82 })
+  expect(step?.effects).toContainEqual(expect.objectContaining({ bytes: 82 }))
 })

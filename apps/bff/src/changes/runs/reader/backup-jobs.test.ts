@@ -20,3 +20,17 @@ test.each<[string, { own?: object; other?: object; isHidden?: boolean }, number[
   })
   expect(await backupReader({ clusterView } as never).newestOn('alder', ['local'])).toEqual(vmids)
 })
+
+test.each([
+  [[{ storage: 'nas', kind: 'nfs' }], 82],
+  [[{ storage: 'nas', kind: 'pbs' }], null],
+  [[{ storage: 'nas', kind: 'nfs', isHidden: true }], null],
+])('with the storages %j, the last archive has %s bytes', async (storages, bytes) => {
+  const files = [{ vmid: 101, storage: 'nas', volid: 'nas:a', takenAt: 1, bytes: 82, isGood: true }]
+  const backups = { listings: () => new Map([['nas', files]]), decidingArchives: () => files }
+  const clusterView = () => ({
+    poller: { gathered: () => ({ backups }), clusterState: () => ({ storages }) },
+    view: { access: { row: { storages: (row: object) => !('isHidden' in row) } } },
+  })
+  expect(await backupReader({ clusterView } as never).lastArchiveBytes(101)).toBe(bytes)
+})

@@ -51,6 +51,21 @@ export const backupReader = ({ api, clusterView, fetchData }: ReaderContext): Ba
       return guest && view.access.row.guests(guest) && files.some(({ volid }) => volid === newest?.volid) ? [vmid] : []
     })
   },
+  async lastArchiveBytes(vmid) {
+    const { poller, view } = clusterView()
+    const { backups } = poller.gathered()
+    // A Backup Server reports the size of the disks, which says little about an archive.
+    const storages = new Set(
+      [...poller.clusterState().storages.values()].flatMap((row) =>
+        row.kind !== 'pbs' && view.access.row.storages(row) ? row.storage : [],
+      ),
+    )
+    const good = new Set(backups.decidingArchives(vmid).flatMap(({ volid, isGood }) => (isGood ? volid : [])))
+    const own = [...backups.listings().values()].flatMap((files) =>
+      files.filter((file) => file.vmid === vmid && good.has(file.volid) && storages.has(file.storage)),
+    )
+    return own.toSorted((a, b) => b.takenAt - a.takenAt)[0]?.bytes ?? null
+  },
   notes: async ({ volid: volume, ...place }) => (await fetchData('storageVolume', { ...place, volume })).notes ?? '',
   toPrune: async (place, rules) =>
     (await fetchData('prunePreview', { ...place, 'prune-backups': rules })).flatMap(({ volid, mark }) =>
