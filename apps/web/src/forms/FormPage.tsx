@@ -71,10 +71,11 @@ export function FormPage({ Plan, onOpen, lead, ...start }: Props) {
         renderSummary={(plan) => isWizard && <ValuesSummary steps={steps.list} about={about} plan={plan} />}
       />
     ) : (
-      <>
-        <Loading rows={5} what={t('run:planReading')} />
-        {failed}
-      </>
+      <PlanPending
+        failure={failed}
+        hasFailed={submit.error !== null && resting === undefined}
+        onEdit={() => way.go(0)}
+      />
     )
 
   if (!step) return null
@@ -264,5 +265,20 @@ function Kept({ state, onNewer }: { state: DraftState; onNewer: () => void }) {
         {t('run:draftNewer')}
       </button>
     </span>
+  )
+}
+
+function PlanPending({ failure, hasFailed, onEdit }: { failure: ReactNode; hasFailed: boolean; onEdit: () => void }) {
+  const t = useT()
+  return (
+    <>
+      {hasFailed ? <PageHead title={t('run:planTitle')} /> : <Loading rows={5} what={t('run:planReading')} />}
+      {failure}
+      {hasFailed && (
+        <p className="pt-3">
+          <Button onClick={onEdit}>{translateRunMessage(t, { key: 'way.edit' })}</Button>
+        </p>
+      )}
+    </>
   )
 }

@@ -36,7 +36,8 @@ const Input = z.object({
     label: 'migrate.storage',
     none: 'migrate.storage-same',
     fits: (row, about) =>
-      row.node === fieldValueOf(about, 'target') && (row.content.includes('images') || row.content.includes('rootdir')),
+      row.node === fieldValueOf(about, 'target') &&
+      row.content.includes(about.guest?.kind === 'lxc' ? 'rootdir' : 'images'),
   }).optional(),
 })
 type Input = z.infer<typeof Input>

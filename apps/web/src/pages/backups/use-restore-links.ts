@@ -1,4 +1,4 @@
-import type { GuestBackup, GuestRow } from '@steward/contracts'
+import type { GuestBackup, GuestRow, StorageRow } from '@steward/contracts'
 import { isStorageActive } from '@steward/verdicts'
 import { useClusterId, useStorages } from '../../cluster/index.ts'
 import { paths } from '../../routes/index.ts'
@@ -11,11 +11,7 @@ import { toPlanSearch, useOfferedRunbooks } from '../../runs/index.ts'
 export function useRestoreLinks({ volid: archive, node, storage, formerVmid }: GuestBackup, guest: GuestRow | null) {
   const cluster = useClusterId()
   const offered = useOfferedRunbooks()
-  // A shared backup is listed by any node; the copy belongs beside its original.
-  const near = useStorages().rows.find(
-    (row) => row.node === guest?.node && row.storage === storage && row.shared && isStorageActive(row),
-  )
-  const from = near?.node ?? node
+  const from = restoreNodeOf(useStorages().rows, { storage, listedBy: node, home: guest?.node })
   // A guest is only replaced by a backup with its own VMID.
   const mayReplace = guest !== null && !guest.template && formerVmid === undefined && offered.has('guest-restore')
   return {
@@ -30,4 +26,15 @@ export function useRestoreLinks({ volid: archive, node, storage, formerVmid }: G
         )
       : null,
   }
+}
+
+/** The copy belongs beside its original. If that node is offline, any other can read a shared backup. */
+export function restoreNodeOf(
+  storages: readonly StorageRow[],
+  { storage, listedBy, home }: { storage: string; listedBy: string; home: string | undefined },
+): string {
+  const nodes = storages.flatMap((row) =>
+    row.storage === storage && row.shared && isStorageActive(row) ? row.node : [],
+  )
+  return nodes.find((node) => node === home) ?? (nodes.includes(listedBy) ? listedBy : (nodes[0] ?? listedBy))
 }
