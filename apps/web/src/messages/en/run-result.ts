@@ -40,7 +40,7 @@ export const runResult = {
   agentAnswers_one: 'The guest agent of {{names}} answers',
   agentAnswers_other: 'The guest agents of {{names}} answer',
   agentWaiting: 'Waiting for the guest agent of {{names}}',
-  agentWaitingWhy: 'Cloud-init may still be installing packages',
+  agentWaitingWhy: 'The first boot can take a few minutes',
   agentSilent: 'No answer from the guest agent of {{names}}',
   ownIdentity: 'Each has its own address, machine ID and host key',
   'shared-address': '{{names}} have the same IP address',

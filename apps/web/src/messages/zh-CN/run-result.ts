@@ -37,7 +37,7 @@ export const runResult = translationOf<typeof english>()({
   checkedAfter: '完成后的检查',
   agentAnswers_other: '{{names}} 的 Guest Agent 有响应',
   agentWaiting: '正在等待 {{names}} 的 Guest Agent',
-  agentWaitingWhy: 'cloud-init 可能仍在安装软件包',
+  agentWaitingWhy: '首次启动可能需要几分钟',
   agentSilent: '{{names}} 的 Guest Agent 无响应',
   ownIdentity: '各自拥有独立的地址、machine-id 和主机密钥',
   'shared-address': '{{names}} 的 IP 地址相同',

@@ -12,6 +12,8 @@ export function openTerminal(parent: HTMLElement): { terminal: Terminal; dispose
   const terminal = new Terminal({
     fontFamily: getComputedStyle(parent).fontFamily,
     fontSize: parent.clientWidth < 500 ? 12 : 14,
+    // With less, rows cut off the underscores of DejaVu Sans Mono.
+    lineHeight: 1.15,
     scrollback: 5000,
     minimumContrastRatio: 4.5,
     theme: { background: '#111111', foreground: '#e6e6e6' },

@@ -123,7 +123,10 @@ function Used({ line: { used, max, reserved, isExact, unknown, views } }: { line
 function TimeLeft({ line: { views } }: { line: StorageLine }) {
   const t = useT()
   const days = useSummary().summary?.forecasts.find(({ id }) => views.some((view) => view.id === id))?.days
-  if (days === undefined) return <span className="text-ink-3 max-sm:hidden">{t('storage:noForecast')}</span>
+  // The trend of a month does not know yet what has filled it today.
+  const isNearlyFull = views.some(({ used, max }) => used !== null && max !== null && used > max * 0.9)
+  if (days === undefined || (days > 365 && isNearlyFull))
+    return <span className="text-ink-3 max-sm:hidden">{t('storage:noForecast')}</span>
   return (
     <span className="whitespace-nowrap">
       {days > 365 ? t('storage:lastsAYear') : t('guestSettings:fullIn', { count: Math.max(1, Math.round(days)) })}

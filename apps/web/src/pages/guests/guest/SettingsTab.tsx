@@ -1,13 +1,13 @@
 import type { GuestRow } from '@steward/contracts'
 import type { ConfigValues } from '@steward/pve-format'
 import { useQuery } from '@tanstack/react-query'
-import { useEffect, useMemo } from 'react'
+import { useDeferredValue, useEffect, useMemo } from 'react'
 import { pveQuery } from '../../../api/index.ts'
 import { guestAuditPermission, PveQueryBoundary, useClusterId } from '../../../cluster/index.ts'
 import { describeConfig, findEdit, hasCloudInit, otherKeys } from '../../../guest-config/index.ts'
 import { useT } from '../../../messages/index.ts'
 import { useUrlSearch } from '../../../routes/index.ts'
-import { Disclosure, UntrustedText } from '../../../ui/index.ts'
+import { AfterFirstPaint, Disclosure, UntrustedText } from '../../../ui/index.ts'
 import { Addresses } from './Addresses.tsx'
 import { CloudInitData } from './CloudInitData.tsx'
 import { PendingSection } from './PendingSection.tsx'
@@ -19,7 +19,11 @@ type Props = { guest: GuestRow; tab: 'hardware' | 'options' }
 
 /** Hardware or Options: groups of rows, of which one at a time is open. */
 export function SettingsTab(props: Props) {
-  useEffect(() => void loadEditor(), [])
+  // The editor is a dozen files, whose requests would delay the rows.
+  const isPainted = useDeferredValue(true, false)
+  useEffect(() => {
+    if (isPainted) void loadEditor()
+  }, [isPainted])
   return (
     <PveQueryBoundary query={useGuestConfig(props.guest)} right={guestAuditPermission(props.guest.id)}>
       {(config) => <Groups {...props} config={config} />}
@@ -48,8 +52,10 @@ function Groups({ guest, tab, config }: Props & { config: ConfigValues }) {
           {group.id === 'network' && !guest.template && <Addresses guest={guest} />}
         </SettingGroup>
       ))}
-      <PendingSection guest={guest} />
-      {tab === 'options' ? <OtherKeys guest={guest} config={config} /> : <ProcessSection guest={guest} />}
+      <AfterFirstPaint>
+        <PendingSection guest={guest} />
+        {tab === 'options' ? <OtherKeys guest={guest} config={config} /> : <ProcessSection guest={guest} />}
+      </AfterFirstPaint>
     </div>
   )
 }
