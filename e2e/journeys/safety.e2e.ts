@@ -26,7 +26,7 @@ test.describe('two nodes with HA whose QDevice is gone', () => {
       `/c/two-nodes/runs/new?runbook=node-power&input=${encodeURIComponent('{"node":"pve2","command":"reboot"}')}`,
     )
     await expect(page.getByRole('heading', { name: /HA resets pve1/ })).toBeVisible()
-    await expect(page.getByRole('link', { name: 'Migrate HA guests, then disarm' })).toBeVisible()
+    await expect(page.getByRole('link', { name: 'Migrate its HA guests first' })).toBeVisible()
     await openDetails(page)
     await page.getByRole('button', { name: 'Override…' }).click()
     await expect(page.getByText(/Overridden · HA resets pve1/)).toBeVisible()

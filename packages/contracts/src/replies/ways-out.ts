@@ -28,6 +28,7 @@ const page = z.enum([
   'tasks',
   'problems',
   'connection',
+  'add-connection',
   'ssh-access',
 ])
 

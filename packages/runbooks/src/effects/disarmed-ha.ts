@@ -36,6 +36,10 @@ export async function withHaGuests(
 ): Promise<readonly SafetyCheck[]> {
   const reset = checks.find(({ id }) => id === 'ha-reset')
   if (!reset || !(await pve.safety.ha())?.serving?.includes(node)) return checks
-  const says = { ...reset.says, params: { ...reset.says.params, haGuestsOn: node } }
+  const first = (await pve.node.guests(node)).find(({ status, ha }) => status === 'running' && ha.managed)
+  const says = {
+    ...reset.says,
+    params: { ...reset.says.params, haGuestsOn: node, ...(first && { haGuest: first.vmid }) },
+  }
   return checks.map((check) => (check === reset ? { ...check, says } : check))
 }

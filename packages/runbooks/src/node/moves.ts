@@ -2,7 +2,11 @@ import type { RunCheck, TranslatableMessage } from '@steward/contracts'
 import * as z from 'zod'
 import { warn, type ChildRun } from '../define-runbook.ts'
 import { guestMigrate } from '../guest/migrate/migrate.ts'
+import { sidOf } from '../ha/cluster.ts'
+import { candidatesOf } from '../ha/placement.ts'
+import { readHaForPlan } from '../ha/read.ts'
 import type { GuestNow, NodeNow, PveReader } from '../pve-reader.ts'
+import { nullIfUnreadable } from '../reader/errors.ts'
 import { nodeName } from '../shared/node/node-off.ts'
 import { say } from '../say.ts'
 
@@ -35,7 +39,7 @@ export async function findMoves(
   return Promise.all(candidates.map(({ guest, order }) => findMove(guest, order, pve)))
 }
 
-/** HA uses ordinary migrations, so a guest that PVE would not migrate stays on its node in maintenance mode too. */
+/** In maintenance mode, a guest stays if PVE would not migrate it, or if HA's rules leave it no other node. */
 export async function findHaMoves(
   managed: readonly GuestNow[],
   nodes: readonly NodeNow[],
@@ -43,7 +47,17 @@ export async function findHaMoves(
 ): Promise<{ moving: GuestNow[]; staying: GuestMove[] }> {
   // HA waits for a lock to end, and does not move guests that are off.
   const running = managed.filter(({ status, lock }) => status === 'running' && lock === null)
-  const staying = (await findMoves(running, nodes, pve)).filter(({ target }) => target === null)
+  const ha = running.length > 0 && nodes.length > 0 ? await readHaForPlan(pve).catch(nullIfUnreadable) : null
+  const usable = nodes.map(({ name }) => name)
+  const moves = await Promise.all(
+    running.map(async (guest): Promise<GuestMove[]> => {
+      const allowed = ha && candidatesOf(ha, sidOf(guest), usable)
+      if (allowed?.nodes.length !== 0) return findMoves([guest], nodes, pve)
+      const rule = allowed.rivals[0]?.rule ?? allowed.nodeRule?.id ?? ''
+      return [{ vmid: guest.vmid, name: guest.name, target: null, against: say('empty.ha-rule', { rule }) }]
+    }),
+  )
+  const staying = moves.flat().filter(({ target }) => target === null)
   return { moving: managed.filter((guest) => !staying.some(({ vmid }) => vmid === guest.vmid)), staying }
 }
 

@@ -75,7 +75,8 @@ async function readUpdate({ node: name, guests: away, targets }: UpdateInput, pv
     pve,
   )
   const left = running.filter((guest) => !managed.includes(guest))
-  const moves = away === 'migrate' ? await findMoves(left, others, pve, targets) : []
+  const movable = left.filter((guest) => !staying.some(({ vmid }) => vmid === guest.vmid))
+  const moves = away === 'migrate' ? await findMoves(movable, others, pve, targets) : []
   const targetOf = (guest: GuestNow) => moves.find(({ vmid }) => vmid === guest.vmid)?.target ?? null
   const movingGuests = await Promise.all(
     left

@@ -36,9 +36,14 @@ export const wake = orNodes(plan('way.wake', 'node-wake', ofNode))
 export const emptyNode = plan('way.empty-node', 'node-empty', ofNode)
 export const discardNetwork = orNodes(plan('way.discard-network', 'network-discard', ofNode))
 /** Not by maintenance mode: a node in it may never confirm that HA is disarmed (pve-ha-manager: src/PVE/HA/LRM.pm). */
-export const moveHaGuests: Offer = ({ params: { haGuestsOn: id } }) =>
+export const moveHaGuests: Offer = ({ params: { haGuestsOn: id, haGuest: vmid } }) =>
   typeof id === 'string'
-    ? { kind: 'form', runbook: 'guest-migrate', input: {}, label: say('way.move-ha-guests') }
+    ? {
+        kind: 'form',
+        runbook: 'guest-migrate',
+        input: vmid === undefined ? {} : { vmid },
+        label: say('way.move-ha-guests'),
+      }
     : null
 export const disarmHa = either(
   moveHaGuests,

@@ -8,6 +8,7 @@ test.for<[string, Record<string, string>, object]>([
   ['safety.pool-full', { node: 'alder', storage: 'fast' }, { page: 'storage', id: 'alder/fast' }],
   ['safety.pool-full', { storage: 'fast' }, { page: 'storages' }],
   ['backup.refused', { storages: 'fast, slow' }, { runbook: 'storage-edit', input: { storage: 'fast' } }],
+  ['prepared.ha-guests', { haGuestsOn: 'alder', haGuest: '105' }, { runbook: 'guest-migrate', input: { vmid: '105' } }],
   ['update.offline', { names: 'birch, cedar' }, { runbook: 'node-wake', input: { node: 'birch' } }],
   ['migrate.local-device', { device: 'usb0' }, { runbook: 'guest-device-remove', input: { vmid: 101, key: 'usb0' } }],
   ['migrate.local-device', { device: 'serial0' }, { page: 'guest-hardware', id: '101' }],

@@ -52,6 +52,7 @@ const pages: Record<Extract<WayOut, { kind: 'page' }>['page'], (cluster: string,
   tasks: paths.activity,
   problems: paths.findings,
   connection: paths.clusterSetting,
+  'add-connection': paths.addCluster,
   'ssh-access': paths.nodeShell,
 }
 

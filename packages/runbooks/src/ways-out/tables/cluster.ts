@@ -117,7 +117,7 @@ export const cluster = {
   'join.no-cluster': [createCluster],
   'join.no-majority': [instead('way.lower-votes'), page('quorum')],
   'join.no-quorum': [instead('way.lower-votes'), page('quorum')],
-  'join.own-second-factor': [field('connection')],
+  'join.own-second-factor': [page('add-connection'), field('connection')],
   'join.password-refused': [field('clusterPassword', 'join')],
   'join.qdevice': [removeQdevice],
   'join.reach-not': [manual],

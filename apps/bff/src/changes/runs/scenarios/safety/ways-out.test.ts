@@ -96,6 +96,13 @@ test('a guest leaves the HA rule that would undo its migration', async () => {
   expect(await guestNow()).toMatchObject({ node: 'pve2', state: 'running' })
 })
 
+test('maintenance does not promise to move a guest that a strict HA rule keeps', async () => {
+  await openWithHa(true, [{ rule: 'home', type: 'node-affinity', resources: 'vm:101', nodes: 'pve1', strict: 1 }])
+  const plan = await world.plan('node-maintenance', { node: 'pve1', on: true })
+  expect(failedChecksOf(plan)).toEqual(expect.arrayContaining(['warning empty.stays', 'warning empty.ha-rule']))
+  expect(plan.checks.map(({ says }) => says.key)).not.toContain('maintenance.moves')
+})
+
 test('HA is disarmed for a reboot that loses quorum, and armed again', async () => {
   await openWithHa(false)
   const plan = await withOfferedSteps('node-power', { node: 'pve2', command: 'reboot' })
@@ -115,7 +122,7 @@ test('disarming HA is not offered for a node with HA guests', async () => {
   const { checks } = await world.plan('node-power', { node: 'pve1', command: 'reboot' })
   expect(checks.flatMap(({ waysOut = [] }) => waysOut)).toMatchObject([
     { page: 'quorum' },
-    { kind: 'form', runbook: 'guest-migrate' },
+    { kind: 'form', runbook: 'guest-migrate', input: { vmid: 101 } },
   ])
 })
 
