@@ -5,7 +5,7 @@ import { block, defineRunbook, listChecks, noImpact, inform, warn } from '../../
 import type { FormContext } from '../../form/field-types.ts'
 import { backup as backupField, freeVmid, guestName, node, storage, toggle } from '../../form/fields.ts'
 import { fieldValueOf } from '../../form/suggest.ts'
-import type { GuestNow, NodeNow, VmidReferences } from '../../pve-reader.ts'
+import type { GuestNow, NodeNow, PveReader, VmidReferences } from '../../pve-reader.ts'
 import { ageWithUnit } from '../../shared/age.ts'
 import { nodeBoundDeviceChecks, withNodeBoundDevices } from '../../shared/guest/node-bound-devices.ts'
 import { say } from '../../say.ts'
@@ -107,8 +107,7 @@ export const backupRestore = defineRunbook<Input, Readings>({
     const files = isInReach ? await pve.storage.files({ node: name, storage: id, content: 'backup' }) : []
     const backup = files.find((file) => file.volid === archive)
     const { vmid: number = 0, kind = 'qemu' } = ownerOf(archive) ?? {}
-    const owner = await pve.guest.find(number)
-    const own = owner && (await pve.guest.config(owner)).values
+    const { owner, own } = await readOriginal(number, nodes, pve)
     const vmid = wanted ?? (await pve.cluster.freeVmid())
     const takenBy = await pve.guest.ownerOf(vmid, { fresh: true })
     return {
@@ -256,3 +255,12 @@ const guestOf = (archive: string, made: Pick<GuestNow, 'vmid' | 'node' | 'name'>
   qemuAnswers: true,
   uptime: 0,
 })
+
+/** The guest with the backup's VMID. Its configuration is not known while its node is offline. */
+async function readOriginal(vmid: number, nodes: readonly NodeNow[], pve: PveReader) {
+  const offline = nodes.flatMap(({ name, online }) => (online ? [] : name))
+  const listed = offline.length > 0 ? await pve.guest.configured(vmid) : null
+  if (listed && offline.includes(listed.node)) return { owner: listed, own: null }
+  const owner = await pve.guest.find(vmid)
+  return { owner, own: owner && (await pve.guest.config(owner)).values }
+}

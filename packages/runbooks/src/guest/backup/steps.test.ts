@@ -2,8 +2,8 @@ import { expect, test } from 'vitest'
 import { archive, backup, snapshot, stopped, vmConfig } from '../../testing/samples.ts'
 import { readerFor, type Situation } from '../../testing/situation.ts'
 import { testCalls, testFailureHandling, testLocks, testSteps, testWarnings } from '../../testing/step-tables.ts'
-import { plannedStep, plannedSteps } from '../../testing/tables.ts'
-import { newBackupVerification, newestBackup } from './backup.ts'
+import { plannedStep } from '../../testing/tables.ts'
+import { guestBackup, newBackupVerification, newestBackup } from './backup.ts'
 
 const over: Situation = { input: { vmid: 101, archive, from: 'alder', over: true } }
 const beside: Situation = { input: { over: false } }
@@ -73,6 +73,10 @@ test('an unfinished backup is neither the proof of a new one nor the newest', as
 })
 
 test('the first backup on a storage is expected to be as large as the last one elsewhere', async () => {
-  const [step] = await plannedSteps('guest-backup', { ...backUp, 'backup.lastArchiveBytes': 82 })
-  expect(step?.effects).toContainEqual(expect.objectContaining({ bytes: 82 }))
+  const input = guestBackup.input.parse(backUp.input)
+  const readings = await guestBackup.read(
+    input,
+    readerFor({ ...backUp, 'storage.files': [], 'backup.lastArchiveBytes': 82 }),
+  )
+  expect(guestBackup.effects?.(input, readings)).toContainEqual(expect.objectContaining({ bytes: 82 }))
 })

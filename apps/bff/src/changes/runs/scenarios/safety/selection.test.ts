@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { openWorldOf, type RunWorld } from '../../testing/world.ts'
+import { openWorldOf, params, type RunWorld } from '../../testing/world.ts'
 import { failedChecksOf, nas, waitForProblem } from './testing.ts'
 
 let world: RunWorld
@@ -29,10 +29,16 @@ test('guests that each fit on a node, but not together, are migrated with a warn
   expect(all.blocked).toBe(false)
 })
 
-test('the guests of an offline node are named and skipped', async () => {
+test('the guests of an offline node are named and skipped, and can be restored elsewhere', async () => {
+  await world.run('guest-backup', { vmid: 104, storage: 'nas' })
+  const listed = await world.root.call('listBackups', { params: { ...params, vmid: '104' } })
+  const archive = /nas:backup[^"]+/.exec(JSON.stringify(listed))?.[0]
   await world.simulator.event('node-power-off', { node: 'pve3' })
   await waitForProblem(world, 'node-offline')
   const { checks } = await world.plan('many', migrate(101, 104))
   expect(checks.find(({ id }) => id === '104/node')?.waysOut).toMatchObject([{ id: 'pve3' }, { runbook: 'node-wake' }])
   expect(await world.run('many', migrate(101, 104))).toMatchObject({ state: 'succeeded', runs: { length: 1 } })
+  const copy = { archive, from: 'pve1', target: 'pve1' }
+  expect(failedChecksOf(await world.plan('backup-restore', copy))).toContain('warning restore.twice-beside')
+  expect(await world.run('backup-restore', copy)).toMatchObject({ state: 'succeeded' })
 })
