@@ -165,7 +165,7 @@ export const definePreparedChange = (bookOf: (id: PreparedId) => Runbook): Runbo
       says:
         first === 'delete-snapshots'
           ? say('prepared.deletes', { names: newer.join(', ') })
-          : moveBack && say('prepared.leaves-rule', { name: guest?.name ?? '', rule: moveBack.rule }),
+          : moveBack && say('prepared.leaves-rule', { name: guest?.name ?? '', haRule: moveBack.rule }),
     }),
     permissions: [],
     cleanUp: (request, { at }, state) =>

@@ -54,7 +54,7 @@ export async function findHaMoves(
       const allowed = ha && candidatesOf(ha, sidOf(guest), usable)
       if (allowed?.nodes.length !== 0) return findMoves([guest], nodes, pve)
       const rule = allowed.rivals[0]?.rule ?? allowed.nodeRule?.id ?? ''
-      return [{ vmid: guest.vmid, name: guest.name, target: null, against: say('empty.ha-rule', { rule }) }]
+      return [{ vmid: guest.vmid, name: guest.name, target: null, against: say('empty.ha-rule', { haRule: rule }) }]
     }),
   )
   const staying = moves.flat().filter(({ target }) => target === null)

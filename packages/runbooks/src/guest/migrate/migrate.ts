@@ -207,7 +207,11 @@ function haChecks({ storage, target }: Input, { allowed, moveBack }: Readings, g
   )
 }
 
-const moveBackParams = ({ rule, nodes }: MoveBack, { name }: GuestNow) => ({ name, rule, nodes: nodes.join(', ') })
+const moveBackParams = ({ rule, nodes }: MoveBack, { name }: GuestNow) => ({
+  name,
+  haRule: rule,
+  nodes: nodes.join(', '),
+})
 
 function moveBackCheck(moveBack: MoveBack | 'unknown', guest: GuestNow): RunCheck {
   if (moveBack === 'unknown') return { ...warn('ha-rule', say('migrate.ha-unchecked')), unchecked: true }

@@ -221,7 +221,7 @@ export const repair = {
   'empty.title': 'Migrate all guests off {{node}}',
   'empty.none': 'No guest on {{node}} can be migrated',
   'empty.stays': 'Cannot be migrated: {{names}}',
-  'empty.ha-rule': 'The HA rule {{rule}} allows no other node',
+  'empty.ha-rule': 'The HA rule {{haRule}} allows no other node',
   'empty.no-node': 'No other node is online',
   'empty.self': 'Steward runs on {{node}} and may be unavailable for a moment',
   'refill.title': 'Migrate guests back to {{node}}',

@@ -182,7 +182,7 @@ export const repair = translationOf<typeof english>()({
   'empty.title': '迁走 {{node}} 上的所有客户机',
   'empty.none': '{{node}} 上没有可迁移的客户机',
   'empty.stays': '无法迁移：{{names}}',
-  'empty.ha-rule': 'HA 规则 {{rule}} 不允许使用其他节点',
+  'empty.ha-rule': 'HA 规则 {{haRule}} 不允许使用其他节点',
   'empty.no-node': '没有其他节点在线',
   'empty.self': 'Steward 运行在 {{node}} 上，可能短暂不可用',
   'refill.title': '将客户机迁回 {{node}}',

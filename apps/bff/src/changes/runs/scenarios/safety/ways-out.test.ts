@@ -101,6 +101,8 @@ test('maintenance does not promise to move a guest that a strict HA rule keeps',
   const plan = await world.plan('node-maintenance', { node: 'pve1', on: true })
   expect(failedChecksOf(plan)).toEqual(expect.arrayContaining(['warning empty.stays', 'warning empty.ha-rule']))
   expect(plan.checks.map(({ says }) => says.key)).not.toContain('maintenance.moves')
+  // A parameter named `rule` would be translated as one of Steward's rules.
+  expect(plan.checks.find(({ id }) => id === '101/stays')?.says.params).toEqual({ haRule: 'home' })
 })
 
 test('HA is disarmed for a reboot that loses quorum, and armed again', async () => {
