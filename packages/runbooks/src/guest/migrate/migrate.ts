@@ -6,6 +6,7 @@ import { block, defineRunbook, listChecks, ok, offering, warn } from '../../defi
 import { guest, node, storage } from '../../form/fields.ts'
 import { guestAclPath } from '../../permissions.ts'
 import type { GuestNow, MigrationNow, NodeNow, PveReader } from '../../pve-reader.ts'
+import { nullIfUnreadable } from '../../reader/errors.ts'
 import { say } from '../../say.ts'
 import { quorateCheck } from '../../shared/quorum.ts'
 import { stopTaskAct } from '../../shared/stop-task.ts'
@@ -284,7 +285,7 @@ export function migrateStep(
     ...(returns && { capture: async (pve) => (await lastTaskOnTarget(pve))?.upid ?? '' }),
     async verify(pve, before) {
       // HA may move the guest on before a poll has seen it on the target. That migration proves its arrival.
-      const onward = returns ? await lastTaskOnTarget(pve) : null
+      const onward = returns ? await lastTaskOnTarget(pve).catch(nullIfUnreadable) : null
       if (onward && onward.upid !== before && /^(q|vz)migrate$/.test(onward.type)) return null
       const now = await pve.guest.find(vmid)
       if (!now) return say('migrate.nowhere')

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { PveUnreachable } from '../../reader/errors.ts'
 import { stopped, task } from '../../testing/samples.ts'
 import { readerFor, type Situation } from '../../testing/situation.ts'
 import { testCalls, testVerify, testWarnings } from '../../testing/step-tables.ts'
@@ -36,4 +37,6 @@ test('a guest that HA has moved back at once has still arrived', async () => {
   )
   expect(await step.verify(pve, '')).toBeNull()
   expect(await step.verify(pve, onward.upid)).toMatchObject({ key: 'migrate.not-moved' })
+  const withDeadTarget = readerFor({ 'guest.lastTask': () => Promise.reject(new PveUnreachable('no route')) })
+  expect(await step.verify(withDeadTarget, '')).toMatchObject({ key: 'migrate.not-moved' })
 })
