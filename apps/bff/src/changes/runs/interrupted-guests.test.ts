@@ -9,7 +9,7 @@ test.each([
   const state = { guests: new Map([['101', row]]), nodes: new Map(), tasks: new Map(), memory: {} }
   const clusterView = { poller: { clusterState: () => state }, view: { access: { row: { guests: () => row } } } }
   const run = {
-    runbook: 'guest-rollback',
+    runbook: 'guest-update',
     state: 'needs-attention',
     input: { vmid: 101 },
     facts: {},

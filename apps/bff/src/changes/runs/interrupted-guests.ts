@@ -18,8 +18,7 @@ const isInterrupted = ({ problem, steps }: RunRecord): boolean =>
 
 /** PVE keeps the lock of a failed rollback, and then refuses a retry. */
 const wasLeftLocked = ({ lock }: GuestRow, records: readonly RunRecord[]): boolean =>
-  lock === 'rollback' &&
-  records.some(({ runbook, steps }) => runbook === 'guest-rollback' && steps.some(({ state }) => state === 'failed'))
+  lock === 'rollback' && records.some(({ steps }) => steps.some(({ state }) => state === 'failed'))
 
 /**
  * Where the guests of an interrupted run are, and the runs that recover them. Read from the current state each time, so
