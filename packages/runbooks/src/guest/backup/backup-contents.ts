@@ -114,7 +114,8 @@ export async function readBackupContents(
     startsAtBoot: isPveTrue(config['onboot']),
     nodeParts: nodeBoundDevicesIn(config),
     needsToStart: neededToStart(config),
-    sharedAddresses: staticAddressesIn(config).filter((address) => staticAddressesIn(own ?? {}).includes(address)),
+    // An original that cannot be read probably still has the addresses of its backup.
+    sharedAddresses: staticAddressesIn(config).filter((address) => staticAddressesIn(own ?? config).includes(address)),
   }
 }
 

@@ -12,7 +12,7 @@ beforeAll(async () => {
       vmid,
       name: `web-${vmid}`,
       node: vmid === 104 ? 'pve3' : 'pve1',
-      config: { memory: 5632, scsi0: `nas:${vmid}/vm-${vmid}-disk-0.raw,size=1G` },
+      config: { memory: 5632, ipconfig0: `ip=10.0.0.${vmid}/24`, scsi0: `nas:${vmid}/vm-${vmid}-disk-0.raw,size=1G` },
     })),
   })
 })
@@ -39,6 +39,8 @@ test('the guests of an offline node are named and skipped, and can be restored e
   expect(checks.find(({ id }) => id === '104/node')?.waysOut).toMatchObject([{ id: 'pve3' }, { runbook: 'node-wake' }])
   expect(await world.run('many', migrate(101, 104))).toMatchObject({ state: 'succeeded', runs: { length: 1 } })
   const copy = { archive, from: 'pve1', target: 'pve1' }
-  expect(failedChecksOf(await world.plan('backup-restore', copy))).toContain('warning restore.twice-beside')
+  expect(failedChecksOf(await world.plan('backup-restore', copy))).toEqual(
+    expect.arrayContaining(['warning restore.twice-beside', 'warning restore.same-addresses']),
+  )
   expect(await world.run('backup-restore', copy)).toMatchObject({ state: 'succeeded' })
 })
