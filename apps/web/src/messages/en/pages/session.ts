@@ -19,7 +19,7 @@ export const session = {
   newsSetUp: 'the set-up',
   newsMoved: 'Address changed to {{address}} by {{by}}, {{time}}',
   newsCertificate: 'New certificate of {{address}} confirmed by {{by}}, {{time}}',
-  otherCluster: 'The cluster in this link is not set up. This form signs in to {{name}}.',
+  otherCluster: 'The cluster in this link is not set up. {{name}} was chosen instead.',
   replaced: 'Signed out here: this account signed in on too many other devices',
   already: 'Signed in as {{user}}.',
   alreadyOpen: 'Continue',

@@ -22,7 +22,7 @@ export const session = translationOf<typeof english>()({
   newsSetUp: '初始设置',
   newsMoved: '{{by}} 于 {{time}} 将地址改为 {{address}}',
   newsCertificate: '{{by}} 于 {{time}} 确认了 {{address}} 的新证书',
-  otherCluster: '链接中的集群尚未设置。此表单将登录到 {{name}}。',
+  otherCluster: '链接中的集群尚未设置。已改为选择 {{name}}。',
   replaced: '已在此处退出登录：该账户在太多其他设备上登录',
   already: '已登录为 {{user}}。',
   alreadyOpen: '继续',
