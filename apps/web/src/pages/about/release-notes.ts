@@ -15,6 +15,7 @@ export const releaseNotes = [
       'newVmSources',
       'newPrintedSecret',
       'newCodeWithPassword',
+      'newSkippedOffline',
     ],
   },
   {

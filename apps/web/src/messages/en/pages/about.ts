@@ -211,6 +211,7 @@ export const about = {
     'Cloning a container is now refused with a user or password, or with keys but without a start. Such clones stopped halfway.',
   newVmSources:
     'Create VM offers ready-made systems and imports. Join offers connected nodes, takes a URL, and works with a second factor.',
+  newSkippedOffline: 'A change of several guests skips those of an offline node instead of failing, also in scripts',
   newCodeWithPassword:
     'A two-factor code entered together with the password now works, as in the set-up and for root@pam in a plan',
   newPrintedSecret: '“steward run” prints a new token’s secret, so keep its output out of job logs',

@@ -178,6 +178,7 @@ export const about = translationOf<typeof english>()({
   newCardConfirm: '会移除网卡的 YAML 文档现在需要确认，因为客户机将失去该网络。',
   newCloneBlocks: '克隆容器时若指定用户或密码，或指定密钥但不启动，现在会被拒绝。此类克隆以前会中途失败。',
   newVmSources: '“创建虚拟机”提供现成系统和导入。加入节点时可选择已连接的节点、粘贴 URL，并支持双因素认证。',
+  newSkippedOffline: '批量变更会跳过离线节点上的客户机，而不再整体失败，脚本也是如此',
   newCodeWithPassword: '与密码一起输入的双因素验证码现在可以正常使用，例如在初始设置中或为执行计划提供 root@pam 时',
   newPrintedSecret: '“steward run”会输出新令牌的密钥，请勿将其输出写入任务日志',
   newEndedAccess:
