@@ -37,6 +37,9 @@ test('a guest that HA has moved back at once has still arrived', async () => {
   )
   expect(await step.verify(pve, '')).toBeNull()
   expect(await step.verify(pve, onward.upid)).toMatchObject({ key: 'migrate.not-moved' })
-  const withDeadTarget = readerFor({ 'guest.lastTask': () => Promise.reject(new PveUnreachable('no route')) })
+  const withDeadTarget = {
+    ...pve,
+    guest: { ...pve.guest, lastTask: () => Promise.reject(new PveUnreachable('no route')) },
+  }
   expect(await step.verify(withDeadTarget, '')).toMatchObject({ key: 'migrate.not-moved' })
 })
