@@ -3,7 +3,7 @@ import { dirname, relative, resolve, sep } from 'node:path'
 /** From the bottom up (docs/architecture.md, "Layers"). `*` stands for the other files at the top of the directory. */
 const layers: Readonly<Record<string, string>> = {
   'apps/bff/src':
-    'version.ts config.ts installation.ts < runtime < data < pve < users < changes < outbound < demo < http < *',
+    'version.ts config.ts installation.ts < runtime < data < pve < users < changes < outbound < demo < http < wiring *',
   'packages/runbooks/src': `* generated messages channel reader form ways-out < shared < effects < engine < resource
     < storage < backup-job < backup-file < replication < cloud-init ha < guest < hardware < settings < template < new-guest
     < disk-import < desired-state < notifications < cluster < network < repair < node < access firewall system

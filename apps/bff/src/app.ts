@@ -10,7 +10,8 @@ import { idleIntervalMs } from './runtime/clock.ts'
 import { createClockJumpDetector } from './runtime/clock-jump-detector.ts'
 import { startPeriodicJobs, type PeriodicJob } from './runtime/periodic-jobs.ts'
 import { createServer } from './server.ts'
-import { createServices, type AppDeps, type Services } from './services.ts'
+import { createServices, type Services } from './services.ts'
+import type { AppDeps } from './wiring/deps.ts'
 import { type SetupGate, type ReadOnlyAccessCode } from './users/sessions/setup-gate.ts'
 import { loadTextKey } from './data/store/sealed-json.ts'
 import { sealStoredTexts } from './data/store/migrations/seal-stored-texts.ts'
@@ -51,8 +52,8 @@ export async function buildApp(deps: AppDeps): Promise<Steward> {
   return {
     app,
     registry,
-    door: services.door,
-    terminal: services.terminal,
+    door: services.setupGate,
+    terminal: services.accessCode,
     keepAlive: () => signIn.keepAlive(),
     isBusy: () => jobs.isBusy() || notifications.notifier.isBusy(),
     async close() {
@@ -75,9 +76,20 @@ const minute = 60 * second
 const draftsKeptSec = 30 * 86_400
 
 function periodicJobsOf(services: Services): PeriodicJob[] {
-  const { access, certificate, clock, drafts, log, notifications, recorder, registry, runs, service, versionKeeper } =
-    services
-  const learn = createEndpointDiscovery({ clock, log, service })
+  const {
+    access,
+    certificate,
+    clock,
+    drafts,
+    log,
+    notifications,
+    recorder,
+    registry,
+    runs,
+    connections,
+    versionKeeper,
+  } = services
+  const learn = createEndpointDiscovery({ clock, log, connections })
   const followReinstalled = createReinstallFollower(services)
   const clockWatch = createClockJumpDetector(clock, () => registry.all().flatMap(nodeClockOffsets))
   async function followClock() {

@@ -15,16 +15,16 @@ type Deps = {
   log: Log
   runs: Runs
   registry: ClusterRegistry
-  service: ConnectionService
+  connections: ConnectionService
   channel: SshAccessService
   versionKeeper: SettingsVersionRecorder
 }
 
 /** A change may have altered the cluster itself, or made a node with its own connection a member of it. */
-export function followRuns({ log, runs, registry, service, channel, versionKeeper }: Deps): void {
+export function followRuns({ log, runs, registry, connections, channel, versionKeeper }: Deps): void {
   const takeIn = async (run: RunRecord) => {
-    for (const joined of nodesJoinedByRun(run)) await service.takeIn(run.cluster, joined, run)
-    await followNodeAddress(run, { registry, channel, service })
+    for (const joined of nodesJoinedByRun(run)) await connections.takeIn(run.cluster, joined, run)
+    await followNodeAddress(run, { registry, channel, connections })
   }
   const progressOf = new WeakMap<RunRecord, string>()
   function readSettings(run: RunRecord, isBefore = false) {
@@ -54,7 +54,7 @@ export function followRuns({ log, runs, registry, service, channel, versionKeepe
     const cluster = registry.find(run.cluster)
     if (changesMembership(run)) cluster?.wake()
     if (cluster)
-      refreshAfterRun(run, cluster, { store: runs.store, channel, service }).catch((error: unknown) => {
+      refreshAfterRun(run, cluster, { store: runs.store, channel, connections }).catch((error: unknown) => {
         log.warn({ err: error, run: run.id }, 'the state after a change could not be applied')
       })
     takeIn(run).catch((error: unknown) => {

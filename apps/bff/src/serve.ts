@@ -94,7 +94,7 @@ async function start(
     )
   }
   const seal = loadSecretCipher(config.dataDir, config.keyFile)
-  const steward = await buildApp({ ...createDeps(), seal, restart, accessCode })
+  const steward = await buildApp({ ...createDeps(), seal, restart, firstAccessCode: accessCode })
   let current = (): Steward => steward
   return {
     url: await listen(steward.app, () => steward.close()),

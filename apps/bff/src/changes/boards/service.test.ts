@@ -19,7 +19,7 @@ test.each<[{ device?: object; pinHash?: null }, string]>([
     devices: { find: async () => ({ board: 'hall', ...device }), tryPin: async () => ({ isRight: true }) },
     presses: { press: async () => ({ result: 'started', runs: [] }) },
     pages: {},
-    note() {},
+    auditSettings() {},
   } as never)
   const pressed = service.press('key', { tile: 'films', action: 'start', pin: '', key: '' }, '')
   expect(await pressed.then(({ result }) => result).catch(({ code }) => code)).toBe(expected)

@@ -55,7 +55,7 @@ export type BoardService = {
 }
 
 type Deps = BoardViewDeps & {
-  note: SettingsAuditor
+  auditSettings: SettingsAuditor
   store: HouseholdBoardStore
   devices: BoardDeviceService
   build: string
@@ -71,7 +71,7 @@ const isAllowed = ({ actions }: Pick<BoardTile, 'actions'>, action: TileAction) 
   actions.includes(action) || (action === 'start' && actions.includes('restart'))
 
 export function createBoardService(deps: Deps): BoardService {
-  const { note, store, devices, build, pages, tokens, presses, embeds, guestSince } = deps
+  const { auditSettings, store, devices, build, pages, tokens, presses, embeds, guestSince } = deps
   const { view, questionFor } = createBoardViews(deps)
   const readBoards = async () => (await store.list()).map((board) => markReplacedGuests(board, guestSince))
 
@@ -132,12 +132,12 @@ export function createBoardService(deps: Deps): BoardService {
       if (!answer.isRight) {
         if ('triesLeft' in answer) return { result: 'wrong-pin', triesLeft: answer.triesLeft }
         // Repeated attempts must not fill the audit log.
-        if (answer.isNew) await note('board-pin-locked', by, board.name, { outcome: 'refused' })
+        if (answer.isNew) await auditSettings('board-pin-locked', by, board.name, { outcome: 'refused' })
         return { result: 'pin-locked', until: answer.until }
       }
       const { result, runs } = await presses.press({ board: board.id, tile, action, key: press, address })
       const detail = [board.name, tile.name, action, ...runs.map((run) => `R-${run}`)].join(' · ')
-      await note('board-pressed', by, detail, { outcome: result === 'started' ? 'done' : 'refused' })
+      await auditSettings('board-pressed', by, detail, { outcome: result === 'started' ? 'done' : 'refused' })
       return { result }
     },
     list: async () => (await readBoards()).map(shown),
@@ -155,7 +155,7 @@ export function createBoardService(deps: Deps): BoardService {
         (await store.save({ ...bindTilesToCurrentGuests(board, guestSince), pinHash }))
       if (!isSaved) throw new AppError('board-changed', 'Somebody else has changed this board in the meantime.')
       await pages.reloadTiles()
-      await note('board-saved', actor, board.name)
+      await auditSettings('board-saved', actor, board.name)
       return shown(await find(board.id))
     },
     async remove(id, actor, adminOf) {
@@ -163,7 +163,7 @@ export function createBoardService(deps: Deps): BoardService {
       await store.remove(id)
       await pages.reloadTiles()
       await tokens.remove(id, adminOf)
-      await note('board-removed', actor, board.name)
+      await auditSettings('board-removed', actor, board.name)
     },
     tryUrl: pages.tryUrl,
     access: async (id) => tokens.list(await find(id)),
@@ -171,13 +171,13 @@ export function createBoardService(deps: Deps): BoardService {
       const board = await find(id)
       const made = await tokens.make(board, cluster, admin)
       const more = { cluster: cluster.record.id, calls: toAuditCalls(made.results) }
-      await note('board-token-made', actor, board.name, { ...more, outcome: made.ok ? 'done' : 'failed' })
+      await auditSettings('board-token-made', actor, board.name, { ...more, outcome: made.ok ? 'done' : 'failed' })
       return made
     },
     async pasteToken(id, { cluster, token }, actor) {
       const board = await find(id)
       const identity = await tokens.paste(board, cluster, token)
-      await note('board-token-pasted', actor, `${board.name} · ${identity}`, { cluster: cluster.record.id })
+      await auditSettings('board-token-pasted', actor, `${board.name} · ${identity}`, { cluster: cluster.record.id })
     },
     async readEmbed(id, key, photos) {
       const board = await find(await embeds.boardOf(id, key))
@@ -195,14 +195,14 @@ export function createBoardService(deps: Deps): BoardService {
     async approve({ code, name, board: id }, actor) {
       const board = await find(id)
       const device = await devices.approve(code, name, id)
-      await note('board-device-approved', actor, `${name}: ${board.name}`)
+      await auditSettings('board-device-approved', actor, `${name}: ${board.name}`)
       return shownDevice(device)
     },
     async removeDevice(id, actor) {
       const device = (await store.devices()).find((candidate) => candidate.id === id)
       if (!device) throw new AppError('not-found', 'There is no such device.')
       await devices.remove(id)
-      await note('board-device-removed', actor, device.name)
+      await auditSettings('board-device-removed', actor, device.name)
     },
   }
 }

@@ -20,7 +20,7 @@ type Deps = {
   /** Identifies this build to tablets that stay open during an upgrade. */
   build: string
   store: HouseholdBoardStore
-  note: SettingsAuditor
+  auditSettings: SettingsAuditor
   registry: ClusterRegistry
   runs: Runs
   devices: BoardDeviceService
@@ -29,7 +29,7 @@ type Deps = {
 
 /** Creates the services for household boards: their content, and the actions on their tiles. */
 export function createBoardServices(deps: Deps) {
-  const { clock, log, build, store, note, registry, runs, devices, tokens } = deps
+  const { clock, log, build, store, auditSettings, registry, runs, devices, tokens } = deps
   const seen = (id: string): BoardClusterState | null => {
     const cluster = registry.find(id)
     const poller = cluster?.sharedPoller()
@@ -37,10 +37,10 @@ export function createBoardServices(deps: Deps) {
     const isSuspect = (vmid: string) => cluster.identities.isSuspect(poller, vmid)
     return { ...poller.clusterState(), readAt: poller.readAt(), isSuspect }
   }
-  const embeds = createBoardEmbedService({ clock, note, store })
+  const embeds = createBoardEmbedService({ clock, auditSettings, store })
   const boards = createBoardService({
     clock,
-    note,
+    auditSettings,
     build,
     seen,
     store,

@@ -31,7 +31,7 @@ export type GuestUpdateService = {
   ruleInput(cluster: string): InternalRuleInput['guestUpdates']
 }
 
-type Deps = { clock: Clock; records: UpdateRecords; note: SettingsAuditor; clusters: () => readonly Cluster[] }
+type Deps = { clock: Clock; records: UpdateRecords; auditSettings: SettingsAuditor; clusters: () => readonly Cluster[] }
 
 /** Another user's schedule acts on these settings, so nobody may allow with them what they could not do by hand. */
 function assertMayAllow(
@@ -53,7 +53,7 @@ function assertMayAllow(
     })
 }
 
-export function createGuestUpdateService({ clock, records, note, clusters }: Deps): GuestUpdateService {
+export function createGuestUpdateService({ clock, records, auditSettings, clusters }: Deps): GuestUpdateService {
   const inputs = createStableInputs(clock, noUpdateProblems)
 
   function findGuest(viewer: Viewer, vmid: number): GuestRow {
@@ -110,7 +110,7 @@ export function createGuestUpdateService({ clock, records, note, clusters }: Dep
       for (const { vmid, settings } of guests)
         assertMayAllow(actor, vmid, { now: settings, before: records.guest(cluster, vmid)?.settings ?? null })
       for (const { vmid, settings } of guests) await records.saveSettings(cluster, vmid, settings)
-      await note('guest-update-settings', actor, JSON.stringify(guests), { cluster: cluster.record.id })
+      await auditSettings('guest-update-settings', actor, JSON.stringify(guests), { cluster: cluster.record.id })
       service.check()
     },
     check() {

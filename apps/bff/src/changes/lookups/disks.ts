@@ -10,7 +10,7 @@ import { throwReadError } from '../runs/execute/errors.ts'
 import { wayOf } from '../runs/plan/plan-reader.ts'
 import { createPveReader } from '../runs/reader/pve-reader.ts'
 
-type Deps = { clock: Clock; outside: ExternalClient }
+type Deps = { clock: Clock; webClient: ExternalClient }
 
 /** PVE would try to resolve an unknown node's name. */
 function assertNodeExists({ clusterView }: Actor, node: string): void {
@@ -32,7 +32,8 @@ export async function readNodeDisks(actor: Actor, node: string, deps: Deps): Pro
     // This round leaves out nodes whose disks may be asleep.
     { round: 'nodeDisks', target: node, withinMs: 10 * 60_000 },
   ])
-  const survey = await surveyDisks(createPveReader({ ...wayOf(actor), ...deps }), node).catch(throwReadError)
+  const pve = createPveReader({ ...wayOf(actor), clock: deps.clock, outside: deps.webClient })
+  const survey = await surveyDisks(pve, node).catch(throwReadError)
   // The problems must not lag behind the page, as when a scrub has just ended.
   if (survey.pools.length > 0) void poller.readNow([{ round: 'nodeZfs', target: node, withinMs: 30_000 }])
   forgetUnplugged(actor, node, survey)

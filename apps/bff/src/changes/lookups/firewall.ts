@@ -14,10 +14,10 @@ import { throwReadError } from '../runs/execute/errors.ts'
 import { wayOf } from '../runs/plan/plan-reader.ts'
 import { createPveReader } from '../runs/reader/pve-reader.ts'
 
-export type FirewallLookupDeps = { clock: Clock; outside: ExternalClient }
+export type FirewallLookupDeps = { clock: Clock; webClient: ExternalClient }
 
-const readerOf = (actor: Actor, { clock, outside }: FirewallLookupDeps): PveReader =>
-  createPveReader({ ...wayOf(actor), clock, outside, requestAddress: actor.address })
+const readerOf = (actor: Actor, { clock, webClient }: FirewallLookupDeps): PveReader =>
+  createPveReader({ ...wayOf(actor), clock, outside: webClient, requestAddress: actor.address })
 
 const invalid = (field: string, message: string) => new AppError('bad-input', message, { fields: { [field]: message } })
 const notFound = () => new AppError('not-found', 'Node or guest not found.')

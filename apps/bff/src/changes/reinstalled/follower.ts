@@ -15,9 +15,9 @@ import { remainingLostDisks } from './lost-disks.ts'
 type Deps = {
   clock: Clock
   log: Log
-  terminal: ReadOnlyAccessCode
+  accessCode: ReadOnlyAccessCode
   runs: Pick<Runs, 'executor' | 'store' | 'reinstalledSchedules'>
-  service: Pick<ConnectionService, 'takeIn'>
+  connections: Pick<ConnectionService, 'takeIn'>
   settingsSaver: Pick<SettingsSaver, 'saveNow'>
 }
 
@@ -38,9 +38,9 @@ export const hasRebuilt = (
 export function createReinstallFollower({
   clock,
   log,
-  terminal,
+  accessCode,
   runs,
-  service,
+  connections,
   settingsSaver,
 }: Deps): (cluster: Cluster) => Promise<void> {
   const look = createSightings(clock)
@@ -71,7 +71,7 @@ export function createReinstallFollower({
     const endpoint = endpointOf(cluster, known)
     // The cluster vouches for the certificate of a member that has joined again.
     if (known.marks.isMember && endpoint?.from === 'person')
-      await service.takeIn(record.id, { ...endpoint, node }, { user: 'Steward', address: 'localhost' })
+      await connections.takeIn(record.id, { ...endpoint, node }, { user: 'Steward', address: 'localhost' })
   }
 
   return async (cluster) => {
@@ -79,7 +79,7 @@ export function createReinstallFollower({
     await look(cluster)
     // The log may have lost the code from Steward's start, and has none at all after the set-up.
     if (!before && cluster.installations.sighted()?.isMember === false)
-      log.warn(`${cluster.record.name} was reinstalled. The code that connects it again: ${terminal.current()}`)
+      log.warn(`${cluster.record.name} was reinstalled. The code that connects it again: ${accessCode.current()}`)
     for (const known of cluster.installations.all()) await follow(cluster, known)
   }
 }

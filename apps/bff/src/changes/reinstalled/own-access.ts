@@ -19,7 +19,7 @@ export type OwnAccessDeps = {
   boards: BoardService
   channel: SshAccessService
   ownData: Pick<OwnDataServices, 'read'>
-  note: SettingsAuditor
+  auditSettings: SettingsAuditor
 }
 
 /** Steward's own tokens and connections, which a new installation of PVE does not know. */
@@ -37,9 +37,14 @@ const isRestoreTest = ({ recurring }: RecurringSchedule): boolean => recurring.d
 const scheduleTitle = ({ recurring }: RecurringSchedule, admin: Actor) =>
   titleOf(recurring.definition.action, admin, recurring)
 
-async function audited(note: SettingsAuditor, admin: Actor, token: string, renewal: Renewal): Promise<Renewal> {
+async function audited(
+  auditSettings: SettingsAuditor,
+  admin: Actor,
+  token: string,
+  renewal: Renewal,
+): Promise<Renewal> {
   const calls = toAuditCalls(renewal.results)
-  await note('token-renewed', admin, token, {
+  await auditSettings('token-renewed', admin, token, {
     cluster: admin.cluster.record.id,
     calls,
     outcome: renewal.ok ? 'done' : 'failed',
@@ -52,7 +57,7 @@ const readingToken: Finder = async (_, { cluster }) => {
   return state.state === 'token-refused' ? [{ name: tokenId ?? '' }] : []
 }
 
-const restoreTestToken: Finder = async ({ runs: { testToken, reinstalledSchedules }, note }, admin, node) => {
+const restoreTestToken: Finder = async ({ runs: { testToken, reinstalledSchedules }, auditSettings }, admin, node) => {
   const name = await testToken.idOf()
   // Steward drops the token when the new certificate is confirmed, so only the former users show that there was one.
   const users = (await admin.cluster.installations.toRebuild(node, true))?.replies[
@@ -62,16 +67,16 @@ const restoreTestToken: Finder = async ({ runs: { testToken, reinstalledSchedule
     JSON.stringify(users ?? []).includes(splitTokenId(name).tokenid) ||
     reinstalledSchedules.of(admin.cluster).some(isRestoreTest)
   if (!wasUsed || (await testToken.actorFor(admin))) return []
-  return [{ name, renew: async () => audited(note, admin, name, await testToken.create(admin)) }]
+  return [{ name, renew: async () => audited(auditSettings, admin, name, await testToken.create(admin)) }]
 }
 
-const scheduleTokens: Finder = async ({ runs: { reinstalledSchedules: schedules }, note }, admin) => {
+const scheduleTokens: Finder = async ({ runs: { reinstalledSchedules: schedules }, auditSettings }, admin) => {
   const items: Item[] = []
   for (const schedule of schedules.of(admin.cluster)) {
     const access = await schedules.checkAccess(schedule, admin.cluster)
     if ('actor' in access) continue
     const item = { name: schedule.user, title: scheduleTitle(schedule, admin) }
-    const renew = async () => audited(note, admin, schedule.user, await schedules.renewToken(admin, schedule))
+    const renew = async () => audited(auditSettings, admin, schedule.user, await schedules.renewToken(admin, schedule))
     if (access.lost.key !== 'schedule.token-refused') items.push({ ...item, reason: access.lost })
     else if (!isRestoreTest(schedule)) items.push({ ...item, renew })
   }

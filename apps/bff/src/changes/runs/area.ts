@@ -48,9 +48,11 @@ import { createRunService } from './service.ts'
 import type { AccessChanges } from '../../users/access/access-changes.ts'
 import type { Account, RevocationReason } from '../../users/access/revocation.ts'
 import { createShareEndCheck } from './schedule/share-ends.ts'
+import type { OnClusterRemoved } from '../../runtime/cluster-removal.ts'
 
 type Deps = {
   clock: Clock
+  onClusterRemoved: OnClusterRemoved
   log: Log
   database: Database
   seal: SecretCipher
@@ -189,7 +191,7 @@ export async function createRuns(deps: Deps) {
     createShareEndCheck({ clock, credentials, findCluster }),
   )
   const monitor = createScheduleMonitor({ clock, scheduler, checkAccess, findCluster, runs: store })
-  const note = createSettingsAuditor({ clock, audit })
+  const auditSettings = createSettingsAuditor({ clock, audit })
   const schedules = createScheduleService({
     clock,
     scheduler,
@@ -198,12 +200,12 @@ export async function createRuns(deps: Deps) {
     testToken,
     checkAccess,
     channel,
-    note,
+    auditSettings,
     updateRecords,
     makePlan,
     runs: service,
   })
-  const guestUpdates = createGuestUpdateService({ clock, note, clusters, records: updateRecords })
+  const guestUpdates = createGuestUpdateService({ clock, auditSettings, clusters, records: updateRecords })
 
   function checkScheduleProblems() {
     Promise.all([scheduleProblems.check(), monitor.check()]).catch((error: unknown) =>
@@ -225,6 +227,17 @@ export async function createRuns(deps: Deps) {
         .removeIfRevoked(cluster, run.user)
         .catch((error: unknown) => log.error({ err: error }, 'a revoked token could not be removed'))
   })
+
+  async function forget(cluster: string) {
+    await scheduler.forget(cluster)
+    await executor.forget(cluster)
+    await tokens.forget(cluster)
+    await store.forget(cluster)
+    await keptSecrets.forget(cluster)
+    await restoreTests.forget(cluster)
+    await updateRecords.forget(cluster)
+  }
+  deps.onClusterRemoved(forget)
 
   return {
     cleanUps,
@@ -285,15 +298,7 @@ export async function createRuns(deps: Deps) {
       settings: clusterStore(database),
       pictureOf: (cluster) => findCluster(cluster)?.anyPoller()?.clusterState() ?? null,
     }),
-    async forget(cluster: string) {
-      await scheduler.forget(cluster)
-      await executor.forget(cluster)
-      await tokens.forget(cluster)
-      await store.forget(cluster)
-      await keptSecrets.forget(cluster)
-      await restoreTests.forget(cluster)
-      await updateRecords.forget(cluster)
-    },
+    forget,
     async stop() {
       await cleanUps.stop()
       await monitor.stop()

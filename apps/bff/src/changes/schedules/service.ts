@@ -45,14 +45,14 @@ type Deps = PlanDeps & {
   scheduler: Scheduler
   monitor: ScheduleMonitor
   tokens: ActorTokens
-  note: SettingsAuditor
+  auditSettings: SettingsAuditor
   runs: Pick<RunService, 'handOver'>
 }
 
 const maxSchedules = 2000
 
 export function createScheduleService(deps: Deps): ScheduleService {
-  const { clock, scheduler, monitor, checkAccess, note } = deps
+  const { clock, scheduler, monitor, checkAccess, auditSettings } = deps
   const { visibleTo, find, findEditable } = createScheduleFinder(scheduler)
   const { createToken, removeToken, handOverCleanUps, tokenRemovalSteps } = createScheduleTokens(deps)
   /** Saving takes several calls to PVE, and a repeated request must find the result of the first. */
@@ -82,7 +82,7 @@ export function createScheduleService(deps: Deps): ScheduleService {
     { id, definition }: Pick<ScheduleRow, 'id' | 'definition'>,
     results: readonly CallResult[] = [],
   ) =>
-    note(action, actor, `${id} ${JSON.stringify(definition)}`, {
+    auditSettings(action, actor, `${id} ${JSON.stringify(definition)}`, {
       cluster: actor.cluster.record.id,
       calls: toAuditCalls(results),
     })

@@ -29,13 +29,13 @@ async function start(dataDir: string, at: number) {
   const seal = loadSecretCipher(dataDir, null)
   const store = householdBoardStore(database, seal)
   const devices = createBoardDeviceService({ clock, seal, store, onRollback: (names) => rollbacks.noteNewerKey(names) })
-  const note = createSettingsAuditor({ clock, audit: auditLog(database) })
+  const auditSettings = createSettingsAuditor({ clock, audit: auditLog(database) })
   const log = createLog('silent')
   const rollbacks: RollbackDetector = await createRollbackDetector({
     clock,
     log,
     database,
-    note,
+    auditSettings,
     unpairDevices: () => devices.unpairAll(),
     endSessions: async () => {},
     renumberSchedules: async () => {},
@@ -43,7 +43,7 @@ async function start(dataDir: string, at: number) {
   async function pair(name: string) {
     const { device, key } = await devices.open(undefined, '192.0.2.1')
     await devices.approve(device.code, name, 'board')
-    await note('board-device-approved', { user: 'root@pam', address: '' }, name)
+    await auditSettings('board-device-approved', { user: 'root@pam', address: '' }, name)
     return key
   }
   const visit = async (key: string) => (await devices.open(key, '192.0.2.1')).key

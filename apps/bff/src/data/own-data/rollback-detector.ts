@@ -38,7 +38,7 @@ type Deps = {
   clock: Clock
   log: Log
   database: Database
-  note: SettingsAuditor
+  auditSettings: SettingsAuditor
   /** Unpairs all board devices and returns their names. */
   unpairDevices: () => Promise<string[]>
   endSessions: () => Promise<void>
@@ -62,7 +62,7 @@ export async function createRollbackDetector({
   clock,
   log,
   database,
-  note,
+  auditSettings,
   unpairDevices,
   endSessions,
   renumberSchedules,
@@ -82,7 +82,7 @@ export async function createRollbackDetector({
     await renumberSchedules()
     await stored.save(rollback)
     log.warn({ cause: rollback.cause, to: rollback.to }, 'the data was rolled back to an earlier time')
-    await note('data-rolled-back', { user: 'steward', address: '' }, rollback.devices.join(', '))
+    await auditSettings('data-rolled-back', { user: 'steward', address: '' }, rollback.devices.join(', '))
   }
 
   async function noteTask(taskAt: number) {

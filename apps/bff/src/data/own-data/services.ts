@@ -28,7 +28,7 @@ type Deps = {
   log: Log
   database: Database
   seal: SecretCipher
-  note: SettingsAuditor
+  auditSettings: SettingsAuditor
   unpairDevices: () => Promise<string[]>
   endSessions: () => Promise<void>
   renumberSchedules: () => Promise<void>

@@ -25,7 +25,7 @@ type Deps = {
   releases: ReleaseChecker
   config: StartupSettings
   isDemo: boolean
-  note: SettingsAuditor
+  auditSettings: SettingsAuditor
   clock: Clock
   database: Database
 }
@@ -36,7 +36,7 @@ export function aboutHandlers({
   releases,
   config,
   isDemo,
-  note,
+  auditSettings,
   database,
 }: Deps): Pick<Handlers, 'readAbout' | 'saveReleaseFeed' | 'makeBackup'> {
   const { dataDir } = config
@@ -79,7 +79,9 @@ export function aboutHandlers({
     async makeBackup({ body }, { request }) {
       const actor = await requireAllPrivileges(requestAuth, request)
       const made = await backups.make({ password: body.password, isComplete: actor.isRoot })
-      await writeOrDefer(database, `backup/${made.id}`, () => note('backup-made', actor, `${made.bytes} bytes`))
+      await writeOrDefer(database, `backup/${made.id}`, () =>
+        auditSettings('backup-made', actor, `${made.bytes} bytes`),
+      )
       return made
     },
   }

@@ -18,7 +18,7 @@ export type RequestAuthDeps = {
   registry: ClusterRegistry
   sessions: Sessions
   cookies: Cookies
-  door: SetupGate
+  setupGate: SetupGate
   scripts: ScriptTokens
   privateHosts: readonly string[]
 }
@@ -84,7 +84,7 @@ export function createRequestAuth({
   registry,
   sessions,
   cookies,
-  door,
+  setupGate,
   scripts,
   privateHosts,
 }: RequestAuthDeps): RequestAuth {
@@ -166,7 +166,7 @@ export function createRequestAuth({
     },
     requireSettings(request, clusterId) {
       const address = request.ip
-      if (door.isOpenFor(cookies.setup(request))) return { user: 'set-up', address }
+      if (setupGate.isOpenFor(cookies.setup(request))) return { user: 'set-up', address }
       const session = requestAuth.require(request)
       const cluster = clusterId === null ? registry.first() : registry.get(clusterId)
       if (clusterId !== null && cluster ? !administers(session, cluster) : !holds(session, cluster, 'Sys.Modify'))
@@ -189,7 +189,7 @@ export function createRequestAuth({
       return { ...requestAuth.requireSettings(request, clusterId), ...(rootTicket && { rootTicket }) }
     },
     settled(request) {
-      if (door.isOpenFor(cookies.setup(request))) return registry.all()
+      if (setupGate.isOpenFor(cookies.setup(request))) return registry.all()
       const session = requestAuth.require(request)
       if (session.terminal) return registry.all()
       const own = registry.all().filter((cluster) => administers(session, cluster))

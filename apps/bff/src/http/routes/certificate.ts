@@ -9,7 +9,7 @@ import { trustCommand } from '../certificate/trust-command.ts'
 import type { RequestAuth } from './auth.ts'
 import type { Handlers } from './register-handlers.ts'
 
-type Deps = { requestAuth: RequestAuth; certificate: ServerCertificate | null; note: SettingsAuditor }
+type Deps = { requestAuth: RequestAuth; certificate: ServerCertificate | null; auditSettings: SettingsAuditor }
 
 const endOf = ({ validToDate }: X509Certificate) => Math.floor(validToDate.getTime() / 1000)
 const rootOf = (certificate: ServerCertificate | null) => {
@@ -20,7 +20,7 @@ const rootOf = (certificate: ServerCertificate | null) => {
 export function certificateHandlers({
   requestAuth,
   certificate,
-  note,
+  auditSettings,
 }: Deps): Pick<Handlers, 'readCertificate' | 'replaceRoot'> {
   return {
     // Needs no sign-in, because a new phone must install the root certificate first. The response contains no secret.
@@ -48,7 +48,7 @@ export function certificateHandlers({
       if (!certificate?.root() && !certificate?.isEarlier())
         throw new AppError('not-found', 'Steward has no certificate authority of its own.')
       await certificate.replaceRoot(request.hostname)
-      await note('root-certificate-replaced', actor, rootOf(certificate)?.fingerprint256 ?? '')
+      await auditSettings('root-certificate-replaced', actor, rootOf(certificate)?.fingerprint256 ?? '')
       return { ok: true }
     },
   }

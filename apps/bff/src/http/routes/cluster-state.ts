@@ -29,7 +29,7 @@ type Deps = {
   requestAuth: RequestAuth
   hub: EventStreamHub
   sessions: Sessions
-  service: ConnectionService
+  connections: ConnectionService
   runs: Pick<Runs, 'store'>
   build: string
 }
@@ -50,7 +50,7 @@ type Names =
   | 'checkAccess'
   | 'listBackups'
 
-export function clusterStateHandlers({ requestAuth, service, runs, clock }: Deps): Pick<Handlers, Names> {
+export function clusterStateHandlers({ requestAuth, connections, runs, clock }: Deps): Pick<Handlers, Names> {
   const list =
     (name: CollectionName) =>
     async ({ params }: { params: { cluster: string } }, { request }: { request: FastifyRequest }) =>
@@ -145,10 +145,10 @@ export function clusterStateHandlers({ requestAuth, service, runs, clock }: Deps
       if (query.of === 'reader') {
         if (apiTokenOf(request) !== null) throw tokenNotAccepted()
         requestAuth.requireSettings(request, params.cluster)
-        return service.checkReader(params.cluster)
+        return connections.checkReader(params.cluster)
       }
       const { cluster, user, auth } = await credentialsOf(requestAuth, request, params.cluster)
-      return service.checkIdentity(cluster, user, auth)
+      return connections.checkIdentity(cluster, user, auth)
     },
   }
 }

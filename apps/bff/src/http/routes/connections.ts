@@ -22,14 +22,14 @@ type Names =
   | 'removeConnection'
 
 export function connectionHandlers({
-  service,
+  connections,
   requestAuth,
   registry,
   channel,
   isDemo,
   openSession,
 }: {
-  service: ConnectionService
+  connections: ConnectionService
   requestAuth: RequestAuth
   registry: ClusterRegistry
   channel: Pick<SshAccessService, 'publicKey'>
@@ -39,7 +39,7 @@ export function connectionHandlers({
   return {
     probeAddress({ body }, { request }) {
       requestAuth.requireSettings(request, null)
-      return service.probe(body.address, body.joins)
+      return connections.probe(body.address, body.joins)
     },
     async createConnection({ body }, { request }) {
       const actor = requestAuth.requireSettings(request, null)
@@ -49,37 +49,37 @@ export function connectionHandlers({
         throw new AppError('forbidden', 'Steward has an SSH key, so only root@pam can add a cluster.', {
           reason: { key: 'root-adds-clusters' },
         })
-      return service.create(body, actor)
+      return connections.create(body, actor)
     },
     listConnections: (_args, { request }) => requestAuth.settled(request).map((cluster) => cluster.connection()),
     updateConnection: ({ params, body }, { request }) =>
-      service.update(params.cluster, body, requestAuth.requireSettings(request, params.cluster)),
+      connections.update(params.cluster, body, requestAuth.requireSettings(request, params.cluster)),
     repinEndpoint: ({ params, body }, { request }) =>
-      service.repin(params.cluster, body, requestAuth.requireTrust(request, params.cluster)),
+      connections.repin(params.cluster, body, requestAuth.requireTrust(request, params.cluster)),
     readWithSignIn: ({ params }, { request }) =>
-      service.readWithSignIn(params.cluster, requestAuth.requireSettings(request, params.cluster)),
+      connections.readWithSignIn(params.cluster, requestAuth.requireSettings(request, params.cluster)),
     planReader({ params }, { request }) {
       requestAuth.requireSettings(request, params.cluster)
-      return service.planReader(params.cluster)
+      return connections.planReader(params.cluster)
     },
     async makeReader({ params, body: { signIn, ...credentials } }, context) {
       const actor = requestAuth.requireSettings(context.request, params.cluster)
-      const { ok, results, check, holder } = await service.makeReader(params.cluster, credentials, actor)
+      const { ok, results, check, holder } = await connections.makeReader(params.cluster, credentials, actor)
       if (ok && signIn) await openSession(holder, context)
       return { ok, results, check }
     },
     pasteToken: ({ params, body }, { request }) =>
-      service.pasteToken(params.cluster, body.token, requestAuth.requireSettings(request, params.cluster)),
+      connections.pasteToken(params.cluster, body.token, requestAuth.requireSettings(request, params.cluster)),
     planRemoval({ params }, { request }) {
       requestAuth.requireSettings(request, params.cluster)
-      return service.planRemoval(params.cluster)
+      return connections.planRemoval(params.cluster)
     },
     removeConnection({ params, body }, { request }) {
       const actor = requestAuth.requireSettings(request, params.cluster)
       // Without its simulated cluster, the demo would be stuck on the setup page.
       if (isDemo) throw new AppError('demo-keeps-cluster', 'The demo has only this cluster; it cannot be disconnected.')
       const auth = requestAuth.session(request)?.holders.get(params.cluster)?.auth ?? null
-      return service.remove(params.cluster, body.removeReader, { actor, auth })
+      return connections.remove(params.cluster, body.removeReader, { actor, auth })
     },
   }
 }

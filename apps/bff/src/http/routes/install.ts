@@ -78,19 +78,19 @@ type Parts = {
   clock: Clock
   build: string
   audit: AuditLog
-  note: SettingsAuditor
+  auditSettings: SettingsAuditor
   requestAuth: RequestAuth
   cookies: Cookies
   registry: ClusterRegistry
   sessions: Sessions
   revocation: Revocation
   signIn: SignInService
-  door: SetupGate
-  terminal: ReadOnlyAccessCode
+  setupGate: SetupGate
+  accessCode: ReadOnlyAccessCode
   hub: EventStreamHub
   /** null outside the demo. */
   demo: Demo | null
-  service: ConnectionService
+  connections: ConnectionService
   channel: SshAccessService
   runs: Runs
   history: HistoryStore
@@ -101,7 +101,7 @@ type Parts = {
   choices: ChoiceStore
   uploads: UploadService
   consoles: ConsoleProxy
-  outside: WebClient
+  webClient: WebClient
   releases: ReleaseChecker
   backups: BackupDownloads
   database: Database
@@ -114,7 +114,7 @@ type Parts = {
 }
 
 export async function installRoutes(app: FastifyInstance, parts: Parts): Promise<void> {
-  const { config, clock, requestAuth, demo, runs, history, outside, certificate, boards, notifications } = parts
+  const { config, clock, requestAuth, demo, runs, history, webClient, certificate, boards, notifications } = parts
   const ownAddress = baseUrlWithPath(config.path)
   const openSession = createSessionOpener(parts)
   registerHandlers(app, {
@@ -135,7 +135,7 @@ export async function installRoutes(app: FastifyInstance, parts: Parts): Promise
     ...worldFileHandlers(parts),
     ...channelHandlers({ ...parts, ownAddress, ownAddresses: notifications.ownAddresses }),
     ...runHandlers({ ...parts, ...runs, runs: runs.service }),
-    ...templateHandlers({ requestAuth, outside, imageNews: createImageUpdateChecker({ outside, clock }) }),
+    ...templateHandlers({ requestAuth, webClient, imageNews: createImageUpdateChecker({ webClient, clock }) }),
     ...boardHandlers(parts),
     ...certificateHandlers(parts),
     ...notificationHandlers({ ...notifications, requestAuth, ownAddress }),

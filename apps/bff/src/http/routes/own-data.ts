@@ -5,10 +5,10 @@ import type { RequestAuth } from './auth.ts'
 import type { Handlers } from './register-handlers.ts'
 import { requireAllPrivileges } from './wide-access.ts'
 
-type Deps = { requestAuth: RequestAuth; ownData: OwnDataServices; note: SettingsAuditor }
+type Deps = { requestAuth: RequestAuth; ownData: OwnDataServices; auditSettings: SettingsAuditor }
 type Names = 'readOwnData' | 'saveNightlyBackup' | 'runNightlyBackup' | 'dismissDataNotice' | 'replaceKey'
 
-export const ownDataHandlers = ({ requestAuth, ownData, note }: Deps): Pick<Handlers, Names> => ({
+export const ownDataHandlers = ({ requestAuth, ownData, auditSettings }: Deps): Pick<Handlers, Names> => ({
   readOwnData(_args, { request }) {
     requestAuth.requireAllSettings(request)
     return ownData.read()
@@ -18,7 +18,7 @@ export const ownDataHandlers = ({ requestAuth, ownData, note }: Deps): Pick<Hand
     await ownData.nightly.setPassword(
       password === null ? null : { password, isComplete: (await requireAllPrivileges(requestAuth, request)).isRoot },
     )
-    await note(password === null ? 'nightly-backup-disabled' : 'nightly-backup-set', actor, '')
+    await auditSettings(password === null ? 'nightly-backup-disabled' : 'nightly-backup-set', actor, '')
     return ownData.read()
   },
   async runNightlyBackup(_args, { request }) {

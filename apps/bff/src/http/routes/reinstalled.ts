@@ -15,7 +15,7 @@ type Deps = OwnAccessDeps & {
   config: Config
   requestAuth: RequestAuth
   registry: ClusterRegistry
-  service: ConnectionService
+  connections: ConnectionService
   settingsSaver: SettingsSaver
   openSession: SessionOpener
 }

@@ -54,7 +54,7 @@ type Deps = {
   newSecrets: NewSecrets
   store: Pick<RunStore, 'ofRunbooks'>
   audit: AuditLog
-  outside: ExternalClient
+  webClient: ExternalClient
   wake: () => void
 }
 
@@ -71,7 +71,7 @@ export function runHandlers({
   newSecrets,
   store,
   audit,
-  outside,
+  webClient,
   wake,
 }: Deps): Pick<Handlers, Names> {
   const auditor = createSettingsAuditor({ clock, audit })
@@ -189,7 +189,7 @@ export function runHandlers({
     checkCreatedGuest: async ({ params }, { request }) => {
       const actor = await actorOf(requestAuth, request, params.cluster)
       const run = await runs.read(actor, Number(params.run))
-      return checkGuestAccess(actor, run, Number(params.vmid), { outside, now: unixSeconds(clock) })
+      return checkGuestAccess(actor, run, Number(params.vmid), { webClient, now: unixSeconds(clock) })
     },
     decideRun: async ({ params, body }, { request }) => {
       const actor = await actorOf(requestAuth, request, params.cluster)

@@ -19,11 +19,11 @@ type Names =
   | 'planRestoreTestToken'
   | 'createRestoreTestToken'
   | 'removeRestoreTestToken'
-type Deps = { requestAuth: RequestAuth; runs: Runs; note: SettingsAuditor }
+type Deps = { requestAuth: RequestAuth; runs: Runs; auditSettings: SettingsAuditor }
 
 const unknownIn = (sentBody: unknown) => ({ unknownFields: unknownFields(contract.saveSchedule.body, sentBody) })
 
-export function scheduleHandlers({ requestAuth, runs, note }: Deps): Pick<Handlers, Names> {
+export function scheduleHandlers({ requestAuth, runs, auditSettings }: Deps): Pick<Handlers, Names> {
   const { schedules, restoreTests, testToken } = runs
   const userOf = (request: FastifyRequest, cluster: string) => signedInActor(requestAuth, request, cluster)
   function adminOf(request: FastifyRequest, cluster: string) {
@@ -56,7 +56,7 @@ export function scheduleHandlers({ requestAuth, runs, note }: Deps): Pick<Handle
     async createRestoreTestToken({ params }, { request }) {
       const admin = adminOf(request, params.cluster)
       const reply = await testToken.create(admin)
-      await note('restore-test-token-created', admin, await testToken.idOf(), {
+      await auditSettings('restore-test-token-created', admin, await testToken.idOf(), {
         cluster: params.cluster,
         calls: toAuditCalls(reply.results),
         outcome: reply.ok ? 'done' : 'failed',
@@ -71,7 +71,7 @@ export function scheduleHandlers({ requestAuth, runs, note }: Deps): Pick<Handle
       const { running } = await restoreTests.list(admin)
       if (running) throw new AppError('run-busy', `R-${running.run} is using the token. Wait for it, or cancel it.`)
       await testToken.remove(admin)
-      await note('restore-test-token-removed', admin, await testToken.idOf(), { cluster: params.cluster })
+      await auditSettings('restore-test-token-removed', admin, await testToken.idOf(), { cluster: params.cluster })
       admin.cluster.publishChange('runs')
       return { ok: true }
     },

@@ -31,8 +31,8 @@ type Deps = {
   signIn: SignInService
   openId: OpenIdService
   addressOf: BaseUrlOf
-  door: SetupGate
-  terminal: ReadOnlyAccessCode
+  setupGate: SetupGate
+  accessCode: ReadOnlyAccessCode
   cookies: Cookies
   requestAuth: RequestAuth
   demo: Demo | null
@@ -57,7 +57,7 @@ type Names =
 const shortId = ({ idHash }: LiveSession) => idHash.slice(0, 16)
 
 export function sessionHandlers(deps: Deps): Pick<Handlers, Names> {
-  const { registry, sessions, cookies, requestAuth, door, openSession: open } = deps
+  const { registry, sessions, cookies, requestAuth, setupGate, openSession: open } = deps
   const limited = createSignInRateLimiter(deps.clock)
 
   const conclude = async (outcome: SignInOutcome, context: HandlerContext): Promise<SignInReply> =>
@@ -66,11 +66,11 @@ export function sessionHandlers(deps: Deps): Pick<Handlers, Names> {
   return {
     readSession(_args, { request }): SessionState {
       const session = requestAuth.session(request)
-      const isOpen = door.isOpenFor(cookies.setup(request))
+      const isOpen = setupGate.isOpenFor(cookies.setup(request))
       return {
         now: unixSeconds(deps.clock),
         version,
-        setup: door.needed() ? (isOpen ? 'open' : 'needed') : 'done',
+        setup: setupGate.needed() ? (isOpen ? 'open' : 'needed') : 'done',
         ...(isOpen && deps.config.setupNode && { setupNode: deps.config.setupNode }),
         session: session ? requestAuth.facts(session) : null,
         clusters: registry.choices(),
@@ -96,8 +96,8 @@ export function sessionHandlers(deps: Deps): Pick<Handlers, Names> {
         context,
       ),
     async useTerminalCode({ body }, context) {
-      if (door.needed()) throw new AppError('setup-required', 'Steward is not set up yet.')
-      deps.terminal.use(body.code)
+      if (setupGate.needed()) throw new AppError('setup-required', 'Steward is not set up yet.')
+      deps.accessCode.use(body.code)
       return { kind: 'signed-in', session: await open(null, context) }
     },
     async startOpenId({ body: { cluster, realm, from = null } }, { request, reply }) {
@@ -144,7 +144,7 @@ export function sessionHandlers(deps: Deps): Pick<Handlers, Names> {
       return { ok: true }
     },
     unlockSetup({ body }, { reply }) {
-      cookies.setSetup(reply, door.unlock(body.code))
+      cookies.setSetup(reply, setupGate.unlock(body.code))
       return { ok: true }
     },
   }

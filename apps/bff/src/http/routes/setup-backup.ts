@@ -16,20 +16,20 @@ import type { RequestAuth } from './auth.ts'
 /** Stops the server, replaces its data, and starts it again with this code for a read-only session. */
 export type Restart = (replaceData: () => Promise<unknown>, accessCode: string) => Promise<void>
 
-type Deps = { config: Config; requestAuth: RequestAuth; door: SetupGate; restart?: Restart }
+type Deps = { config: Config; requestAuth: RequestAuth; setupGate: SetupGate; restart?: Restart }
 
 /** Lets a new Steward begin from a backup. Nothing is replaced until the whole file has been checked. */
 export async function installSetupBackupRoute(
   app: FastifyInstance,
-  { config, requestAuth, door, restart }: Deps,
+  { config, requestAuth, setupGate, restart }: Deps,
 ): Promise<void> {
   const uploads = new PQueue({ concurrency: 1 })
   let isRestarting = false
 
   function assertInSetup(request: FastifyRequest): Restart {
     requestAuth.requireSettings(request, null)
-    if (!door.needed()) requestAuth.requireAllSettings(request)
-    if (!door.needed() || isRestarting || !restart)
+    if (!setupGate.needed()) requestAuth.requireAllSettings(request)
+    if (!setupGate.needed() || isRestarting || !restart)
       throw new AppError('setup-done', 'Steward is already set up. Restore the backup with "steward restore".')
     return restart
   }

@@ -25,21 +25,21 @@ export const storageHandlers = ({
   requestAuth,
   clock,
   history,
-  outside,
+  webClient,
   channel,
 }: Deps & SpaceReportDeps): Pick<Handlers, Names> => ({
   readSpace: async ({ params: { cluster, node }, query }, { request }) =>
     readSpaceReport(
       await actorOf(requestAuth, request, cluster),
       { node, ...query },
-      { clock, history, outside, channel },
+      { clock, history, webClient, channel },
     ),
   readDisks: async ({ params }, { request }) =>
-    readNodeDisks(await actorOf(requestAuth, request, params.cluster), params.node, { clock, outside }),
+    readNodeDisks(await actorOf(requestAuth, request, params.cluster), params.node, { clock, webClient }),
   async refreshDiskHealth({ params }, { request }) {
     const actor = await actorOf(requestAuth, request, params.cluster)
     await refreshDiskHealth(actor, params.node, clock)
-    return readNodeDisks(actor, params.node, { clock, outside })
+    return readNodeDisks(actor, params.node, { clock, webClient })
   },
   scanStorage({ params, body }, { request }) {
     const { cluster, auth } = requestAuth.ticket(request, params.cluster)

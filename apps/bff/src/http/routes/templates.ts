@@ -5,18 +5,18 @@ import { listTemplates } from '../../pve/lookups/templates.ts'
 import { actorOf, credentialsOf, type RequestAuth } from './auth.ts'
 import type { Handlers } from './register-handlers.ts'
 
-type Deps = { requestAuth: RequestAuth; imageNews: ImageUpdateChecker; outside: Pick<WebClient, 'speed'> }
+type Deps = { requestAuth: RequestAuth; imageNews: ImageUpdateChecker; webClient: Pick<WebClient, 'speed'> }
 
 export const templateHandlers = ({
   requestAuth,
   imageNews,
-  outside,
+  webClient,
 }: Deps): Pick<Handlers, 'listTemplates' | 'readImageNews' | 'measureMirror'> => ({
   measureMirror({ params: { cluster: id, node, mirror } }, { request }) {
     const { cluster, auth } = requestAuth.ticket(request, id)
     const api = cluster.api(auth)
     return measureMirror(mirror, {
-      outside,
+      webClient,
       requestFromNode: (url, answerMs) => api.call('nodeQueryUrl', { node, url }, { answerMs }),
     })
   },

@@ -3,9 +3,9 @@ import { AppError } from '../../runtime/app-error.ts'
 import type { RequestAuth } from './auth.ts'
 import type { Handlers } from './register-handlers.ts'
 
-type Deps = { requestAuth: RequestAuth; note: SettingsAuditor }
+type Deps = { requestAuth: RequestAuth; auditSettings: SettingsAuditor }
 
-export const webPageHandlers = ({ requestAuth, note }: Deps): Pick<Handlers, 'approveWebPage'> => ({
+export const webPageHandlers = ({ requestAuth, auditSettings }: Deps): Pick<Handlers, 'approveWebPage'> => ({
   async approveWebPage({ params, body: { url } }, { request }) {
     const actor = requestAuth.requireSettings(request, params.cluster)
     const { cluster, clusterView } = requestAuth.clusterView(request, params.cluster)
@@ -14,7 +14,7 @@ export const webPageHandlers = ({ requestAuth, note }: Deps): Pick<Handlers, 'ap
     if (!clusterView.view.rows('guests').some(({ id, webPage }) => id === vmid && webPage === url))
       throw new AppError('not-found', 'This guest has no such confirmed web page. Reload it.')
     await cluster.webPages.confirm(vmid, url, 'approved')
-    await note('web-page-approved', actor, `${vmid} ${url}`, { cluster: params.cluster })
+    await auditSettings('web-page-approved', actor, `${vmid} ${url}`, { cluster: params.cluster })
     await cluster.checkWebPage(vmid)
     return { ok: true }
   },

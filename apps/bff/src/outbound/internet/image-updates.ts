@@ -20,10 +20,10 @@ export type ImageUpdateChecker = { read(image: string, made: Made): Promise<Imag
  * cached for hours.
  */
 export function createImageUpdateChecker({
-  outside,
+  webClient,
   clock,
 }: {
-  outside: ExternalClient
+  webClient: ExternalClient
   clock: Clock
 }): ImageUpdateChecker {
   const lookups = new Map<string, { since: number; answer: Promise<Answer> }>()
@@ -32,7 +32,7 @@ export function createImageUpdateChecker({
     const image = findImage(id)
     if (!image) throw new AppError('not-found', 'The catalogue has no such image.')
     try {
-      return { newest: await findNewestBuild(image, (url) => outside.text(url)), askedAt: unixSeconds(clock) }
+      return { newest: await findNewestBuild(image, (url) => webClient.text(url)), askedAt: unixSeconds(clock) }
     } catch (error) {
       const trouble =
         error instanceof ExternalError ? externalErrorMessage(error) : say('template.no-build', { name: image.name })

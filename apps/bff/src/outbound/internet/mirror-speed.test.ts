@@ -26,11 +26,14 @@ afterEach(() => {
   server.close()
 })
 
-const outside = () => createWebClient({ proxy: `http://127.0.0.1:${port}`, timeoutMs: 500 })
+const webClient = () => createWebClient({ proxy: `http://127.0.0.1:${port}`, timeoutMs: 500 })
 const refusal = (kind: 'forbidden' | 'timeout' | 'failed', reason: string) =>
   new PveError({ kind, reason, call: 'nodeQueryUrl', path: '/', retryable: false })
 const measure = (id: string, error: PveError | null) =>
-  measureMirror(id, { outside: outside(), requestFromNode: () => (error ? Promise.reject(error) : Promise.resolve()) })
+  measureMirror(id, {
+    webClient: webClient(),
+    requestFromNode: () => (error ? Promise.reject(error) : Promise.resolve()),
+  })
 
 test('the node measures the mirror, and reports why one does not respond', async () => {
   expect(await measure('tuna', null)).toMatchObject({ from: 'node', ms: expect.any(Number), trouble: null })

@@ -11,7 +11,7 @@ const answerMs = 10_000
 type RequestOptions = {
   /** Makes the PVE node request a URL. */
   requestFromNode: (url: string, answerMs: number) => Promise<unknown>
-  outside: Pick<WebClient, 'speed'>
+  webClient: Pick<WebClient, 'speed'>
 }
 
 /**
@@ -20,7 +20,7 @@ type RequestOptions = {
  */
 export async function measureMirror(
   id: string,
-  { requestFromNode: lookFromNode, outside }: RequestOptions,
+  { requestFromNode: lookFromNode, webClient }: RequestOptions,
 ): Promise<MirrorSpeed> {
   const mirror = packageMirrors.find((candidate) => candidate.id === id)
   if (!mirror) throw new AppError('not-found', 'There is no such mirror.')
@@ -39,7 +39,7 @@ export async function measureMirror(
   }
   try {
     // Mirrors that PVE reads over plain HTTP also support TLS.
-    const { firstByteMs, bytesPerSec } = await outside.speed(url.replace(/^http:/, 'https:'))
+    const { firstByteMs, bytesPerSec } = await webClient.speed(url.replace(/^http:/, 'https:'))
     return { from: 'steward', ms: Math.round(firstByteMs), bytesPerSec: Math.round(bytesPerSec), trouble: null }
   } catch (error) {
     if (error instanceof ExternalError) return failed('steward', externalErrorMessage(error))

@@ -21,7 +21,7 @@ export type ReleaseChecker = {
 type Deps = {
   clock: Clock
   store: ReleaseStore
-  note: SettingsAuditor
+  auditSettings: SettingsAuditor
   proxy: string | null
   version: string
   /** Web address of Steward's repository, whose releases are proposed; null: none is known. */
@@ -44,7 +44,7 @@ const Latest = z.object({
 export async function createReleaseChecker({
   clock,
   store,
-  note,
+  auditSettings,
   proxy,
   version,
   repository,
@@ -98,7 +98,7 @@ export async function createReleaseChecker({
       // The feed is queried below, so the daily check need not repeat that.
       kept = { ...known, ...feed, askedAt: feed.isOn ? unixSeconds(clock) : null }
       await store.save(kept)
-      await note('release-feed-saved', actor, feed.isOn ? feed.url : 'off')
+      await auditSettings('release-feed-saved', actor, feed.isOn ? feed.url : 'off')
       if (feed.isOn) await ask()
       shown = ruleInput()
       return read()

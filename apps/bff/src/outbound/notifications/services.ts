@@ -20,14 +20,16 @@ import { createPushKeys } from './push.ts'
 import { createPveMessages } from './pve-messages.ts'
 import { createLinkBaseResolver } from './recipient.ts'
 import { createTargetService } from './targets.ts'
+import type { OnClusterRemoved } from '../../runtime/cluster-removal.ts'
 
 type Deps = {
   clock: Clock
+  onClusterRemoved: OnClusterRemoved
   log: Log
   config: Config
   database: Database
   seal: SecretCipher
-  note: SettingsAuditor
+  auditSettings: SettingsAuditor
   history: HistoryStore
   /** A function, because the cluster registry is created after this service. */
   registry: () => ClusterRegistry
@@ -40,9 +42,10 @@ export async function createNotificationServices({
   config,
   database,
   seal,
-  note,
+  auditSettings,
   history,
   registry,
+  onClusterRemoved,
 }: Deps) {
   const store = notificationStore(database, seal)
   const pushKeys = createPushKeys(pushKeyStore(database, seal))
@@ -88,17 +91,17 @@ export async function createNotificationServices({
     store: pveMessageStore(database, seal),
     sightOf: (cluster) => monitoringCoverageOf(registry().find(cluster)),
   })
+  onClusterRemoved(async (cluster) => {
+    await store.forget(cluster)
+    await pveMessages.forget(cluster)
+  })
   const clusterOf = (id: string) => registry().get(id)
   return {
     notifier,
     ownAddresses,
     pushKeys,
     pveMessages,
-    targets: createTargetService({ note, deliver, notifier, publications, linkOf, store, clusterOf }),
-    async forget(cluster: string) {
-      await store.forget(cluster)
-      await pveMessages.forget(cluster)
-    },
+    targets: createTargetService({ auditSettings, deliver, notifier, publications, linkOf, store, clusterOf }),
   }
 }
 

@@ -37,7 +37,7 @@ export type TargetService = {
 
 type Deps = {
   publications: (choices: TargetSettings) => Promise<MqttMessage[]>
-  note: SettingsAuditor
+  auditSettings: SettingsAuditor
   store: NotificationStore
   notifier: Notifier
   deliver: MessageSender
@@ -48,7 +48,7 @@ type Deps = {
 const maxTargets = 30
 
 export function createTargetService({
-  note,
+  auditSettings,
   store,
   notifier,
   deliver,
@@ -58,7 +58,7 @@ export function createTargetService({
 }: Deps): TargetService {
   const find = async (id: string) => (await store.targets()).find((target) => target.id === id) ?? null
   const noteTarget = (action: string, actor: Requester, { choices: { name, kind, settings } }: StoredTarget) =>
-    note(action, actor, [name, kind, settings['server'] ?? settings['host'] ?? ''].filter(Boolean).join(' · '))
+    auditSettings(action, actor, [name, kind, settings['server'] ?? settings['host'] ?? ''].filter(Boolean).join(' · '))
   const shown = async ({ id, choices, secrets }: StoredTarget): Promise<NotificationTarget> => ({
     ...choices,
     id,
@@ -144,7 +144,7 @@ export function createTargetService({
     async tellNow(id, actor) {
       const cluster = clusterOf(id)
       await cluster.tellNow()
-      await note('brought-along-told', actor, cluster.record.name, { cluster: id })
+      await auditSettings('brought-along-told', actor, cluster.record.name, { cluster: id })
     },
     async notifications() {
       const beats = new Set(

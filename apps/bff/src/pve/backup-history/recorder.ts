@@ -7,9 +7,11 @@ import type { Cluster } from '../clusters/cluster.ts'
 import type { FinishedBackupTask, RoundResults } from '../readers/round-results.ts'
 import { readBackupLog } from '../readers/rounds/backup-tasks.ts'
 import { extendPeriod, knownSince, shownHistorySec, toTaskRecord } from './task-records.ts'
+import type { OnClusterRemoved } from '../../runtime/cluster-removal.ts'
 
 type Deps = {
   clock: Clock
+  onClusterRemoved: OnClusterRemoved
   log: Log
   store: BackupHistoryStore
   clusters: () => readonly Cluster[]
@@ -23,7 +25,9 @@ const logsPerRound = 15
 const keptSec = 60 * 86_400
 
 /** Stores the backup tasks and listings that the reading token's poller has read, and reads the logs that it skips. */
-export function createBackupRecorder({ clock, log, store, clusters, renumbered, isUnpaced }: Deps) {
+export function createBackupRecorder(deps: Deps) {
+  const { clock, log, store, clusters, renumbered, isUnpaced } = deps
+  deps.onClusterRemoved((cluster) => store.forget(cluster))
   /** Readings that need no more work. A node is read again after each backup, and every few hours. */
   const done = new WeakSet<Reading>()
   const begun = new WeakSet<Reading>()

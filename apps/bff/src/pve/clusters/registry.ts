@@ -9,6 +9,7 @@ import { serverLoadOf, findCapacityOverload } from './capacity.ts'
 import type { Cluster } from './cluster.ts'
 import { createCluster, type ClusterDeps } from './create-cluster.ts'
 import { createUserAccess } from './user-access.ts'
+import type { OnClusterRemoved } from '../../runtime/cluster-removal.ts'
 
 /** All connected clusters. The first one that was connected decides who may change Steward's own settings. */
 export type ClusterRegistry = {
@@ -29,9 +30,15 @@ export type ClusterRegistry = {
 export async function createClusterRegistry(
   given: Omit<ClusterDeps, 'joined' | 'own'> & {
     connections: ConnectionStore
+    onClusterRemoved: OnClusterRemoved
     own(cluster: string, isHome: boolean): Omit<InternalRuleInput, 'overload' | 'installations'>
   },
 ): Promise<ClusterRegistry> {
+  given.onClusterRemoved(async (cluster) => {
+    await given.identities.forget(cluster)
+    await given.webPages.forget(cluster)
+    await given.freezes.save(cluster, null)
+  })
   const clusters = new Map<string, Cluster>()
   const claimed = new Set<string>()
   const deps = { ...given, joined, own }

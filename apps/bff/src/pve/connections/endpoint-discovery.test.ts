@@ -13,7 +13,7 @@ test('the other nodes are learnt again every ten minutes, and within seconds whe
   const due = createEndpointDiscovery({
     clock: { now: () => now, monotonic: () => now } as never,
     log: {} as Log,
-    service: { learnNodes, acceptRenewed: async () => {} } as unknown as ConnectionService,
+    connections: { learnNodes, acceptRenewed: async () => {} } as unknown as ConnectionService,
   })
   const timesAfter = async (seconds: number) => {
     now += seconds * 1000
@@ -36,11 +36,11 @@ test('a new certificate of the only node is checked at once, and again every ten
   const state: ConnectionState = { state: 'certificate-changed', since: 1, endpoint: 'pve', seen: 'BB', pinned: 'AA' }
   const acceptRenewed = vi.fn(async () => {})
   const cluster = { connection: () => ({ state }) } as unknown as Cluster
-  const service = { acceptRenewed } as unknown as ConnectionService
+  const connections = { acceptRenewed } as unknown as ConnectionService
   const due = createEndpointDiscovery({
     clock: { now: () => now, monotonic: () => now } as never,
     log: {} as Log,
-    service,
+    connections,
   })
   for (const [seconds, times] of [
     [0, 1],

@@ -15,11 +15,11 @@ const recheckMs = 3_000
 export function createEndpointDiscovery({
   clock,
   log,
-  service,
+  connections,
 }: {
   clock: Clock
   log: Log
-  service: ConnectionService
+  connections: ConnectionService
 }) {
   const learned = new WeakMap<Cluster, { since: number; members: string; seen: string | undefined; atMs: number }>()
   const checkedMs = new WeakMap<Cluster, number>()
@@ -30,7 +30,7 @@ export function createEndpointDiscovery({
     const last = checked.get(cluster)
     if (seen === undefined || (last?.seen === seen && clock.monotonic() - last.atMs < everyMs)) return
     checked.set(cluster, { seen, atMs: clock.monotonic() })
-    await service.acceptRenewed(cluster).catch((error: unknown) => {
+    await connections.acceptRenewed(cluster).catch((error: unknown) => {
       log.info({ err: error, cluster: cluster.record.id }, 'a new certificate could not be checked')
     })
   }
@@ -49,7 +49,7 @@ export function createEndpointDiscovery({
       last?.since === connection.since && last.members === members && (seen === undefined || last.seen === seen)
     if (isSame && clock.monotonic() - last.atMs < everyMs) return
     learned.set(cluster, { since: connection.since, members, seen, atMs: clock.monotonic() })
-    await service.learnNodes(cluster).catch((error: unknown) => {
+    await connections.learnNodes(cluster).catch((error: unknown) => {
       log.info({ err: error, cluster: cluster.record.id }, 'the other addresses could not be learnt')
     })
   }

@@ -24,6 +24,7 @@ import {
   measureStorageUsage,
 } from './measure.ts'
 import { areObjectStatesSettled, storageHistoryId, trackObjectStates } from './track-objects.ts'
+import type { OnClusterRemoved } from '../../runtime/cluster-removal.ts'
 
 export type HistoryRecorder = {
   /** Records changes in the background. */
@@ -35,6 +36,7 @@ export type HistoryRecorder = {
 
 type Deps = {
   clock: Clock
+  onClusterRemoved: OnClusterRemoved
   log: Log
   store: HistoryStore
   clusters: () => readonly Cluster[]
@@ -68,7 +70,9 @@ const keptSec = 366 * 86_400
 const sweepEveryMs = 24 * 3600 * 1000
 const quarterSec = 6 * hourSec
 
-export function createHistoryRecorder({ clock, log, store, clusters, temperatures }: Deps): HistoryRecorder {
+export function createHistoryRecorder(deps: Deps): HistoryRecorder {
+  const { clock, log, store, clusters, temperatures } = deps
+  deps.onClusterRemoved((cluster) => store.forget(cluster))
   const known = new Map<string, Known>()
   const inFlight = new Map<string, Promise<void>>()
   let sweptMs = 0

@@ -10,7 +10,7 @@ import type { SettingsSaver } from './saver.ts'
 import { endpointOf, lookAt } from './sightings.ts'
 
 type Deps = {
-  service: Pick<ConnectionService, 'planReader' | 'repin' | 'makeReader'>
+  connections: Pick<ConnectionService, 'planReader' | 'repin' | 'makeReader'>
   settingsSaver: Pick<SettingsSaver, 'identifyNow'>
   config: { setupNode: SetupNode | null }
 }
@@ -28,7 +28,7 @@ async function findSingleNode(cluster: Cluster) {
 }
 
 export async function readReinstallation(
-  { service, config }: Deps,
+  { connections, config }: Deps,
   cluster: Cluster,
   actor: Requester,
 ): Promise<Reinstallation> {
@@ -45,7 +45,7 @@ export async function readReinstallation(
     fingerprint: seen.fingerprint,
     isConfirmed: [endpoint.fingerprint, config.setupNode?.fingerprint].includes(seen.fingerprint),
     savedAt: (await cluster.installations.toRebuild(node, false))?.savedAt ?? null,
-    calls: service.planReader(cluster.record.id),
+    calls: connections.planReader(cluster.record.id),
   }
 }
 
@@ -74,7 +74,7 @@ export async function tryNewInstallation(
 
 /** Trusts the new installation of a single node, and creates the reading account there. */
 export async function reconnect(
-  { service, settingsSaver }: Deps,
+  { connections, settingsSaver }: Deps,
   cluster: Cluster,
   { fingerprint, password }: { fingerprint: string; password: string },
   actor: Requester,
@@ -87,8 +87,8 @@ export async function reconnect(
   const endpoint = { ...found.endpoint, fingerprint }
   const root = { username: 'root', realm: 'pam', password }
   await tryNewInstallation(found.node, endpoint, root)
-  await service.repin(id, endpoint, actor)
-  const made = await service.makeReader(id, root, actor)
+  await connections.repin(id, endpoint, actor)
+  const made = await connections.makeReader(id, root, actor)
   if (made.ok) await settingsSaver.identifyNow(cluster, found.node)
   return made
 }

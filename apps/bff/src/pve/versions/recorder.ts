@@ -10,6 +10,7 @@ import { runSubjectsFor, tasksThatMayChange, attributeChange } from './attributi
 import { findHiddenEntries } from './hidden-entries.ts'
 import { changesBetween, withRawLines, withoutSpuriousChanges } from './settings.ts'
 import { settingsSources, type SettingsById, type SettingsReading, type SettingsSource } from './sources.ts'
+import type { OnClusterRemoved } from '../../runtime/cluster-removal.ts'
 
 /** One object, or without `subject` all of a kind. */
 export type VersionedObjectSelector = { kind: VersionKind; subject?: string }
@@ -26,7 +27,13 @@ export type SettingsVersionRecorder = {
   sweep(now: number): Promise<void>
 }
 
-type Deps = { clock: Clock; log: Log; store: VersionStore; clusters: () => readonly Cluster[] }
+type Deps = {
+  clock: Clock
+  onClusterRemoved: OnClusterRemoved
+  log: Log
+  store: VersionStore
+  clusters: () => readonly Cluster[]
+}
 
 type Known = {
   /** The version of each kind's readings that was compared completely. */
@@ -45,7 +52,9 @@ const keptSec = 366 * 86_400
 /** A node needs seconds to list its packages. */
 const packagesWithinSec = 300
 
-export function createSettingsVersionRecorder({ clock, log, store, clusters }: Deps): SettingsVersionRecorder {
+export function createSettingsVersionRecorder(deps: Deps): SettingsVersionRecorder {
+  const { clock, log, store, clusters } = deps
+  deps.onClusterRemoved((cluster) => store.forget(cluster))
   const known = new Map<string, Known>()
   /** Readings that stay incomplete, also once the token has its permissions again. */
   const partial = new WeakSet<SettingsReading>()

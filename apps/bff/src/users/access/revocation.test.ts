@@ -4,9 +4,9 @@ import { createAccessChanges } from './access-changes.ts'
 import { createRevocation } from './revocation.ts'
 
 test('ending access stops the account’s transfers and pending sign-ins, and is recorded', async () => {
-  const [note, cancel, end, onEnded] = [vi.fn(async () => {}), vi.fn(), vi.fn(), vi.fn()]
+  const [auditSettings, cancel, end, onEnded] = [vi.fn(async () => {}), vi.fn(), vi.fn(), vi.fn()]
   const sessions = { ofUser: () => ['first', 'second'], end }
-  const revocation = createRevocation({ note, sessions, signIn: { cancel }, onEnded } as never)
+  const revocation = createRevocation({ auditSettings, sessions, signIn: { cancel }, onEnded } as never)
   const transfers = ['lab ann@pve', 'lab ann@pve!ci', 'lab bob@pve', 'other ann@pve'].map((name) => {
     const [cluster = '', user = ''] = name.split(' ')
     const response = new PassThrough()
@@ -19,7 +19,9 @@ test('ending access stops the account’s transfers and pending sign-ins, and is
   expect(end.mock.calls).toEqual([['second']])
   expect(cancel).toHaveBeenCalledWith('lab', 'ann@pve')
   expect(onEnded).toHaveBeenCalledWith(account, 'disabled')
-  expect(note).toHaveBeenCalledWith('sessions-ended', expect.anything(), 'ann@pve disabled', { cluster: 'lab' })
+  expect(auditSettings).toHaveBeenCalledWith('sessions-ended', expect.anything(), 'ann@pve disabled', {
+    cluster: 'lab',
+  })
 })
 
 const caches = ['permissions', 'tokens']

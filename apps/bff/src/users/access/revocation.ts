@@ -18,13 +18,13 @@ export type Revocation = {
 
 type Deps = {
   log: Log
-  note: SettingsAuditor
+  auditSettings: SettingsAuditor
   sessions: Pick<Sessions, 'ofUser' | 'end'>
   signIn: Pick<SignInService, 'cancel'>
   onEnded: (account: Account, reason: RevocationReason) => void
 }
 
-export function createRevocation({ log, note, sessions, signIn, onEnded }: Deps): Revocation {
+export function createRevocation({ log, auditSettings, sessions, signIn, onEnded }: Deps): Revocation {
   const transfers = new Set<Account & { end: () => void }>()
   return {
     async endAccess(account, reason, only) {
@@ -35,7 +35,7 @@ export function createRevocation({ log, note, sessions, signIn, onEnded }: Deps)
       await Promise.all(ended.map((session) => sessions.end(session)))
       onEnded(account, reason)
       if (ended.length === 0) return
-      await note('sessions-ended', { user: 'steward', address: '' }, `${user} ${reason}`, { cluster }).catch(
+      await auditSettings('sessions-ended', { user: 'steward', address: '' }, `${user} ${reason}`, { cluster }).catch(
         (error: unknown) => log.error({ err: error }, 'ended sessions could not be recorded in the audit log'),
       )
     },

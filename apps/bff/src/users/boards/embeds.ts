@@ -36,9 +36,9 @@ const shown = ({ id, name, origins, createdAt, lastSeenAt, isPaused }: StoredEmb
   isPaused,
 })
 
-type Deps = { clock: Clock; note: SettingsAuditor; store: HouseholdBoardStore }
+type Deps = { clock: Clock; auditSettings: SettingsAuditor; store: HouseholdBoardStore }
 
-export function createBoardEmbedService({ clock, note, store }: Deps): BoardEmbedService {
+export function createBoardEmbedService({ clock, auditSettings, store }: Deps): BoardEmbedService {
   const find = async (id: string) => (await store.embeds()).find((embed) => embed.id === id) ?? null
   async function get(id: string): Promise<StoredEmbed> {
     const embed = await find(id)
@@ -67,18 +67,18 @@ export function createBoardEmbedService({ clock, note, store }: Deps): BoardEmbe
         isPaused: false,
       }
       await store.saveEmbed(embed)
-      await note('board-embed-created', actor, `${name}: ${origins.join(', ')}`)
+      await auditSettings('board-embed-created', actor, `${name}: ${origins.join(', ')}`)
       return { ...shown(embed), key }
     },
     async confirm(id, actor) {
       const embed = await get(id)
       await store.confirmEmbed(id)
-      await note('board-embed-confirmed', actor, embed.name)
+      await auditSettings('board-embed-confirmed', actor, embed.name)
     },
     async remove(id, actor) {
       const embed = await get(id)
       await store.removeEmbed(id)
-      await note('board-embed-removed', actor, embed.name)
+      await auditSettings('board-embed-removed', actor, embed.name)
     },
     async boardOf(id, key = '') {
       const embed = await find(id)

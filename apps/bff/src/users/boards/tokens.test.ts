@@ -13,7 +13,10 @@ test.each([
   ['steward-board@pve', { '/vms': power }, false],
 ])('a pasted token of %s with %j is stored: %s', async (user, data, isStored) => {
   const saveAccess = vi.fn()
-  const tokens = await createBoardTokens({ store: { access: async () => [], saveAccess } } as never)
+  const tokens = await createBoardTokens({
+    onClusterRemoved() {},
+    store: { access: async () => [], saveAccess },
+  } as never)
   const cluster = { record: { id: tiles[0]?.watches[0]?.cluster }, api: () => ({ call: async () => ({ data }) }) }
   const result = await tokens
     .paste({ tiles } as never, cluster as never, `${user}!hall=01234567-89ab-cdef-0123-456789abcdef`)
@@ -30,6 +33,7 @@ test('a token serves one board in one cluster, and is revoked with that board on
     token: board,
   }))
   const tokens = await createBoardTokens({
+    onClusterRemoved() {},
     store: { access: async () => rows },
     registry: { find: () => ({}) },
   } as never)

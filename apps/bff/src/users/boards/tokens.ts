@@ -12,6 +12,7 @@ import type { Clock } from '../../runtime/clock.ts'
 import { readUserAccess } from '../access/permission-refresher.ts'
 import { compareBoardTokenPermissions, isBoardToken, removeBoardToken, boardTokenCreationSteps } from './account.ts'
 import { isReplacedGuest } from './replaced-guests.ts'
+import type { OnClusterRemoved } from '../../runtime/cluster-removal.ts'
 
 /** The tokens with which boards act: one for each board and cluster, with permissions on exactly its guests. */
 export type BoardTokens = {
@@ -30,13 +31,16 @@ export type BoardTokens = {
   paste(board: StoredBoard, cluster: Cluster, text: string): Promise<string>
   /** Deletes a board's tokens, in PVE too where that is possible now. */
   remove(board: string, adminOf: (cluster: Cluster) => PveApi | null): Promise<void>
-  forget(cluster: string): Promise<void>
 }
 
-type Deps = { clock: Clock; registry: ClusterRegistry; store: HouseholdBoardStore }
+type Deps = { clock: Clock; onClusterRemoved: OnClusterRemoved; registry: ClusterRegistry; store: HouseholdBoardStore }
 
-export async function createBoardTokens({ clock, registry, store }: Deps): Promise<BoardTokens> {
+export async function createBoardTokens({ clock, registry, store, onClusterRemoved }: Deps): Promise<BoardTokens> {
   let held = await store.access()
+  onClusterRemoved(async (cluster) => {
+    await store.removeAccess(cluster)
+    held = await store.access()
+  })
   const newIds = new Map<string, string>()
   const find = (board: string, cluster: string) =>
     held.find((entry) => entry.board === board && entry.cluster === cluster) ?? null
@@ -156,10 +160,6 @@ export async function createBoardTokens({ clock, registry, store }: Deps): Promi
         const api = cluster && adminOf(cluster)
         if (api) await removeBoardToken(api, access.identity).catch(() => undefined)
       }
-      held = await store.access()
-    },
-    async forget(cluster) {
-      await store.removeAccess(cluster)
       held = await store.access()
     },
   }

@@ -19,7 +19,8 @@ async function setUp() {
     save: async (row: { run: number }) => kept.set(row.run, row),
     remove: async (run: number) => kept.delete(run),
   }
-  const restart = () => createSessions({ store, keptStore, clock: { now: () => time.ms }, onEnd() {} } as never)
+  const restart = () =>
+    createSessions({ onClusterRemoved() {}, store, keptStore, clock: { now: () => time.ms }, onEnd() {} } as never)
   const sessions = await restart()
   const open = (user: string, cluster = 'lab') =>
     sessions.open({ cluster, user, auth: { ticket: user } as never, ticketAtMs: time.ms }, null, place)

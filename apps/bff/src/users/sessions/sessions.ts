@@ -17,6 +17,7 @@ import {
   type LiveSession,
   type SignInOrigin,
 } from './live-session.ts'
+import type { OnClusterRemoved } from '../../runtime/cluster-removal.ts'
 
 /**
  * Server-side sessions. The browser has a random 256-bit id, of which only the hash is stored here. The PVE tickets of
@@ -73,6 +74,7 @@ export async function createSessions(deps: {
   store: SessionStore
   keptStore: RunSignInStore
   clock: Clock
+  onClusterRemoved: OnClusterRemoved
   /** Called after a sign-in: runs that waited for a ticket may continue. */
   onOpen?(): void
   onEnd(session: LiveSession): void
@@ -213,6 +215,8 @@ export async function createSessions(deps: {
   }
   const keptFor = (run: number) => [...sessions.values()].find((session) => session.run === run)
   const newestOf = (cluster: string, user: string, run?: number) => newestSignIn(ofUser(cluster, user), cluster, run)
+  // A removed cluster's tickets must never be sent to another cluster that later gets the same ID.
+  deps.onClusterRemoved((cluster) => api.forgetCluster(cluster, 'ending'))
   return api
 }
 

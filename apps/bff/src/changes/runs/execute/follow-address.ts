@@ -6,11 +6,11 @@ import type { SshAccessService } from '../../channel/service.ts'
 type Deps = {
   registry: Pick<ClusterRegistry, 'find'>
   channel: Pick<SshAccessService, 'moveHost'>
-  service: Pick<ConnectionService, 'moveHost'>
+  connections: Pick<ConnectionService, 'moveHost'>
 }
 
 /** Moves Steward's own connections once a change of a node's address has come to that step. Can be repeated. */
-export async function followNodeAddress(run: RunRecord, { registry, channel, service }: Deps): Promise<void> {
+export async function followNodeAddress(run: RunRecord, { registry, channel, connections }: Deps): Promise<void> {
   if (run.runbook !== 'node-address') return
   const cluster = registry.find(run.cluster)
   if (!cluster || !run.steps.some(({ id, state }) => id === 'connection' && (state === 'doing' || state === 'done')))
@@ -19,5 +19,5 @@ export async function followNodeAddress(run: RunRecord, { registry, channel, ser
   const { what: node, from, to } = steps?.find(({ id }) => id === 'connection')?.change?.[0] ?? {}
   if (!node || !from || !to) return
   await channel.moveHost(cluster, node, { from, to }, run)
-  await service.moveHost(run.cluster, { from, to }, run)
+  await connections.moveHost(run.cluster, { from, to }, run)
 }

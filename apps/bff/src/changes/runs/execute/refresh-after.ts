@@ -11,7 +11,7 @@ import type { Repair } from '../../../pve/diagnosis/recent-repairs.ts'
 type Deps = {
   store: Pick<RunStore, 'childrenOf'>
   channel: Pick<SshAccessService, 'forgetNode'>
-  service: Pick<ConnectionService, 'update'>
+  connections: Pick<ConnectionService, 'update'>
 }
 
 /**
@@ -25,7 +25,7 @@ const Named = z.object({ node: z.string().optional(), name: z.string().optional(
 export async function refreshAfterRun(
   run: RunRecord,
   cluster: Cluster,
-  { store, channel, service }: Deps,
+  { store, channel, connections }: Deps,
 ): Promise<void> {
   // Without the added address, corosync.conf would look wrong while corosync restarts.
   if (run.runbook === 'node-address' && run.steps.findLast(({ state }) => state === 'done')?.id === 'reach')
@@ -42,7 +42,7 @@ export async function refreshAfterRun(
   // A single node's connection is named after the node, unless a user has chosen a name.
   const isUnnamed = endpoints.some((endpoint) => endpoint.node === shown)
   if (run.runbook === 'cluster-create' && run.state === 'succeeded' && name !== undefined && isUnnamed)
-    await service.update(id, { name }, run)
+    await connections.update(id, { name }, run)
   // A reading that PVE has refused is otherwise not tried again for half an hour.
   if (run.runbook === 'journal-access' || run.runbook === 'reading-access') cluster.wake()
   // Mounts and boot partitions are only known from the saved settings.

@@ -14,7 +14,7 @@ import { wayOf } from './plan-reader.ts'
 export type SpaceReportDeps = {
   clock: Clock
   history: HistoryStore
-  outside: ExternalClient
+  webClient: ExternalClient
   channel: Pick<SshAccessService, 'ask' | 'provenNodes'>
 }
 
@@ -22,7 +22,7 @@ export type SpaceReportDeps = {
 export async function readSpaceReport(
   actor: Actor,
   place: SpacePlace,
-  { clock, history, outside, channel }: SpaceReportDeps,
+  { clock, history, webClient, channel }: SpaceReportDeps,
 ): Promise<SpaceReport> {
   const { cluster, user, clusterView } = actor
   // PVE would try to resolve an unknown node's name.
@@ -31,7 +31,7 @@ export async function readSpaceReport(
   const growthInside = (vmid: number) =>
     readFileSystemGrowth({ clock, store: history, cluster: cluster.record.id, clusterView }, vmid)
   const report = await reportSpace(
-    createPveReader({ ...wayOf(actor), clock, outside, shell }),
+    createPveReader({ ...wayOf(actor), clock, outside: webClient, shell }),
     place,
     growthInside,
   ).catch(throwReadError)

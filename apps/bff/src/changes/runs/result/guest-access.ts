@@ -26,7 +26,7 @@ const WithKeys = z.object({ keys: z.array(z.string()) })
 const FromSystem = z.object({ from: z.literal('system'), appliance: z.string() })
 
 type Place = { node: string; vmid: number }
-type Deps = { outside: Pick<ExternalClient, 'greeting' | 'refuses'>; now: number }
+type Deps = { webClient: Pick<ExternalClient, 'greeting' | 'refuses'>; now: number }
 
 /** Checks how a guest that the run has created can be reached. PVE is asked with the user's own credentials. */
 export async function checkGuestAccess(actor: Actor, run: RunReply, vmid: number, deps: Deps): Promise<GuestAccess> {
@@ -80,9 +80,9 @@ export async function checkGuestAccess(actor: Actor, run: RunReply, vmid: number
   }
 }
 
-async function probePorts(address: string | null, { input }: RunReply, { outside }: Deps) {
+async function probePorts(address: string | null, { input }: RunReply, { webClient }: Deps) {
   const system = findPrebuiltSystem(FromSystem.safeParse(input).data?.appliance ?? '')
-  const isClosed = async (port: number) => address !== null && outside.refuses(address, port, greetingMs)
+  const isClosed = async (port: number) => address !== null && webClient.refuses(address, port, greetingMs)
   if (system?.setupPort !== undefined) {
     const url =
       address === null || (await isClosed(system.setupPort))
@@ -90,7 +90,7 @@ async function probePorts(address: string | null, { input }: RunReply, { outside
         : `http://${address.includes(':') ? `[${address}]` : address}:${system.setupPort}`
     return { answersSsh: false, refusesSsh: false, setupPage: { system: system.name, url } }
   }
-  const greeting = address === null ? null : await outside.greeting(address, greetingMs)
+  const greeting = address === null ? null : await webClient.greeting(address, greetingMs)
   return {
     answersSsh: greeting?.startsWith('SSH-') ?? false,
     refusesSsh: greeting === null && (await isClosed(22)),

@@ -56,7 +56,7 @@ test('other runs do not use this sign-in', async () => {
   const store = { list: async () => [], save: async () => {}, remove: async () => {} }
   const clock = testClock()
   const keptStore = { list: async () => [], save: async () => {}, remove: async () => {} }
-  const sessions = await createSessions({ store, keptStore, clock, onEnd: () => {} })
+  const sessions = await createSessions({ onClusterRemoved() {}, store, keptStore, clock, onEnd: () => {} })
   const auth = { kind: 'ticket', ticket: 'PVE:lena@pve:1', csrf: 'x' } as const
   const holder = { cluster, user: 'lena@pve', auth, ticketAtMs: clock.now() }
   const { session } = await sessions.open(holder, null, { address: null, device: null })

@@ -1,0 +1,44 @@
+import { parseTemperatures } from '@steward/runbooks'
+import type { Runs } from '../changes/runs/area.ts'
+import { createBackupRecorder } from '../pve/backup-history/recorder.ts'
+import { readRenumberedGuests } from '../pve/clusters/renumbered.ts'
+import { createHistoryRecorder } from '../pve/history/recorder.ts'
+import { createSettingsSaver } from '../pve/saved-settings/saver.ts'
+import type { Core } from './core.ts'
+import type { Later } from './deps.ts'
+
+/** The services that record the past of the clusters: their settings, backups and history. */
+export function wireRecorders(core: Core, runs: Runs, later: Later) {
+  const { backupHistory, channel, clock, history, log, onClusterRemoved } = core
+  const { clusters } = later
+  return {
+    settingsSaver: createSettingsSaver({
+      clock,
+      log,
+      clusters,
+      nodeFiles: async (cluster, node) =>
+        (await channel.provenNodes(cluster)).has(node)
+          ? ((await channel.ask(cluster, node, { name: 'node-files' }))?.output ?? '')
+          : null,
+    }),
+    backupRecorder: createBackupRecorder({
+      clock,
+      log,
+      store: backupHistory,
+      clusters,
+      onClusterRemoved,
+      renumbered: (cluster) => readRenumberedGuests(runs.store, cluster),
+      // The demo's past should be there in the visitor's first minute, and a simulator needs no protection from load.
+      isUnpaced: () => later.demo()?.hasPast() ?? false,
+    }),
+    recorder: createHistoryRecorder({
+      clock,
+      log,
+      store: history,
+      clusters,
+      onClusterRemoved,
+      temperatures: async (cluster, node) =>
+        parseTemperatures((await channel.ask(cluster, node, { name: 'temperatures' }))?.output ?? ''),
+    }),
+  }
+}
