@@ -34,7 +34,7 @@ catalog:
   react-dom: ^19.2.0
   react-hook-form: ^7.92.0
   selfsigned: ^5.5.0
-  ssh2: ^1.17.0
+  ssh2: ^2.0.0
   tailwindcss: ^4.3.5
   undici: ^8.12.0
   uplot: ^1.6.32
@@ -50,4 +50,7 @@ strictDepBuilds: true
 allowBuilds: { cpu-features: false, ssh2: false }
 permissions:
   '@tanstack/react-router': { skills: false }
-  '@tanstack/react-table': { skills: false }
+patchedDependencies:
+  # ssh2 2.0.0 expects exactly one reply to a command's environment variables: it hangs with none, and confuses the
+  # replies to several. With the patch it asks for no reply, as OpenSSH's client does.
+  ssh2: tools/patches/ssh2.patch

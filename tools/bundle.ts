@@ -25,6 +25,7 @@ const sources = [
   'apps',
   'packages',
   'package.json',
+  'pnpm-lock.yaml',
   'steward.mjs',
   'tsconfig.base.json',
   'tools/packaging/escape-non-ascii.ts',

@@ -109,8 +109,8 @@ catalogs:
       specifier: ^5.5.0
       version: 5.5.0
     ssh2:
-      specifier: ^1.17.0
-      version: 1.17.0
+      specifier: ^2.0.0
+      version: 2.0.0
     tailwindcss:
       specifier: ^4.3.5
       version: 4.3.5
@@ -135,6 +135,9 @@ catalogs:
     zod:
       specifier: ^4.6.0
       version: 4.6.7
+
+patchedDependencies:
+  ssh2: 5a4f5a3f79270948ba05c8c319423734b86e5fd8974006dbe6cde7e0999d10ec
 
 importers:
 
@@ -273,7 +276,7 @@ importers:
         version: 0.2.2
       ssh2:
         specifier: 'catalog:'
-        version: 1.17.0
+        version: 2.0.0(patch_hash=5a4f5a3f79270948ba05c8c319423734b86e5fd8974006dbe6cde7e0999d10ec)
       web-push:
         specifier: ^4.0.0
         version: 4.0.0(supports-color@7.2.0)
@@ -640,7 +643,7 @@ importers:
         version: 5.5.0
       ssh2:
         specifier: 'catalog:'
-        version: 1.17.0
+        version: 2.0.0(patch_hash=5a4f5a3f79270948ba05c8c319423734b86e5fd8974006dbe6cde7e0999d10ec)
       ws:
         specifier: 'catalog:'
         version: 8.23.3
@@ -3441,9 +3444,9 @@ packages:
     resolution: {integrity: sha512-UcjcJOWknrNkF6PLX83qcHM6KHgVKNkV62Y8a5uYDVv9ydGQVwAHMKqHdJje1VTWpljG0WYpCDhrCdAOYH4TWg==}
     engines: {node: '>= 10.x'}
 
-  ssh2@1.17.0:
-    resolution: {integrity: sha512-wPldCk3asibAjQ/kziWQQt1Wh3PgDFpC0XpwclzKcdT1vql6KeYxf5LIt4nlFkUeR8WuphYMKqUA56X4rjbfgQ==}
-    engines: {node: '>=10.16.0'}
+  ssh2@2.0.0:
+    resolution: {integrity: sha512-Ha+KaFFB3eUkue711s80yOd+7dBmnQQQnkXIpoStT/Fa74IfQlhUV4HLT8Xf8wXVhjYnzGDSLSzpjlIpLlVRiQ==}
+    engines: {node: '>=16.0.0'}
 
   std-env@4.3.0:
     resolution: {integrity: sha512-OtU/EgQ1kIm5KwqQpBC6ZEMXrZRui11w8zgfTWp8cdO9B8OaPsbA8bTHO2P+HNo1VlUTGMVBwPhydu6poeXiag==}
@@ -6171,7 +6174,7 @@ snapshots:
 
   split2@4.2.0: {}
 
-  ssh2@1.17.0:
+  ssh2@2.0.0(patch_hash=5a4f5a3f79270948ba05c8c319423734b86e5fd8974006dbe6cde7e0999d10ec):
     dependencies:
       asn1: 0.2.6
       bcrypt-pbkdf: 1.0.2
