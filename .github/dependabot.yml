@@ -1,0 +1,37 @@
+# workflows/dependencies.yml adds the files that follow from an update to each pull request.
+version: 2
+updates:
+  - package-ecosystem: npm
+    directory: /
+    schedule: { interval: weekly }
+    # Longer than minimumReleaseAge in pnpm-workspace.yaml, or pnpm would refuse the update.
+    cooldown: { default-days: 7 }
+    commit-message: { prefix: deps }
+    # A major version gets a pull request of its own.
+    groups:
+      # Also updates the Docker base images. An entry for Docker would give them a Node that the tests have not run on.
+      node:
+        patterns: ['node-linux-*', 'node-darwin-*', '@types/node']
+      # These often need changes to the code, which should not hold up the libraries.
+      checkers:
+        patterns: [knip, oxfmt, 'oxlint*', typescript]
+        update-types: [minor, patch]
+      libraries:
+        update-types: [minor, patch]
+    # Node's major version is also in the launcher, the bundler's target, the workflows and the documents.
+    ignore:
+      - dependency-name: 'node-linux-*'
+        update-types: ['version-update:semver-major']
+      - dependency-name: 'node-darwin-*'
+        update-types: ['version-update:semver-major']
+      - dependency-name: '@types/node'
+        update-types: ['version-update:semver-major']
+
+  - package-ecosystem: github-actions
+    directory: /
+    schedule: { interval: monthly }
+    cooldown: { default-days: 7 }
+    commit-message: { prefix: ci }
+    groups:
+      actions:
+        patterns: ['*']
