@@ -6,7 +6,7 @@
 FROM node:24.21.0-trixie-slim AS build
 WORKDIR /build
 COPY . .
-# Until package.json names the repository, a build on GitHub uses its own (tools/packaging/release.ts).
+# A published image shows where its updates come from (tools/packaging/release.ts).
 ARG GITHUB_SERVER_URL
 ARG GITHUB_REPOSITORY
 # The bundler's binary is an optional package of its own.

@@ -73,9 +73,9 @@ writeRelease()
 
 /** Writes the release stamp. A commit that changes no code needs no new bundle, but gets a new stamp. */
 function writeRelease() {
-  const { stamp, epoch, repository } = readRelease()
+  const { stamp, epoch, repository, image } = readRelease()
   const file = join(folder, 'lib/release.json')
-  const text = JSON.stringify({ stamp, committedAt: epoch, repository })
+  const text = JSON.stringify({ stamp, committedAt: epoch, repository, image })
   if (existsSync(file) && readFileSync(file, 'utf8') === text) return
   // A server may be starting from this directory, and must not read a half-written file.
   const unfinished = join(root, `dist/release-${process.pid}.json`)

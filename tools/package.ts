@@ -6,6 +6,7 @@ import { parseArgs } from 'node:util'
 import { gzipSync } from 'node:zlib'
 import { writeChecksums } from './packaging/checksums.ts'
 import { normalizeModes } from './packaging/file-modes.ts'
+import { readNodeScript } from './packaging/node-scripts.ts'
 import { fetchOfficialNode } from './packaging/official-node.ts'
 import { readRelease } from './packaging/release.ts'
 import { writeProgramDirectory } from './program-folder.ts'
@@ -79,7 +80,8 @@ function makePackage(): string {
   compress(readFileSync(join(root, 'tools/debian/steward.1')), 'usr/share/man/man1/steward.1')
   put('tools/debian/lintian-overrides', 'usr/share/lintian/overrides/steward')
   // install.sh and update.sh copy this script to the node.
-  put('deploy/lxc/update.sh', 'usr/share/steward/update.sh', 0o755)
+  const script = readNodeScript('update.sh', { version: release, stamp, repository })
+  write(Buffer.from(script), 'usr/share/steward/update.sh', 0o755)
   put('tools/debian/steward', 'usr/bin/steward', 0o755)
   put('tools/debian/steward.service', 'usr/lib/systemd/system/steward.service')
   put('tools/debian/default', 'etc/default/steward')

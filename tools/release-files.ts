@@ -4,27 +4,47 @@ import { about as english } from '../apps/web/src/messages/en/pages/about.ts'
 import { about as chinese } from '../apps/web/src/messages/zh-CN/pages/about.ts'
 import { releaseNotes } from '../apps/web/src/pages/about/release-notes.ts'
 import { writeChecksums } from './packaging/checksums.ts'
+import { readNodeScript } from './packaging/node-scripts.ts'
 import { readRelease, type Release } from './packaging/release.ts'
 
 /**
- * Prepares a directory of built packages for publishing: adds the node scripts and the checksums, and prints the
- * release notes. Usage: `node tools/release-files.ts FOLDER`
+ * Prepares a directory of built packages for publishing: adds the node scripts, the compose file and the checksums, and
+ * prints the release notes. Usage: `node tools/release-files.ts FOLDER`
  */
-const scripts = join(import.meta.dirname, '../deploy/lxc')
+const root = join(import.meta.dirname, '..')
 
-/** Returns the release notes. Without a repository, install.sh has no default download and needs a file or URL. */
-export function writeReleaseFiles(folder: string, { version, stamp, repository }: Release): string {
-  const downloads = repository === null ? null : `${repository}/releases/download/v${version}`
-  const template = downloads === null ? '' : `'${downloads}/steward-lxc_${version}%2B${stamp}'`
-  for (const name of ['install.sh', 'update.sh']) {
-    const text = readFileSync(join(scripts, name), 'utf8').replace(/^release=$/m, `release=${template}`)
-    writeFileSync(join(folder, name), text)
+/** The compose file for a computer without the sources. */
+const composeFileOf = (image: string) =>
+  readFileSync(join(root, 'docker-compose.yml'), 'utf8')
+    .replace(/^# With STEWARD_IMAGE .*$/m, `# For another version than the latest, set STEWARD_IMAGE=${image}:VERSION.`)
+    .replaceAll(/^ +build: .*\n/gm, '')
+    .replaceAll(/(?<=STEWARD_IMAGE:-)[^}]+/g, `${image}:latest`)
+
+function installInstructionsOf({ repository, image }: Release): string {
+  const download = `curl -fLO ${repository}/releases/latest/download`
+  const ways = {
+    'Install the latest release in the shell of a Proxmox VE node': `${download}/install.sh && sh install.sh`,
+    'Update it there': `${download}/update.sh && sh update.sh`,
+    ...(image !== null && {
+      'Install it with Docker': `mkdir steward && cd steward && ${download}/docker-compose.yml && docker compose up -d`,
+      'Update it in that directory': 'docker compose pull && docker compose up -d',
+    }),
   }
+  return Object.entries(ways)
+    .map(([title, line]) => `${title}:\n\n\`\`\`sh\n${line}\n\`\`\``)
+    .join('\n\n')
+}
+
+/** Returns the release notes. Without a repository, the scripts have no default download and need a file or URL. */
+export function writeReleaseFiles(folder: string, release: Release): string {
+  const { version, repository, image } = release
+  for (const name of ['install.sh', 'update.sh'] as const)
+    writeFileSync(join(folder, name), readNodeScript(name, release))
+  if (image !== null) writeFileSync(join(folder, 'docker-compose.yml'), composeFileOf(image))
   writeChecksums(folder)
   const keys = releaseNotes.find((entry) => entry.version === version)?.keys ?? []
   const lists = [english, chinese].map((texts) => keys.map((key) => `- ${texts[key]}`).join('\n'))
-  const install = `In the shell of a Proxmox VE node:\n\n\`\`\`sh\ncurl -fLO ${downloads}/install.sh && sh install.sh\n\`\`\``
-  return [...lists, ...(downloads === null ? [] : [install])].join('\n\n---\n\n')
+  return [...lists, ...(repository === null ? [] : [installInstructionsOf(release)])].join('\n\n---\n\n')
 }
 
 if (import.meta.main) {

@@ -21,6 +21,14 @@ jobs:
             echo "::error::The tag is $GITHUB_REF_NAME, but package.json has version $version."
             exit 1
           fi
+      - name: Compare the repository with package.json
+        run: |
+          named=$(jq -r '.repository // empty' package.json | sed -E 's/^git\+//; s|(\.git)?/?$||')
+          actual=$GITHUB_SERVER_URL/$GITHUB_REPOSITORY
+          if [ -n "$named" ] && [ "${named,,}" != "${actual,,}" ]; then
+            echo "::error::The scripts would download from $named. Set repository in package.json to $actual."
+            exit 1
+          fi
 
   check:
     needs: version
@@ -121,7 +129,7 @@ jobs:
           path: dist/release
           merge-multiple: true
       - run: npx -y pnpm@12 install --frozen-lockfile
-      - name: Add the scripts and checksums
+      - name: Add the scripts, the compose file and checksums
         run: node_modules/.bin/node tools/release-files.ts dist/release > dist/notes.md
       - name: Publish one image for both architectures
         env:
@@ -135,3 +143,28 @@ jobs:
         env:
           GH_TOKEN: ${{ github.token }}
         run: gh release create "$GITHUB_REF_NAME" dist/release/* --verify-tag --title "Steward ${GITHUB_REF_NAME#v}" --notes-file dist/notes.md
+
+  # Without credentials, as users download it. GitHub may keep a new image private, even in a public repository.
+  public:
+    needs: publish
+    runs-on: ubuntu-24.04
+    permissions: {}
+    steps:
+      - name: Download what the scripts download
+        run: |
+          latest=$GITHUB_SERVER_URL/$GITHUB_REPOSITORY/releases/latest/download
+          if ! curl -fsSL --remote-name-all "$latest"/{install.sh,docker-compose.yml}; then
+            echo "::error::The release cannot be downloaded. Make the repository public, and run this job again."
+            exit 1
+          fi
+          template=$(sed -n "s/^release='\(.*\)'$/\1/p" install.sh)
+          for architecture in amd64 arm64; do
+            curl -fsSL --range 0-0 -o /dev/null "${template}_$architecture.tar.zst"
+          done
+      - name: Start the image
+        run: |
+          if ! docker compose pull; then
+            echo "::error::The image cannot be pulled. Make it public under Packages, Package settings, and run this job again."
+            exit 1
+          fi
+          docker compose up --wait

@@ -362,11 +362,12 @@ if [ -z "$address" ]; then
   echo "  pct set $id --net0 name=eth0,bridge=$bridge,ip=192.168.1.20/24,gw=192.168.1.1"
   address=ITS-ADDRESS
 fi
+if grep -qs '^latest=.' "$kept/update.sh"; then argument=''; else argument=' PACKAGE-OR-SOURCES'; fi
 cat << TEXT
 
   Steward is at https://$address:8088
   Code for the first start: $code
 
   The browser warns about the certificate, because Steward has made it itself.
-  Update later with: sh $kept/update.sh $id PACKAGE-OR-SOURCES
+  Update later with: sh $kept/update.sh $id$argument
 TEXT

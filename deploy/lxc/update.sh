@@ -1,13 +1,17 @@
 #!/bin/sh
 # Updates Steward in its container on this Proxmox VE node. Run it as root on the node:
 #
-#   sh update.sh [CTID] SOURCE [SHA256]    installs a newer version
+#   sh update.sh [CTID]                    installs the latest release
+#   sh update.sh [CTID] SOURCE [SHA256]    installs another newer version
 #   sh update.sh --back [CTID] [SOURCE]    goes back to the version before, with the data from before the update
 #
 # SOURCE is the path or URL of a package (steward_….deb), or a directory with the sources, which are built inside the
 # container. Without SHA256, the checksum is read from the file SHA256SUMS beside the package. A download must have one
 # of the two. Without CTID, it takes the container with the tag "steward". Installed packages are kept in ~/steward.
 set -eu
+
+# In a published copy of this script: the URL of the latest release's files.
+latest=
 
 fail() {
   echo "update.sh: $*" >&2
@@ -23,6 +27,23 @@ find_container() {
   id=$(grep -lsE '^tags: (.*;)?steward(;|$)' /etc/pve/local/lxc/*.conf | xargs -r basename -s .conf | xargs)
   [ -n "$id" ] || fail 'no container here has the tag "steward". Name its number: sh update.sh CTID FILE'
   case $id in *' '*) fail "several containers have the tag \"steward\": $id. Name one: sh update.sh ${back:+--back }CTID …" ;; esac
+}
+
+# Sets `source` and `checksum`, or exits if there is nothing to update. A package's name has its version in it, so it is
+# looked up in the list of checksums.
+find_latest() {
+  sums=$(curl -fsSL --connect-timeout 15 "$latest/SHA256SUMS") ||
+    fail "cannot download $latest/SHA256SUMS. Without internet, name a package: sh update.sh [CTID] PATH"
+  architecture=$(dpkg --print-architecture)
+  file=$(echo "$sums" | grep -m 1 -oE "steward_[0-9a-z.+~-]+_$architecture\.deb$") || fail "the latest release has no package for $architecture."
+  version=$(echo "$file" | cut -d _ -f 2)
+  # An installation that was interrupted has the new version too, and must be repeated.
+  if dpkg --compare-versions "$(without_hash "$version")" le "$(without_hash "$before")" &&
+    inside dpkg --status steward | grep -q '^Status: .* ok installed$'; then
+    echo "Steward $before is up to date."
+    exit
+  fi
+  source=$latest/$(echo "$file" | sed 's/+/%2B/g') checksum=$(echo "$sums" | listed_checksum)
 }
 
 download() {
@@ -126,8 +147,8 @@ esac
 source=${1:-} checksum=${2:-}
 folder=$(dirname "$(readlink -f "$0")")
 kept=$HOME/steward
-if [ -z "$source" ]; then
-  [ -n "$back" ] || fail 'name the new package or the sources: sh update.sh [CTID] PATH-OR-URL'
+[ -n "$source$back$latest" ] || fail 'name the new package or the sources: sh update.sh [CTID] PATH-OR-URL'
+if [ -z "$source" ] && [ -n "$back" ]; then
   source=$kept/previous-$id.deb
   [ -f "$source" ] || fail "no earlier package of container $id is kept in $kept. Name one: sh update.sh --back $id steward_….deb"
 fi
@@ -137,11 +158,12 @@ pushed=''
 trap 'rm -rf "$work"; [ -z "$pushed" ] || inside rm -f /root/steward.deb' EXIT
 trap 'exit 130' INT TERM HUP
 
+before=$(installed_version) || fail "Steward is not installed in container $id."
+[ -n "$source" ] || find_latest
 case $source in
   http://* | https://*) download ;;
   *) [ -d "$source" ] || find_file ;;
 esac
-before=$(installed_version) || fail "Steward is not installed in container $id."
 [ ! -d "$source" ] || build
 check_package
 pushed=yes

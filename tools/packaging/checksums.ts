@@ -5,10 +5,10 @@ import { join } from 'node:path'
 export const sha256 = (content: Buffer): string => createHash('sha256').update(content).digest('hex')
 
 /**
- * Writes SHA256SUMS for all packages, archives, templates and scripts in a directory. install.sh and update.sh read it.
+ * Writes SHA256SUMS for the files to publish in a directory. install.sh and update.sh read it.
  */
 export function writeChecksums(folder: string): void {
-  const names = globSync(['steward_*.deb', 'steward-*-linux-*.tar.gz', 'steward-lxc_*.tar.zst', '*.sh'], {
+  const names = globSync(['steward_*.deb', 'steward-*-linux-*.tar.gz', 'steward-lxc_*.tar.zst', '*.sh', '*.yml'], {
     cwd: folder,
   })
   const lines = names.toSorted().map((name) => `${sha256(readFileSync(join(folder, name)))}  ${name}\n`)

@@ -1,10 +1,11 @@
 import { execFileSync, spawnSync } from 'node:child_process'
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { dirname, join } from 'node:path'
+import { dirname, join, resolve } from 'node:path'
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import { findProgram } from '@steward/testing/find-program'
-import { sha256 } from './checksums.ts'
+import { sha256, writeChecksums } from './checksums.ts'
+import { readNodeScript } from './node-scripts.ts'
 
 const root = join(import.meta.dirname, '../..')
 const folder = mkdtempSync(join(tmpdir(), 'steward-lxc-'))
@@ -45,7 +46,7 @@ const programs = {
   pvesm: 'echo Volid Format Type Size VMID; for id in ${BACKED_UP:-}; do echo "$2:backup/x tar backup 1 $id"; done',
   curl: `to=/dev/stdout
 while [ $# -gt 1 ]; do [ "$1" != -o ] || to=$2; shift; done
-file=${folder}/files/\${1#https://files.example/}
+file=${folder}/files/$(echo "\${1#https://files.example/}" | sed 's/%2B/+/g')
 [ -f "$file" ] && if [ $to = /dev/stdout ]; then cat "$file"; else cat "$file" > "$to"; fi`,
   pct: `cd '${state}' && echo "$*" >> calls
 case "$*" in
@@ -57,6 +58,7 @@ case "$*" in
   *'hostname -I') [ ! -e asked ] || printf '192.0.2.5 '; touch asked; echo '169.254.3.4 2001:db8::5 fe80::1' ;;
   *journalctl*) echo '      ABCD-EFGH-2345' ;;
   *dpkg-query*) cat version 2> /dev/null || echo 1 ;;
+  *'--status steward') echo "Status: install ok \${PACKAGE_STATE:-installed}" ;;
   *'--install'*) dpkg-deb --field pushed-steward.deb Version > version ;;
   *'cat /usr/share/steward/update.sh') cat '${root}/deploy/lxc/update.sh' ;;
   *'tar --compare'*) [ -n "\${INSTALLED:-}" ] ;;
@@ -78,7 +80,7 @@ function makePackage(name: string, version: string, architecture = 'amd64') {
 function run(script: string, args: readonly string[], env = {}) {
   const log = join(state, 'calls')
   rmSync(log, { force: true })
-  const { status, stdout, stderr } = spawnSync('sh', [join(root, 'deploy/lxc', script), ...args], {
+  const { status, stdout, stderr } = spawnSync('sh', [resolve(root, 'deploy/lxc', script), ...args], {
     cwd: folder,
     encoding: 'utf8',
     env: { PATH: `${join(folder, 'bin')}:${process.env['PATH']}`, HOME: state, TMPDIR: state, ...env },
@@ -178,6 +180,26 @@ describe.skipIf(findProgram('dpkg-deb') === null)('on a Proxmox VE node', () => 
     expect(calls).toMatch(/systemctl stop steward[^]*steward restore[^]*--install [^]*systemctl start steward/)
   })
 
+  test('a published update.sh installs the latest release once, or again if that was interrupted', () => {
+    const latest = 'files/releases/latest/download'
+    const script = join(folder, latest, 'update.sh')
+    write(
+      `${latest}/update.sh`,
+      readNodeScript('update.sh', { version: '1', stamp: '1', repository: 'https://files.example' }),
+    )
+    expect(run(script, ['151']).stderr).toContain('Without internet, name a package')
+    const publish = (architecture: string) => {
+      makePackage(`${latest}/steward_3+1_${architecture}.deb`, '3+1', architecture)
+      writeChecksums(join(folder, latest))
+    }
+    publish('arm64')
+    expect(run(script, ['151']).stderr).toContain('has no package for amd64')
+    publish('amd64')
+    expect(run(script, ['151']).stdout).toContain('Steward 3+1 runs.')
+    expect(run(script, ['151'])).toMatchObject({ status: 0, stdout: 'Steward 3+1 is up to date.\n' })
+    expect(run(script, ['151'], { PACKAGE_STATE: 'unpacked' }).calls).toContain('--install')
+  })
+
   test('another build with the same version does not overwrite the package kept for a rollback', () => {
     run('install.sh', [template])
     expect(run('update.sh', ['151', 'rebuilt_1.deb']).status).toBe(0)
@@ -192,6 +214,7 @@ describe.skipIf(findProgram('dpkg-deb') === null)('on a Proxmox VE node', () => 
 
   test.each([
     ['a container that does not run', ['150', 'steward_2.deb'], {}, 'container 150 does not run'],
+    ['to guess a package if none is published', ['151'], {}, 'name the new package'],
     ['a missing file', ['151', 'none.deb'], {}, 'there is no file none.deb'],
     ['a wrong checksum', ['151', 'steward_2.deb', wrongChecksum], {}, `not ${wrongChecksum}`],
     ['an older version without --back', ['151', 'steward_1.deb'], {}, 'older than the installed 2'],

@@ -3,6 +3,7 @@ import { globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, write
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import { parse } from 'yaml'
 import { releaseNotes } from '../../apps/web/src/pages/about/release-notes.ts'
 import { writeReleaseFiles } from '../release-files.ts'
 import { sha256 } from './checksums.ts'
@@ -73,7 +74,7 @@ test('the repository is the one in package.json, else the one on GitHub that bui
 
 test('a published install.sh names its template, and is listed with the packages', () => {
   write('steward_0.2.0+1_amd64.deb', 'package')
-  const release = { version: '0.2.0', stamp: '1', epoch: 0, nodeVersion: '' }
+  const release = { version: '0.2.0', stamp: '1', epoch: 0, nodeVersion: '', image: null }
   const downloads = 'https://git.example/a/b/releases/download/v0.2.0'
   const notes = writeReleaseFiles(folder, { ...release, repository: 'https://git.example/a/b' })
   const script = readFileSync(join(folder, 'install.sh'))
@@ -81,10 +82,24 @@ test('a published install.sh names its template, and is listed with the packages
   expect(readFileSync(join(folder, 'SHA256SUMS'), 'utf8').split('\n')).toEqual(
     expect.arrayContaining([`${sha256(script)}  install.sh`, expect.stringContaining('  steward_0.2.0+1_amd64.deb')]),
   )
-  expect(notes).toMatch(/back itself up[^]*自动备份[^]*v0\.2\.0\/install\.sh/)
+  expect(notes).toMatch(/back itself up[^]*自动备份[^]*latest\/download\/install\.sh/)
 
   expect(writeReleaseFiles(folder, { ...release, repository: null })).not.toContain('install.sh')
   expect(readFileSync(join(folder, 'install.sh'), 'utf8')).toContain('\nrelease=\n')
+})
+
+test('the published compose file pulls the image, and otherwise equals the one in the sources', () => {
+  writeSources()
+  const github = { GITHUB_SERVER_URL: 'https://git.example', GITHUB_REPOSITORY: 'Owner/Steward' }
+  const notes = writeReleaseFiles(folder, readRelease(folder, github))
+  const [own, published] = [root, folder].map((place) => parse(readFileSync(join(place, 'docker-compose.yml'), 'utf8')))
+  const pulled = { build: undefined, image: '${STEWARD_IMAGE:-ghcr.io/owner/steward:latest}' }
+  for (const service of Object.values<object>(own.services)) Object.assign(service, pulled)
+  expect(published).toEqual(own)
+
+  const named = notes.match(/(?<=latest\/download\/)\S+/g)?.toSorted()
+  expect(named).toEqual(['docker-compose.yml', 'install.sh', 'update.sh'])
+  expect(readFileSync(join(folder, 'SHA256SUMS'), 'utf8').match(/\S+$/gm)).toEqual(named)
 })
 
 test('the official Node is unpacked only if it has the published checksum', async () => {

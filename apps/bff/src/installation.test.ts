@@ -35,7 +35,7 @@ test('the commands for an update repeat the settings of this server', () => {
   const started = { dataDir: '/srv/my data', host: '0.0.0.0', port: 9000 }
   const start = "/srv/app/steward --data-dir '/srv/my data' --host 0.0.0.0 --port 9000"
   const unpack = 'tar -xzf steward-….tar.gz --strip-components 1 -C /srv/app'
-  expect(updateCommandsOf('archive', started, '/srv/app')).toEqual({
+  expect(updateCommandsOf('archive', started, { program: '/srv/app' })).toEqual({
     update: [unpack, start],
     back: ["/srv/app/steward restore --data-dir '/srv/my data'", unpack, start],
   })
@@ -47,4 +47,14 @@ test('the commands for an update repeat the settings of this server', () => {
 test('a container on Proxmox VE is updated and downgraded by the script on its node', () => {
   const { update, back } = updateCommandsOf('lxc', { dataDir: '/var/lib/steward', host: '0.0.0.0', port: 8088 })
   for (const line of [...update, ...back]) expect(line).toMatch(/^sh \/root\/steward\/update\.sh /)
+})
+
+test('a published release is updated without a clone or a file name', () => {
+  const started = { dataDir: '/data', host: '0.0.0.0', port: 8088 }
+  const origin = { repository: 'https://git.example/a/b', image: 'images.example/a/b' }
+  expect(updateCommandsOf('lxc', started, origin).update).toEqual(['sh /root/steward/update.sh'])
+  const { update, back } = updateCommandsOf('container', started, origin)
+  expect(update).toEqual(['docker compose pull', 'docker compose up -d'])
+  expect(back.slice(2)).toEqual(['STEWARD_IMAGE=images.example/a/b:… docker compose up -d'])
+  expect(updateCommandsOf('container', started, { ...origin, image: null }).update).toContain('git pull')
 })

@@ -3,6 +3,7 @@ import { join, sep } from 'node:path'
 import type { Installation } from '@steward/contracts'
 import { shellWord } from '@steward/runbooks'
 import type { Config } from './config.ts'
+import { build } from './version.ts'
 
 /** How this Steward was installed, and the commands that update and downgrade it. */
 const directory = import.meta.filename.endsWith('.js')
@@ -32,6 +33,9 @@ export function detectInstallationKind(program: string, files: Files = realFiles
 /** The settings with which a user has started this server. */
 export type StartupSettings = Pick<Config, 'dataDir' | 'host' | 'port'>
 
+/** Where this program is, and where its later versions are published. */
+type Origin = { program?: string; repository?: string | null; image?: string | null }
+
 /** deploy/lxc/install.sh installs the update script at this path. */
 const updateOnNode = 'sh /root/steward/update.sh'
 
@@ -42,7 +46,7 @@ const updateOnNode = 'sh /root/steward/update.sh'
 export function updateCommandsOf(
   kind: Installation['kind'],
   { dataDir, host, port }: StartupSettings,
-  program = directory,
+  { program = directory, repository = build?.repository, image = build?.image }: Origin = {},
 ): Pick<Installation, 'update' | 'back'> {
   const data = `--data-dir ${shellWord(dataDir)}`
   const settings = [
@@ -70,15 +74,16 @@ export function updateCommandsOf(
         back: ['systemctl stop steward', 'steward restore', 'apt install --allow-downgrades ./steward_….deb'],
       }
     case 'lxc':
-      return { update: [`${updateOnNode} steward_….deb`], back: [`${updateOnNode} --back`] }
+      return { update: [repository ? updateOnNode : `${updateOnNode} steward_….deb`], back: [`${updateOnNode} --back`] }
     case 'container':
       return {
-        update: ['git pull', 'docker compose up -d --build'],
+        update: image ? ['docker compose pull', 'docker compose up -d'] : ['git pull', 'docker compose up -d --build'],
         back: [
           'docker compose stop',
           'docker compose run --rm steward steward restore',
-          'git checkout …',
-          'docker compose up -d --build',
+          ...(image
+            ? [`STEWARD_IMAGE=${image}:… docker compose up -d`]
+            : ['git checkout …', 'docker compose up -d --build']),
         ],
       }
     // Home Assistant handles updates and downgrades in its own interface.

@@ -7,8 +7,8 @@ export const { version } = manifest
 /** The bundler writes this into the code; each build has its own `hash`. */
 declare const STEWARD_BUILD: { hash: string } | undefined
 
-/** tools/bundle.ts writes this file beside the code. `repository` is null while none is published. */
-const readRelease = (): { stamp: string; committedAt: number; repository: string | null } =>
+/** tools/bundle.ts writes this file beside the code; tools/packaging/release.ts explains the fields. */
+const readRelease = (): { stamp: string; committedAt: number; repository: string | null; image: string | null } =>
   JSON.parse(readFileSync(join(import.meta.dirname, 'release.json'), 'utf8'))
 
 /** Null when running from source. */

@@ -77,7 +77,8 @@ test('the same build makes no copy, and of many builds the newest three stay', a
 })
 
 test('downgrading from a package with the same code restores the data from before that update', async () => {
-  const idOf = (hash: string, stamp: string) => buildId({ hash, stamp, committedAt: 0, repository: null }) ?? ''
+  const idOf = (hash: string, stamp: string) =>
+    buildId({ hash, stamp, committedAt: 0, repository: null, image: null }) ?? ''
   await use(idOf('one', '1'), 'first')
   await use(idOf('two', '2'), 'second')
   for (const name of copies()) utimesSync(join(dataDir, name), 1, 1)
