@@ -1,7 +1,7 @@
 import { join } from 'node:path'
-import { build } from 'vite'
 import { packWebFiles } from '../apps/bff/src/http/plugins/web-files.ts'
 import { rebuildIfChanged } from './packaging/source-digest.ts'
+import { buildWithoutWarnings } from './packaging/strict-build.ts'
 
 /** Builds the web app if any of its sources has changed since the last build. */
 const web = join(import.meta.dirname, '../apps/web')
@@ -16,7 +16,7 @@ const sources = [
 ]
 
 await rebuildIfChanged(dist, sources, async () => {
-  await build({ root: web, logLevel: 'warn' })
-  await build({ root: web, configFile: join(web, 'vite.board.config.ts'), logLevel: 'warn' })
+  await buildWithoutWarnings({ root: web })
+  await buildWithoutWarnings({ root: web, configFile: join(web, 'vite.board.config.ts') })
   await packWebFiles(dist, join(dist, 'web.db'))
 })

@@ -1,10 +1,10 @@
 import { copyFileSync, existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { build } from 'vite'
 import { escapeNonAscii } from './packaging/escape-non-ascii.ts'
 import './build-web.ts'
 import { readRelease } from './packaging/release.ts'
 import { rebuildIfChanged } from './packaging/source-digest.ts'
+import { buildWithoutWarnings } from './packaging/strict-build.ts'
 
 /**
  * Builds dist/steward, a single directory with everything needed at run time. All packages are built from it, and
@@ -84,10 +84,9 @@ function writeRelease() {
 }
 
 async function bundle(outDir: string, identity: { hash: string }) {
-  await build({
+  await buildWithoutWarnings({
     configFile: false,
     root,
-    logLevel: 'warn',
     // CommonJS modules need `__dirname`.
     define: { __dirname: 'import.meta.dirname', STEWARD_BUILD: JSON.stringify(identity) },
     // `cpu-features` only lets SSH choose a faster cipher, and is never installed.

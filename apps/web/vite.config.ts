@@ -1,18 +1,18 @@
 import { join, normalize } from 'node:path'
 import tailwindcss from '@tailwindcss/vite'
 import react from '@vitejs/plugin-react'
-import { defineConfig } from 'vite'
+import { defineConfig, normalizePath } from 'vite'
 import { buildTargetOf } from './browsers.ts'
 import { modulesNeededBy } from './modules-needed.ts'
 import { serviceWorker } from './service-worker-plugin.ts'
+import { splitByImports } from './split-by-imports.ts'
 import { themeColours } from './theme-colours-plugin.ts'
 
 const atFirst = new Set<string>()
 const overview = modulesNeededBy(
-  ['shell/Shell.tsx', 'pages/overview/OverviewPage.tsx', 'pages/findings/ProblemFixButton.tsx'].map((file) =>
-    join(import.meta.dirname, 'src', file),
-  ),
+  ['shell/Shell.tsx', 'pages/overview/OverviewPage.tsx'].map((file) => join(import.meta.dirname, 'src', file)),
 )
+const forms = normalizePath(join(import.meta.dirname, '../../packages/runbooks/src/forms.ts'))
 
 export default defineConfig({
   plugins: [react(), themeColours(), tailwindcss(), serviceWorker('console')],
@@ -34,8 +34,6 @@ export default defineConfig({
         return names
       },
     },
-    // All forms come together, with the first that is opened.
-    chunkSizeWarningLimit: 500,
     rolldownOptions: {
       output: {
         // The first page lists them all: names would be a third of what it says, and manifest.json has them.
@@ -56,6 +54,10 @@ export default defineConfig({
             // Modules of most pages are in one file: dozens of requests for half a KiB each would take longer.
             // A dialog would bring 21 KiB of its library to every page.
             { name: 'parts', test: /[\\/]apps[\\/]web[\\/]src[\\/](?!.*Dialog)/, minShareCount: 10 },
+            // Zod's setting must apply before any other file creates a schema.
+            { name: 'zod', test: /[\\/]node_modules[\\/]zod[\\/]|[\\/]no-eval\.ts$/ },
+            // The first form that is opened needs all runbooks. The browser compiles several files in parallel.
+            { debugName: 'forms', name: splitByImports({ name: 'forms', entry: forms, maxSourceLength: 700_000 }) },
           ],
         },
       },

@@ -6,9 +6,6 @@ import { AwaitStrings } from '../../ui/index.ts'
 
 const ProblemItem = lazy(() => import('./ProblemItem.tsx').then((module) => ({ default: module.ProblemItem })))
 
-export const LazyProblemFixButton = lazy(async () => ({
-  default: (await import('./ProblemFixButton.tsx')).ProblemFixButton,
-}))
 export const ProblemMenu = lazy(async () => ({ default: (await import('./ProblemMenu.tsx')).ProblemMenu }))
 
 /** A list of problems for pages other than Problems. Suspends while its code and the rules' strings load. */

@@ -4,7 +4,7 @@ import { type Problem, problemTitleOf, translateRuleString, useClusterId } from 
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { StatusIcon, WithRuleStrings } from '../../ui/index.ts'
-import { LazyProblemFixButton, useNamedProblem } from '../findings/index.ts'
+import { ProblemFixButton, useNamedProblem } from '../findings/index.ts'
 import { OverviewColumn } from './OverviewColumn.tsx'
 
 const maxShown = 2
@@ -54,7 +54,7 @@ function Notice({ problem }: { problem: Problem }) {
       </Link>
       <span>
         <Suspense>
-          <LazyProblemFixButton
+          <ProblemFixButton
             problem={problem}
             variant="link"
             otherwise={

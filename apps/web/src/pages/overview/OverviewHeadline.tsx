@@ -16,7 +16,7 @@ import { formatClock, formatCount, formatDateTime } from '../../format/index.ts'
 import { useLocale } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { Badge, ButtonLink, HeadlineClauses, PageHead, WithRuleStrings } from '../../ui/index.ts'
-import { ProblemMenu, LazyProblemFixButton, useNamedProblem } from '../findings/index.ts'
+import { ProblemMenu, ProblemFixButton, useNamedProblem } from '../findings/index.ts'
 import { withDefaultParams, type Headline } from './headline.ts'
 import { headlineSubtitleOf, formatHeadline, describeInitialScan } from './headline-text.ts'
 
@@ -71,7 +71,7 @@ function WorstProblem({ problem, clusterData, readAt, isStale }: Props & { probl
         aside={
           <div className="flex min-h-control items-center gap-2 max-sm:*:not-last:flex-1">
             <Suspense>
-              <LazyProblemFixButton problem={problem} variant="primary" otherwise={null} />
+              <ProblemFixButton problem={problem} variant="primary" otherwise={null} />
               <ButtonLink {...details}>{t('findings:show')}</ButtonLink>
               <ProblemMenu problem={named} />
             </Suspense>
