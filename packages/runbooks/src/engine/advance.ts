@@ -23,6 +23,7 @@ import { completeStep, type StepResult } from './step-end.ts'
 import { outlastsRun, undoTemporarySteps, wasStopping } from './temporary.ts'
 import { transition } from './transition.ts'
 import { undoRun } from './undo.ts'
+import { transitionStep } from './step-transition.ts'
 
 type Running = {
   run: RunRecord
@@ -35,13 +36,17 @@ type Running = {
 /**
  * Continues a run as far as possible: to its end, to a pause, or to a decision by the user. Safe to call again: a run
  * that still waits for the same thing is not changed.
+ *
+ * There is no separate recovery after a crash: the server calls this with each running or paused run as it was last
+ * saved. It continues with its `always` steps if `outcome` is set, with its undo if `undoing` is, and otherwise
+ * forwards. Wherever PVE cannot be reached or a sign-in is missing, `handleError` pauses it until the next call.
  */
 export async function advanceRun(run: RunRecord, book: Runbook, ports: EnginePorts): Promise<void> {
   if (hasRunEnded(run) || run.state === 'needs-attention') return
   try {
     const build = () => withSafetyChecks(book.steps(run.input, run.facts, outputLookupFor(run)), run)
     const steps = build()
-    for (const { id, always } of steps) if (always) stepRecordOf(run, id).always = true
+    for (const { id, always } of steps) if (always) transitionStep(stepRecordOf(run, id), { kind: 'runs-always' })
     const running = { run, steps, build, rollback: book.automaticRollback?.(run.input, run.facts) ?? null, ports }
     if (!run.outcome) await stopOnError(running, () => (run.undoing ? undoRun(run, steps, ports) : runSteps(running)))
     const { outcome } = run
@@ -83,9 +88,10 @@ async function runSteps(running: Running): Promise<void> {
     // The failure decides first whether to roll back; `always` steps come after that.
     if (step.always && failure) break
     if (step.branch !== undefined && broken.has(step.branch)) continue
-    const doing = { run, step, record, ports }
+    const context = { run, step, record, ports }
     const isNeedless = step.reverts !== undefined && stepRecordOf(run, step.reverts).state === 'skipped'
-    const result = failureIn(step, record) ?? (await (isNeedless ? completeStep(doing, 'skipped') : advanceStep(doing)))
+    const result =
+      failureIn(step, record) ?? (await (isNeedless ? completeStep(context, 'skipped') : advanceStep(context)))
     if (result.kind === 'go-on' && step.outputs?.node) return runSteps({ ...running, steps: running.build() })
     if (result.kind === 'go-on') continue
     if (result.kind !== 'failed' || step.branch === undefined) return conclude(running, result)
@@ -184,7 +190,7 @@ const problemOf = (error: unknown) =>
 /** Saves an unexpected error with the current step, and returns the state in which it leaves the run. */
 function recordError(run: RunRecord, error: unknown): 'needs-attention' | 'failed' {
   const record = run.steps.find((step) => step.state === 'doing')
-  if (record) record.words = messageOf(error)
+  if (record) transitionStep(record, { kind: 'message', words: messageOf(error) })
   transition(run, { kind: 'problem', problem: problemOf(error) })
   return run.steps.some(wasSent) ? 'needs-attention' : 'failed'
 }

@@ -1,10 +1,11 @@
 import type { Step } from '../step.ts'
 import type { EnginePorts } from './ports.ts'
-import { isStepFinished, mayHaveChanged, updateStep, type RunRecord, type StopState } from './record.ts'
+import { isStepFinished, mayHaveChanged, type RunRecord, type StopState } from './record.ts'
 import { pauseRun, stepRecordOf, stopRunNow } from './states.ts'
 import { advanceStep } from './step.ts'
 import { completeStep } from './step-end.ts'
 import { transition } from './transition.ts'
+import { transitionStep } from './step-transition.ts'
 
 /** True if an `always` step removes this step's result, so that a failure leaves nothing of it to decide about. */
 export const isCleanedUp = ({ id }: Step, steps: readonly Step[]): boolean =>
@@ -23,9 +24,9 @@ export async function runAlwaysSteps(
   for (const step of always) {
     const record = stepRecordOf(run, step.id)
     if (isStepFinished(record) || record.state === 'failed') continue
-    const doing = { run, step, record, ports }
+    const context = { run, step, record, ports }
     const isNeedless = step.reverts !== undefined && !isInEffect(run, step.reverts)
-    const result = await (isNeedless ? completeStep(doing, 'skipped') : advanceStep(doing))
+    const result = await (isNeedless ? completeStep(context, 'skipped') : advanceStep(context))
     if (result.kind === 'paused') return pauseRun(run, result.pausedFor, ports)
   }
   for (const step of always) markReverted(run, step, steps)
@@ -48,8 +49,6 @@ function markReverted(run: RunRecord, { id, reverts }: Step, steps: readonly Ste
   const later = steps.slice(steps.findIndex((step) => step.id === reverts))
   for (const step of later.filter(
     (other) => !other.always && (other.id === reverts || other.undo === 'nothing-to-undo'),
-  )) {
-    const record = stepRecordOf(run, step.id)
-    if (record.state === 'done') updateStep(record, { state: 'undone', proven: false })
-  }
+  ))
+    transitionStep(stepRecordOf(run, step.id), { kind: 'reverted' })
 }

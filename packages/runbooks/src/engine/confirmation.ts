@@ -16,8 +16,8 @@ export const confirmationDeadline = ({ since, withinSec }: Confirmation, { steps
 const isUnattended = ({ planned }: RunRecord): boolean => planned !== undefined && planned.until !== null
 
 /** Waits for a step's confirmation. Returns null once the user has confirmed, or if no confirmation is needed. */
-export async function awaitConfirmation(doing: StepContext): Promise<StepResult | null> {
-  const { run, step, record, ports } = doing
+export async function awaitConfirmation(context: StepContext): Promise<StepResult | null> {
+  const { run, step, record, ports } = context
   if (!step.confirmation || record.confirmed || isUnattended(run)) return null
   if (isCancelled(run)) return { kind: 'cancelled' }
   const { unreachable } = step.confirmation
@@ -25,9 +25,9 @@ export async function awaitConfirmation(doing: StepContext): Promise<StepResult 
   try {
     if (await step.isAlreadyDone?.(ports.proof)) return null
     const over = await step.confirmation.over(ports.proof, overdueSec > lateSec)
-    return over ? await failStep(doing, { ...over, words: null }) : { kind: 'paused', pausedFor: 'confirmation' }
+    return over ? await failStep(context, { ...over, words: null }) : { kind: 'paused', pausedFor: 'confirmation' }
   } catch (error) {
     if (!(error instanceof PveUnreachable) || !unreachable || overdueSec <= unreachableSec) throw error
-    return failStep(doing, { says: unreachable, doubtful: true, words: null })
+    return failStep(context, { says: unreachable, doubtful: true, words: null })
   }
 }

@@ -33,6 +33,9 @@ export const wasNeverSent = (error: unknown): boolean =>
   error instanceof ReadRefused ||
   error instanceof RunReplaced
 
+/** Whether PVE rejected a write because the file has changed since its digest was read. */
+export const isOutdatedDigest = (words: string): boolean => /file changed? by other user/.test(words)
+
 /** How long it may take until the task of a lost request appears in its node's list. */
 export const taskAppearsMs = 3000
 

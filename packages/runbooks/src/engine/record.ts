@@ -13,60 +13,94 @@ import type { SettingsByLabel } from '../step.ts'
 import { isSecret, type Json, type OutputLookup, type OutputName, type StepOutputs } from '../text.ts'
 
 /** A write that is about to be sent. It is saved first, so that after a crash its task is found and not repeated. */
-export type WriteIntent = { act: Act; at: number; user: string }
+export type WriteIntent = Readonly<{ act: Act; at: number; user: string }>
 
 /** The undo of a step. Like the step's own write, it is saved before it is sent. */
-export type SentUndo = { intent: WriteIntent; upid: string | null; byHand: boolean }
-
-/** The saved progress of one step. These keys are stored, so they keep their names. */
-export type StepRecord = {
-  id: string
-  state: StepState
-  /** The result of the step's `capture`. */
-  before: Json
-  intent: WriteIntent | null
-  /** PVE accepted the request. For a call without a task, this is the only evidence that it was sent. */
-  accepted: boolean
-  /** The user runs the command, and Steward waits for its effect. */
-  byHand: boolean
+export type SentUndo = Readonly<{
+  intent: WriteIntent
+  /** Its task; null if it starts none, or while none is known. */
   upid: string | null
-  outputs: StepOutputs
-  /** The settings right after the step, to detect later edits before an undo. Only for an undo with `overwrites`. */
-  left?: SettingsByLabel
-  end: TaskEndNow | null
-  /** The write certainly changed nothing: PVE refused it, or its failed task left nothing behind. */
-  untouched: boolean
+  /** The user runs the command, and Steward waits for the former state. */
+  byHand: boolean
+}>
+
+/** The saved progress of one step. Only `transitionStep` changes it. These keys are stored, so they keep their names. */
+export type StepRecord = Readonly<{
+  id: string
+  /** A step keeps its state while it is being undone; see `back`. */
+  state: StepState
+  /** Copied from the step, so that the run's state can be changed without the runbook. */
+  always?: true
+  startedAt: number | null
+  endedAt: number | null
+  /** Shown beside the step: why it failed or was kept, what it waits for, or a remark on its success. */
+  problem: TranslatableMessage | null
+  /** PVE's own message, or the output of a shell command. */
+  words: string | null
+
+  // Before the write
+
+  /** The step was skipped because its `isNeeded` was false, not because it was already done. */
+  unneeded?: true
+  /** The user has answered the step's `confirmation`. A retry asks again. */
+  confirmed?: true
+  /** The result of the step's `capture`: the former state, to which an undo returns. */
+  before: Json
   /** `verify` already succeeded before the write, so it proves nothing after a failure. */
   stood?: boolean
   /** The step's `targetState` when this run last touched it; null if the target did not exist, absent if unknown. */
   stake?: string | null
-  /** The user has answered the step's `confirmation`. */
-  confirmed?: true
-  /** Copied from the step, so that the run's state can be changed without the runbook. */
-  always?: true
-  /** How often the write was sent since the user last started or retried the run. */
+
+  // The latest try
+
+  /** Saved before the write is sent, so it does not prove that the write was sent. */
+  intent: WriteIntent | null
+  /** How often the write was sent, or about to be, since the user last started or retried the run. */
   tries: number
+  /**
+   * The write has arrived: PVE accepted it, or its task or effect was found. If a step is `doing` and neither this nor
+   * `byHand` is set, a restart has to find out whether its write was sent.
+   */
+  accepted: boolean
+  /** The user runs the command, and Steward waits for its effect. */
+  byHand: boolean
+  /** The task that the write has started. */
+  upid: string | null
+  /** How that task ended. */
+  end: TaskEndNow | null
+  /** This try certainly changed nothing: PVE refused it, or its failed task left nothing behind. */
+  untouched: boolean
+  /** A try before the user's last retry may have changed something. `mayHaveChanged` covers all tries. */
+  changed: boolean
   /** When the write is sent again (Unix seconds), while the step waits to retry. */
   againAt?: number
-  /** An earlier try may have changed something. */
-  changed: boolean
-  /** The step was verified. */
+
+  // The result
+
+  /**
+   * The step was completed, and has not been undone since: it was verified, found already done, or passed over as
+   * `optional`. Unlike `state`, this still shows once the step is `kept` or `undo-failed`.
+   */
   proven: boolean
-  /** The step is `optional`, and the run continued although its verification timed out. */
+  /** The step counts as `done` without having succeeded, because it is `optional` or `continuesAfterFailure`. */
   unanswered?: boolean
-  /** The step was skipped because its `isNeeded` was false. */
-  unneeded?: true
+  /** Values for later steps, such as a new VMID. */
+  outputs: Readonly<StepOutputs>
+  /** The settings right after the step, to detect later edits before an undo. Only for an undo with `overwrites`. */
+  left?: SettingsByLabel
+
+  // The undo
+
+  /** The undo in progress: set from just before it is sent until it has succeeded or failed. See `undoStep`. */
   back: SentUndo | null
-  /** The undo call, kept to attribute the resulting settings version to a user. */
+  /** The `back` of a successful undo, kept to attribute the resulting settings version to a user. */
   undoneBy?: SentUndo
-  /** The undo of a completed step was refused before anything was sent, so the step's result still stands. */
+  /**
+   * A check forbade the undo of a `done` step before anything was sent. The step is `undo-failed`, but its result
+   * stands, so it is `done` again when the user retries, undoes or gives up.
+   */
   undoRefused?: true
-  startedAt: number | null
-  endedAt: number | null
-  problem: TranslatableMessage | null
-  /** PVE's own message, or the output of a shell command. */
-  words: string | null
-}
+}>
 
 /**
  * Whose credentials send a run's writes; `RunRecord.user` is the name. A token has the permissions that PVE gives it.
@@ -92,9 +126,11 @@ export type RunStatus = {
   pausedFor: PausedFor | null
   /** Why the run has stopped, or is stopping. */
   problem: TranslatableMessage | null
+  /** The user has asked to cancel; see `isCancelling`. */
   cancelling: boolean
   /** The parent run was cancelled. This child run does not start, but finishes if it has already written. */
   leftOut?: boolean
+  /** The run goes backwards, at the user's request or as an automatic rollback. A retry turns it forwards again. */
   undoing: boolean
   /** Later edits that the undo would overwrite. The run waits for a decision about them. */
   since?: readonly ChangedSince[] | null
@@ -140,7 +176,7 @@ export type RunRecord = Readonly<RunStatus> & {
   overrides?: readonly string[]
   /** Only for runs that come from a schedule. */
   planned?: ScheduledStart
-  steps: StepRecord[]
+  steps: readonly StepRecord[]
 }
 
 export type ScheduledStart = StartWindow & {
@@ -191,9 +227,6 @@ export const newStepRecord = (id: string): StepRecord => ({
   words: null,
 })
 
-/** `Object.assign`, with the changes checked against the type. */
-export const updateStep = (step: StepRecord, changes: Partial<StepRecord>): void => void Object.assign(step, changes)
-
 const finalStates = new Set<RunState>(['succeeded', 'failed', 'partly', 'cancelled', 'undone', 'given-up'])
 export const hasRunEnded = (run: Pick<RunRecord, 'state'>): boolean => finalStates.has(run.state)
 
@@ -212,6 +245,7 @@ export const isStepFinished = ({ state }: StepRecord): boolean => state === 'don
 /** True if the step's write has reached PVE at least once, as far as is known. */
 export const wasSent = (step: StepRecord): boolean => step.tries > 0 || step.changed
 
+/** True unless all tries are known to have changed nothing. It stays true once the step is undone. */
 export const mayHaveChanged = (step: StepRecord): boolean => step.changed || (step.tries > 0 && !step.untouched)
 
 /** True if the user has cancelled the run, unless its `always` steps are running, which a cancel does not stop. */

@@ -3,6 +3,7 @@ import { ReadRefused } from '../reader/errors.ts'
 import type { EnginePorts } from './ports.ts'
 import { wasSent, type RunRecord, type StepRecord, type StopState } from './record.ts'
 import { transition, type RunEvent } from './transition.ts'
+import { transitionStep, type StepEvent } from './step-transition.ts'
 
 type Journal = Pick<EnginePorts, 'save' | 'note' | 'now'>
 
@@ -19,6 +20,15 @@ async function commit(run: RunRecord, event: RunEvent, ports: Journal): Promise<
   const text = run.state === 'paused' ? `paused-${run.pausedFor}` : run.state
   await ports.save(run)
   await ports.note(run, { step: null, kind: 'state', text })
+}
+
+/** Applies the event to the step and saves the whole run. A restart continues from the last save. */
+export async function commitStep(
+  { run, record, ports }: { run: RunRecord; record: StepRecord; ports: Journal },
+  event: StepEvent,
+): Promise<void> {
+  transitionStep(record, event)
+  await ports.save(run)
 }
 
 export async function resumeRun(run: RunRecord, ports: Journal): Promise<void> {

@@ -1,12 +1,12 @@
 import type { PausedFor, TranslatableMessage } from '@steward/contracts'
-import type { TaskEndNow } from '../pve-reader.ts'
 import { ReadFailed, ReadRefused } from '../reader/errors.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
 import { type StepOutputs, Outputs } from '../text.ts'
 import type { EnginePorts } from './ports.ts'
-import { updateStep, type RunRecord, type StepRecord } from './record.ts'
-import { resumeRun } from './states.ts'
+import type { RunRecord, StepRecord } from './record.ts'
+import { commitStep, resumeRun } from './states.ts'
+import { transitionStep } from './step-transition.ts'
 
 export type StepResult =
   | { kind: 'go-on' }
@@ -17,18 +17,16 @@ export type StepResult =
 
 export type StepContext = { run: RunRecord; step: Step; record: StepRecord; ports: EnginePorts }
 
-export async function completeStep(
-  { run, step, record, ports }: StepContext,
-  state: 'done' | 'skipped',
-): Promise<StepResult> {
-  record.outputs = { ...record.outputs, ...(await readOutputs(step, record, ports)) }
+export async function completeStep(context: StepContext, state: 'done' | 'skipped'): Promise<StepResult> {
+  const { run, step, record, ports } = context
+  transitionStep(record, { kind: 'outputs-read', outputs: await readOutputs(step, record, ports) })
   const over = state === 'done' ? undoDefinitionOf(step)?.overwrites : undefined
-  if (over) record.left = await over.now(ports.proof)
-  if (record.end?.outcome === 'warnings') recordWarnings(record, record.end)
-  record.problem ??= (await step.remark?.(ports.proof, record.upid).catch(whenRefused)) ?? null
+  if (over) transitionStep(record, { kind: 'settings-read', settings: await over.now(ports.proof) })
+  // PVE counts the task as done, and its log has the warnings (docs/dev/pve-behaviour.md §4.3).
+  if (record.end?.outcome === 'warnings') transitionStep(record, { kind: 'task-warned', end: record.end })
+  const remark = record.problem ?? (await step.remark?.(ports.proof, record.upid).catch(whenRefused)) ?? null
   // The step is marked as done last: a failed check is repeated, but a finished step is never checked again.
-  updateStep(record, { state, proven: true, endedAt: ports.now() })
-  await ports.save(run)
+  await commitStep(context, { kind: 'complete', state, remark, at: ports.now() })
   await resumeRun(run, ports)
   await ports.note(run, {
     step: record.id,
@@ -38,18 +36,13 @@ export async function completeStep(
   return { kind: 'go-on' }
 }
 
-export async function saveProgress(
-  { run, record, ports }: StepContext,
-  problem: TranslatableMessage | null,
-): Promise<void> {
-  if (JSON.stringify(problem) === JSON.stringify(record.problem)) return
-  updateStep(record, { problem })
-  await ports.save(run)
+export async function saveProgress(context: StepContext, problem: TranslatableMessage | null): Promise<void> {
+  if (JSON.stringify(problem) === JSON.stringify(context.record.problem)) return
+  await commitStep(context, { kind: 'progress', problem })
 }
 
-export async function skipUnneeded({ run, record, ports }: StepContext): Promise<StepResult> {
-  updateStep(record, { state: 'skipped', unneeded: true, endedAt: ports.now() })
-  await ports.save(run)
+export async function skipUnneeded(context: StepContext): Promise<StepResult> {
+  await commitStep(context, { kind: 'unneeded', at: context.ports.now() })
   return { kind: 'go-on' }
 }
 
@@ -64,20 +57,13 @@ async function readOutputs({ outputs = {} }: Step, { upid }: StepRecord, { proof
   return Outputs.partial().parse(Object.fromEntries(found))
 }
 
-/** PVE counts the task as done, and its log has the warnings (docs/dev/pve-behaviour.md §4.3). */
-function recordWarnings(record: StepRecord, { warnings, words }: TaskEndNow): void {
-  record.problem ??= say('engine.warnings', { count: warnings })
-  record.words ??= words
-}
-
 export async function failStep(
-  { run, step, record, ports }: StepContext,
+  context: StepContext,
   { says, words, doubtful }: { says: TranslatableMessage; words: string | null; doubtful: boolean },
 ): Promise<StepResult> {
-  const continues = step.continuesAfterFailure && !doubtful
-  updateStep(record, { endedAt: ports.now(), problem: says, words })
-  updateStep(record, continues ? { state: 'done', unanswered: true } : { state: 'failed' })
-  await ports.save(run)
+  const { run, step, record, ports } = context
+  const continues = step.continuesAfterFailure === true && !doubtful
+  await commitStep(context, { kind: 'fail', problem: says, words, continues, at: ports.now() })
   await ports.note(run, { step: record.id, kind: 'state', text: 'step-failed' })
   return continues ? { kind: 'go-on' } : { kind: 'failed', says, doubtful }
 }

@@ -7,33 +7,36 @@ import type { EnginePorts } from './ports.ts'
 import { isCancelled, mayHaveChanged, type RunRecord, wasSent } from './record.ts'
 import { completeStep, type StepContext, failStep, type StepResult, undoDefinitionOf } from './step-end.ts'
 import { hasRemains, recordTargetState, targetChangedReason } from './target-state.ts'
+import { transitionStep } from './step-transition.ts'
 
 const firstWriteWithinSec = 12 * 3600
 
 /** Runs all checks before a write. Returns the step's result if the write is not to be sent, otherwise null. */
-export async function prepareWrite(doing: StepContext, act: Act): Promise<StepResult | null> {
-  const { run, step, record, ports } = doing
+export async function prepareWrite(context: StepContext, act: Act): Promise<StepResult | null> {
+  const { run, step, record, ports } = context
   if (isCancelled(run)) return { kind: 'cancelled' }
-  record.startedAt ??= ports.now()
-  if (step.provenByTask && (await hasRemains(doing)))
-    return failStep(doing, { says: say('engine.remains'), words: null, doubtful: false })
+  transitionStep(record, { kind: 'prepare', at: ports.now() })
+  if (step.provenByTask && (await hasRemains(context)))
+    return failStep(context, { says: say('engine.remains'), words: null, doubtful: false })
   if (await isAlready(step, ports)) {
     // PVE's error from an earlier try no longer describes this step.
-    record.words = null
-    await completeStep(doing, 'skipped')
+    transitionStep(record, { kind: 'message', words: null })
+    await completeStep(context, 'skipped')
     return { kind: 'go-on' }
   }
-  const shut = ports.gate(run, act)
-  if (shut) return { kind: 'paused', pausedFor: shut }
+  const pauseReason = ports.gate(run, act)
+  if (pauseReason) return { kind: 'paused', pausedFor: pauseReason }
   // If the step creates a guest, its guard checks instead whether the VMID is free.
-  const other = step.createsGuest ? null : await targetChangedReason(doing)
-  const against = other ?? (await guardOf(step, ports)) ?? tooOld(run, ports.now())
-  if (against) return failStep(doing, { says: against, words: null, doubtful: false })
+  const other = step.createsGuest ? null : await targetChangedReason(context)
+  const refusal = other ?? (await guardOf(step, ports)) ?? tooOld(run, ports.now())
+  if (refusal) return failStep(context, { says: refusal, words: null, doubtful: false })
   // The incomplete result of an earlier try is not the state to return to.
-  if (!mayHaveChanged(record) || !undoDefinitionOf(step)) record.before = (await step.capture?.(ports.pve)) ?? null
-  if (!mayHaveChanged(record)) record.stood = await standsAlready(doing)
-  await recordTargetState(doing)
-  return checkBeforeSending(doing, act)
+  if (!mayHaveChanged(record) || !undoDefinitionOf(step))
+    transitionStep(record, { kind: 'former-state-read', before: (await step.capture?.(ports.pve)) ?? null })
+  if (!mayHaveChanged(record))
+    transitionStep(record, { kind: 'verified-beforehand', passed: await standsAlready(context) })
+  await recordTargetState(context)
+  return checkBeforeSending(context, act)
 }
 
 async function standsAlready({ step, record, ports }: StepContext): Promise<boolean> {
@@ -54,8 +57,8 @@ const tooOld = (run: RunRecord, now: number): TranslatableMessage | null =>
 /** The last check before a write is sent, repeated because the reads before it may have taken a while. */
 export function checkBeforeSending({ run, ports }: StepContext, act: Act): StepResult | null {
   if (isCancelled(run)) return { kind: 'cancelled' }
-  const shut = ports.gate(run, act)
-  return shut ? { kind: 'paused', pausedFor: shut } : null
+  const pauseReason = ports.gate(run, act)
+  return pauseReason ? { kind: 'paused', pausedFor: pauseReason } : null
 }
 
 /**
@@ -69,6 +72,6 @@ async function isAlready(step: Step, { pve, proof }: EnginePorts): Promise<boole
 
 /** Runs the step's guard. A cached list may lack what an earlier step has just done, which must not fail this step. */
 async function guardOf(step: Step, { pve, proof }: EnginePorts): Promise<TranslatableMessage | null> {
-  const against = (await step.guard?.(pve)) ?? null
-  return against === null || pve === proof ? against : ((await step.guard?.(proof)) ?? null)
+  const refusal = (await step.guard?.(pve)) ?? null
+  return refusal === null || pve === proof ? refusal : ((await step.guard?.(proof)) ?? null)
 }

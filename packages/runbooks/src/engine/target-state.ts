@@ -3,6 +3,7 @@ import { ReadRefused } from '../reader/errors.ts'
 import { readTargetState, targetStateText, type Step } from '../step.ts'
 import type { EnginePorts } from './ports.ts'
 import type { StepRecord } from './record.ts'
+import { transitionStep } from './step-transition.ts'
 
 type Of = { step: Step; record: StepRecord; ports: Pick<EnginePorts, 'proof'> }
 
@@ -10,18 +11,19 @@ type Of = { step: Step; record: StepRecord; ports: Pick<EnginePorts, 'proof'> }
  * Records the state of the step's target with the intent. A difference after a restart was then not made by this run.
  */
 export async function recordTargetState({ step, record, ports }: Of): Promise<void> {
-  if (step.targetState) record.stake = await readTargetState(step.targetState, ports.proof)
+  if (step.targetState)
+    transitionStep(record, { kind: 'target-read', state: await readTargetState(step.targetState, ports.proof) })
 }
 
 /** Records the state in which a failed step has left its target, which may be incomplete. */
 export async function recordTargetAfterFailure({ step, record, ports }: Of): Promise<void> {
   if (!step.targetState) return
-  delete record.stake
+  transitionStep(record, { kind: 'target-unknown' })
   const now = await step.targetState.now(ports.proof).catch(whenRefused)
   if (now === undefined) return
   // The failure may be discovered hours later, after a restart: by then the object may belong to others.
   const isOthers = now !== null && now.by !== null && record.upid !== null && now.by !== record.upid
-  if (!isOthers) record.stake = targetStateText(now)
+  if (!isOthers) transitionStep(record, { kind: 'target-read', state: targetStateText(now) })
 }
 
 /** Why a step must be neither repeated nor undone: its target is no longer as this run left it. null if it still is. */

@@ -3,7 +3,7 @@ import type { EnginePorts } from './ports.ts'
 import { mayHaveChanged, type RunRecord } from './record.ts'
 import { stepRecordOf } from './states.ts'
 import { undoDefinitionOf } from './step-end.ts'
-import { undoStep } from './undo.ts'
+import { undoStep } from './undo-step.ts'
 
 /** Whether a later step removes this step's result, but would not run after a failure or a cancel. */
 const isTemporary = ({ id }: Step, steps: readonly Step[]): boolean =>
@@ -16,6 +16,9 @@ export const outlastsRun = (step: Step, steps: readonly Step[]): boolean =>
 /**
  * Undoes the temporary steps of a run that stops early, before it ends or waits for a decision. Returns false if that
  * did not succeed: the run then waits, or reports the failed undo.
+ *
+ * `run.undoing` is not set for this. After a restart the run comes back here through `wasStopping`, or because it is
+ * still being cancelled.
  */
 export async function undoTemporarySteps(run: RunRecord, steps: readonly Step[], ports: EnginePorts): Promise<boolean> {
   for (const step of steps.toReversed()) {
@@ -24,7 +27,7 @@ export async function undoTemporarySteps(run: RunRecord, steps: readonly Step[],
     if (steps.some(({ id, reverts }) => reverts === step.id && stepRecordOf(run, id).state === 'done')) continue
     // The run's problem is saved first: after a crash it shows that the run was stopping.
     await ports.save(run)
-    if (!(await undoStep({ run, steps: [step], step, record, undo, ports }))) return false
+    if ((await undoStep({ run, steps: [step], step, record, undo, ports })) === 'halted') return false
   }
   return true
 }

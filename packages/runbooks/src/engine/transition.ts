@@ -3,13 +3,12 @@ import {
   stepAwaitingConfirmation,
   isStepFinished,
   mayHaveChanged,
-  newStepRecord,
-  updateStep,
   type RunActor,
   type RunRecord,
   type RunStatus,
   type StopState,
 } from './record.ts'
+import { transitionStep } from './step-transition.ts'
 
 /** Events from the engine and the server. */
 type EngineEvent =
@@ -108,45 +107,23 @@ const stopped = (state: StopState, endedAt: number | null): Partial<RunStatus> =
 })
 
 function updateSteps(run: RunRecord, event: RunEvent): void {
-  if (['retry', 'undo', 'give-up', 'goal-reached'].includes(event.kind)) forgetRefusedUndo(run)
+  if (['retry', 'undo', 'give-up', 'goal-reached'].includes(event.kind))
+    for (const step of run.steps) transitionStep(step, { kind: 'forget-forbidden-undo' })
   if (event.kind === 'retry') resetForRetry(run)
-  if (event.kind === 'goal-reached')
-    for (const step of run.steps)
-      if (!isStepFinished(step)) updateStep(step, { state: 'skipped', endedAt: event.at, problem: null })
+  if (event.kind === 'goal-reached' || event.kind === 'replace')
+    for (const step of run.steps) transitionStep(step, event)
   if (event.kind === 'confirm') {
     const step = stepAwaitingConfirmation(run)
-    if (step) step.confirmed = true
-  }
-  if (event.kind === 'replace')
-    for (const step of run.steps)
-      if (step.state === 'doing') updateStep(step, { state: 'failed', endedAt: event.at, problem: event.problem })
-}
-
-function forgetRefusedUndo({ steps }: RunRecord): void {
-  for (const step of steps.filter(({ undoRefused }) => undoRefused)) {
-    delete step.undoRefused
-    updateStep(step, { state: 'done', problem: null })
+    if (step) transitionStep(step, event)
   }
 }
 
-/** Finished steps are kept, a step in progress is continued, and failed or undone steps are repeated. */
 function resetForRetry(run: RunRecord): void {
   delete run.left
   delete run.litter
   repeatReads(run)
   const repeatsWork = run.steps.some((step) => !step.always && !isStepFinished(step))
-  for (const step of run.steps) {
-    step.back = null
-    delete step.confirmed
-    // An `always` step that ran after the failure has to run again after the repeated steps.
-    if (step.always && repeatsWork && isStepFinished(step)) updateStep(step, newStepRecord(step.id))
-    if (step.state === 'kept' && step.proven) step.state = 'done'
-    if (isStepFinished(step) || step.state === 'waiting') continue
-    updateStep(step, { problem: null, words: null, endedAt: null })
-    if (step.state === 'doing') continue
-    const changed = step.state !== 'undone' && mayHaveChanged(step)
-    updateStep(step, { state: 'waiting', changed, tries: 0, end: null, upid: null })
-  }
+  for (const step of run.steps) transitionStep(step, { kind: 'retry', repeatsWork })
 }
 
 /** Repeats the read-only steps right before the failed one. Their outputs, such as a free VMID, may be its cause. */
@@ -158,6 +135,6 @@ function repeatReads({ steps }: RunRecord): void {
     if (step.intent !== null || step.state !== 'done') return
     // After a partial write a digest is outdated, but a VMID still belongs to the incomplete guest.
     if (hasChanged && step.outputs.digest === undefined) return
-    step.state = 'waiting'
+    transitionStep(step, { kind: 'read-again' })
   }
 }
