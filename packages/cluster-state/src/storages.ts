@@ -36,20 +36,7 @@ function toStorage(
   return {
     ...identity,
     state: available ? 'available' : 'unknown',
-    unknown: nodeLost
-      ? node?.unknown === 'node-silent'
-        ? 'node-silent'
-        : 'node-offline'
-      : available
-        ? node.stalledSince
-          ? 'statistics-stalled'
-          : null
-        : node.unknown === 'starting' || (node.state === 'cut-off' && node.startedAt === null)
-          ? 'starting'
-          : // A storage that hangs stops the node's statistics, so the last known values are kept.
-            (node.state === 'unknown' || node.stalledSince) && before?.unknown !== 'read-failed'
-            ? 'statistics-stalled'
-            : 'read-failed',
+    unknown: unknownReason(node, available, before),
     fault: null,
     kind: raw.plugintype ?? before?.kind ?? null,
     // PVE lists the content types in random order: they are sorted, so that nothing seems to change.
@@ -59,6 +46,20 @@ function toStorage(
     max,
     free: used === null || max === null || reserved === null ? null : Math.max(0, max - used - reserved),
   }
+}
+
+function unknownReason(
+  node: NodeRow | undefined,
+  available: boolean,
+  before: StorageRow | undefined,
+): StorageRow['unknown'] {
+  if (node === undefined) return 'node-offline'
+  if (node.state === 'offline') return node.unknown === 'node-silent' ? 'node-silent' : 'node-offline'
+  if (available) return node.stalledSince ? 'statistics-stalled' : null
+  if (node.unknown === 'starting' || (node.state === 'cut-off' && node.startedAt === null)) return 'starting'
+  if (before?.unknown === 'read-failed') return 'read-failed'
+  // A storage that hangs stops the node's statistics, so the last known values are kept.
+  return node.state === 'unknown' || node.stalledSince ? 'statistics-stalled' : 'read-failed'
 }
 
 /** After a restart, the saved row still contains the value. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { urlAuthority, isPrivateAddress, normalizeFingerprint, parseHostAndPort } from './endpoint.ts'
+import { urlAuthority, isNonPublicAddress, normalizeFingerprint, parseHostAndPort } from './endpoint.ts'
 
 describe('parseAddress', () => {
   it.each([
@@ -45,8 +45,8 @@ it('recognizes private addresses in every notation', () => {
     '::ffff:127.0.0.1',
     '0.0.0.0',
   ]) {
-    expect(isPrivateAddress(address), address).toBe(true)
+    expect(isNonPublicAddress(address), address).toBe(true)
   }
   for (const address of ['8.8.8.8', '2001:4860:4860::8888', 'pve1', '172.32.0.1'])
-    expect(isPrivateAddress(address), address).toBe(false)
+    expect(isNonPublicAddress(address), address).toBe(false)
 })

@@ -86,7 +86,7 @@ for (const [address, prefix] of [
   privateRanges.addSubnet(address, prefix, 'ipv6')
 
 /** True for loopback, private, link-local and shared address space, also for IPv4-mapped IPv6 addresses. */
-export function isPrivateAddress(address: string): boolean {
+export function isNonPublicAddress(address: string): boolean {
   const family = isIP(address)
   return family !== 0 && privateRanges.check(address, family === 6 ? 'ipv6' : 'ipv4')
 }

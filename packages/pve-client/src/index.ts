@@ -1,7 +1,7 @@
 export { createApi, type CallOptions, type PveApi, type PveReply, type RawCall } from './api.ts'
 export type { PveAuth, TicketAuth } from './auth.ts'
 export { pveCalls, type CallArgs, type CallName, type CallReply } from '@steward/pve-format/api'
-export { isPrivateAddress, normalizeFingerprint, parseHostAndPort, type PveEndpoint } from './endpoint.ts'
+export { isNonPublicAddress, normalizeFingerprint, parseHostAndPort, type PveEndpoint } from './endpoint.ts'
 export { PveError, unresolvedNodeName, type PveErrorKind } from './errors.ts'
 export { defaultTimeouts, type Timeouts } from './http-request.ts'
 export {

@@ -310,9 +310,9 @@ export type RuleInput = {
   >
   /** Shared tablets that were locked because their key was copied. Only the first cluster gets this input. */
   lockedDevices: InputReading<readonly { id: string; name: string }[]>
-  /** Problems with Steward's own data; a field is null if nothing is wrong. Only the first cluster gets this input. */
   /** Of the node on which Steward runs. */
   settingsCopy: InputReading<{ node: string; state: SettingsCopy['state'] } | null>
+  /** Problems with Steward's own data; a field is null if nothing is wrong. Only the first cluster gets this input. */
   ownData: InputReading<{ fullFolder: string | null; backupFailure: string | null; rolledBackAt: number | null }>
   /** The exceeded capacity limit, or null. Only the first cluster gets this input. */
   overload: InputReading<CapacityOverload | null>

@@ -6,7 +6,7 @@ import { missingEntryCheck } from '../resource/operations.ts'
 import { defineAccessRunbook } from './define-access-runbook.ts'
 import { namePattern, userPattern } from './fields.ts'
 import { groupResource } from './group.ts'
-import { changeTo, groupsOf, splitList } from './model/config.ts'
+import { changeTo, groupsOf, splitCommaList } from './model/config.ts'
 import { userResource } from './user.ts'
 
 const Input = z.object({
@@ -15,7 +15,7 @@ const Input = z.object({
     of: ['user'],
     pattern: userPattern,
     label: 'access.members',
-    current: (settings) => splitList(settings['users']),
+    current: (settings) => splitCommaList(settings['users']),
   }).optional(),
 })
 

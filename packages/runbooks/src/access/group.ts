@@ -3,7 +3,7 @@ import { defineResource, editAction, listNames, readEntry, rowAction, say } from
 import { namePattern, note } from './fields.ts'
 import { reviewerFor } from './guard/review.ts'
 import { meaningOf, usersTab } from './list-context.ts'
-import { splitList } from './model/config.ts'
+import { splitCommaList } from './model/config.ts'
 import { groupList } from './model/read.ts'
 
 export const groupResource = defineResource({
@@ -21,13 +21,13 @@ export const groupResource = defineResource({
     id: text({ label: 'pool.name', max: 64, pattern: namePattern, rule: say('access.name-rule') }),
     fields: { comment: note() },
   },
-  usedBy: async (id, pve) => splitList((await readEntry(groupList, id, pve))?.['users']),
+  usedBy: async (id, pve) => splitCommaList((await readEntry(groupList, id, pve))?.['users']),
   list: {
     ...usersTab,
     isFolded: true,
     purpose: 'access.groups-purpose',
     async describe({ id: groupid, settings }, context) {
-      const names = listNames(splitList(settings['users']))
+      const names = listNames(splitCommaList(settings['users']))
       return {
         meaning: [
           ...(await meaningOf(`@${groupid}`, context)),

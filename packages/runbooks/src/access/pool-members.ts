@@ -6,19 +6,19 @@ import { block, listChecks, listNames, inform, say, warn, type PveReader } from 
 import type { Review } from '../resource/review.ts'
 import { quorateCheck } from '../shared/quorum.ts'
 import { namePattern } from './fields.ts'
-import { splitList } from './model/config.ts'
+import { splitCommaList } from './model/config.ts'
 import { readPoolMembers } from './model/read.ts'
 import { grantPermission } from './permission.ts'
 import { memberPath, moveStep, reviewMoves, type PoolMove } from './pool-moves.ts'
 
 const Input = z.object({
   poolid: pool({ given: true }),
-  vms: guests({ min: 0, max: 5000, current: (settings) => splitList(settings['vms']) }).optional(),
+  vms: guests({ min: 0, max: 5000, current: (settings) => splitCommaList(settings['vms']) }).optional(),
   storage: checklist({
     label: 'field.storage',
     item: namePattern,
     options: ({ storages }) => [...new Set(storages.map(({ storage }) => storage))].map((value) => ({ value })),
-    current: (settings) => splitList(settings['storage']),
+    current: (settings) => splitCommaList(settings['storage']),
   }).optional(),
 })
 type Input = z.infer<typeof Input>

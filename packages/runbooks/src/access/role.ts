@@ -4,7 +4,7 @@ import { reviewerFor } from './guard/review.ts'
 import { isBuiltInRole } from './guard/validate.ts'
 import { usersTab } from './list-context.ts'
 import { abilitiesOn } from './model/abilities.ts'
-import { splitList } from './model/config.ts'
+import { splitCommaList } from './model/config.ts'
 import { roleList } from './model/read.ts'
 
 /** Those of PVE 8 and 9. The plan refuses one that the cluster does not have. */
@@ -46,7 +46,7 @@ export const roleResource = defineResource({
         item: /^[A-Za-z.]{3,60}$/,
         min: 1,
         options: ({ config }) =>
-          [...new Set([...splitList(config?.['privs']), ...privileges])].map((value) => ({ value })),
+          [...new Set([...splitCommaList(config?.['privs']), ...privileges])].map((value) => ({ value })),
       }),
     },
   },
@@ -59,7 +59,7 @@ export const roleResource = defineResource({
     isFolded: true,
     purpose: 'access.roles-purpose',
     describe({ id, settings }) {
-      const held = splitList(settings['privs'])
+      const held = splitCommaList(settings['privs'])
       const abilities = abilitiesOn('/', held)
       const others = held.filter((name) => !abilities.some(({ privilege }) => privilege === name))
       const meaning = [

@@ -2,7 +2,15 @@ import type { ResourceAction } from '@steward/contracts'
 import type { ListContext } from '../resource/define-resource.ts'
 import { editAction, listNames, oncePerList, rowAction, rowState, say, type ListView } from '../resource/index.ts'
 import { accessOf, meaningOf, usersTab } from './list-context.ts'
-import { isOwnHolder, noAccess, permissionId, realmOf, rootUser, splitList, type AccessConfig } from './model/config.ts'
+import {
+  isOwnHolder,
+  noAccess,
+  permissionId,
+  realmOf,
+  rootUser,
+  splitCommaList,
+  type AccessConfig,
+} from './model/config.ts'
 import { describeExpiry, nameOfPath, scopeOf } from './model/describe.ts'
 import { administratorsIn, entriesOf, validUntil } from './model/evaluate.ts'
 import { readLockedUsers, seesAllAccess } from './model/read.ts'
@@ -91,7 +99,7 @@ export const userListView: ListView = {
     const fullName = `${settings['firstname'] ?? ''} ${settings['lastname'] ?? ''}`.trim()
     return {
       note:
-        [fullName, settings['comment'], ...splitList(settings['groups']).map((group) => `@${group}`)]
+        [fullName, settings['comment'], ...splitCommaList(settings['groups']).map((group) => `@${group}`)]
           .filter(Boolean)
           .join(' · ') || null,
       isOwn: isOwnHolder(id),

@@ -16,21 +16,21 @@ import {
 } from '../resource/index.ts'
 import { existingUser, expiry, namePattern, newPassword, newUser, note } from './fields.ts'
 import { reviewerFor } from './guard/review.ts'
-import { realmOf, splitList } from './model/config.ts'
+import { realmOf, splitCommaList } from './model/config.ts'
 import { userList } from './model/read.ts'
 import { userListView } from './user-list.ts'
 import { offering } from '../define-runbook.ts'
 
 /** PVE also accepts the privilege on a group of the user. */
 export function modifyPermission(settings: StoredSettings | null): Permission {
-  const orOn = splitList(settings?.['groups']).map((group) => `/access/groups/${group}`)
+  const orOn = splitCommaList(settings?.['groups']).map((group) => `/access/groups/${group}`)
   return { path: '/access/groups', privilege: 'User.Modify', ...(orOn.length > 0 && { orOn }) }
 }
 
 /** For an administrator of only some groups: one of them that the user is in. */
 export async function readManagedGroup(userid: string, pve: PveReader): Promise<{ managedGroup?: string }> {
   if (pve.may('/access/groups', 'User.Modify')) return {}
-  const groups = splitList((await readEntry(userList, userid, pve))?.['groups'])
+  const groups = splitCommaList((await readEntry(userList, userid, pve))?.['groups'])
   const managedGroup = groups.find((group) => pve.may(`/access/groups/${group}`, 'User.Modify'))
   return managedGroup ? { managedGroup } : {}
 }
@@ -39,7 +39,7 @@ const keepsGroups = ({ from, to }: EntryChange): boolean => from !== null && fro
 
 /** Such an administrator must send at least one group, and only their own. */
 function sentGroupPermissions(change: EntryChange, managedGroup?: string): Permission[] {
-  const sent = splitList(keepsGroups(change) ? managedGroup : change.to?.['groups'])
+  const sent = splitCommaList(keepsGroups(change) ? managedGroup : change.to?.['groups'])
   return sent.length === 0 ? [modifyPermission(null)] : sent.map((groups) => modifyPermission({ groups }))
 }
 

@@ -32,7 +32,7 @@ export type HaCluster = {
 export const sidOf = ({ kind, vmid }: { kind: GuestKind; vmid: number }): string =>
   `${kind === 'qemu' ? 'vm' : 'ct'}:${vmid}`
 export const vmidOfSid = (sid: string): number => Number(sid.split(':')[1])
-export const splitList = (text: string | undefined): string[] => text?.split(/[\s,;]+/).filter(Boolean) ?? []
+export const splitPveList = (text: string | undefined): string[] => text?.split(/[\s,;]+/).filter(Boolean) ?? []
 
 export const namesOf = (ha: HaCluster, sids: readonly string[]): string =>
   listNames(sids.map((sid) => ha.guests[sid]?.name ?? sid))
@@ -41,7 +41,7 @@ export const namesOf = (ha: HaCluster, sids: readonly string[]): string =>
 export const requestOf = ({ state = 'started' }: StoredSettings): string => (state === 'enabled' ? 'started' : state)
 
 export const rulesNaming = (ha: HaCluster, sid: string): [string, StoredSettings][] =>
-  Object.entries(ha.rules).filter(([, rule]) => splitList(rule['resources']).includes(sid))
+  Object.entries(ha.rules).filter(([, rule]) => splitPveList(rule['resources']).includes(sid))
 
 export type HaList = 'resources' | 'rules' | 'groups'
 

@@ -1,6 +1,6 @@
 /** Where HA's rules and groups let a guest run (pve-ha-manager: src/PVE/HA/Manager.pm, select_service_node). */
 import type { StoredSettings } from '@steward/pve-format'
-import { requestOf, splitList, type HaCluster, type HaGuest } from './cluster.ts'
+import { requestOf, splitPveList, type HaCluster, type HaGuest } from './cluster.ts'
 
 /** A rule or group. Only those that keep guests on `nodes` have priorities. */
 export type Rule = {
@@ -19,8 +19,8 @@ export const parseRule = (
 ): Rule => ({
   id,
   keep: type !== 'resource-affinity' ? 'nodes' : affinity === 'positive' ? 'together' : 'apart',
-  sids: splitList(resources),
-  priorities: new Map(splitList(nodes).map((item) => [item.replace(/:.*/, ''), Number(item.split(':')[1] ?? 0)])),
+  sids: splitPveList(resources),
+  priorities: new Map(splitPveList(nodes).map((item) => [item.replace(/:.*/, ''), Number(item.split(':')[1] ?? 0)])),
   isStrict: (strict ?? restricted) === '1',
 })
 

@@ -6,7 +6,7 @@ import { nullIfUnreadable } from '../reader/errors.ts'
 import type { FailoverFacts } from '../reader/failover.ts'
 import { oncePerList } from '../resource/rows.ts'
 import { say } from '../say.ts'
-import { sidOf, splitList, type HaCluster, type HaGuest, type Obstacle, type SettingsById } from './cluster.ts'
+import { sidOf, splitPveList, type HaCluster, type HaGuest, type Obstacle, type SettingsById } from './cluster.ts'
 import { mappingsIn, obstaclesOn, type SharedObjects } from './obstacles.ts'
 
 type Reader = Pick<PveReader, 'get'>
@@ -39,7 +39,7 @@ function byId(rows: readonly Readonly<Record<string, unknown>>[], idKey: string)
 async function readVnets(pve: Reader): Promise<[string, string[]][]> {
   const [vnets, zones] = await Promise.all([pve.get('/cluster/sdn/vnets'), pve.get('/cluster/sdn/zones')])
   return zones.flatMap(({ zone, nodes }) =>
-    vnets.filter((row) => row.zone === zone).map(({ vnet }): [string, string[]] => [vnet, splitList(nodes)]),
+    vnets.filter((row) => row.zone === zone).map(({ vnet }): [string, string[]] => [vnet, splitPveList(nodes)]),
   )
 }
 

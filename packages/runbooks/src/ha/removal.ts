@@ -3,7 +3,7 @@ import type { StoredSettings } from '@steward/pve-format'
 import type { EntryChange } from '../resource/entries.ts'
 import { entryStep } from '../resource/entry-step.ts'
 import { block, listChecks, listNames, say, warn, type PveReader, type Step } from '../resource/index.ts'
-import { namesOf, rulesNaming, splitList, type HaCluster } from './cluster.ts'
+import { namesOf, rulesNaming, splitPveList, type HaCluster } from './cluster.ts'
 import { readHaForPlan } from './read.ts'
 import { powerEffectOf } from './resource.ts'
 import { haRuleResource } from './rules.ts'
@@ -17,7 +17,7 @@ const ruleChanges = (ha: HaCluster, sid: string): EntryChange[] =>
   rulesNaming(ha, sid)
     .filter(([id]) => !Object.hasOwn(ha.ruleErrors, id))
     .map(([id, from]) => {
-      const others = splitList(from['resources']).filter((other) => other !== sid)
+      const others = splitPveList(from['resources']).filter((other) => other !== sid)
       return {
         id,
         from,

@@ -15,7 +15,7 @@ import {
   toEdits,
 } from '../resource/index.ts'
 import type { PveReader } from '../resource/index.ts'
-import { splitList, vmidOfSid, withEntry, type HaCluster } from './cluster.ts'
+import { splitPveList, vmidOfSid, withEntry, type HaCluster } from './cluster.ts'
 import { nameField, nodeFields, printNodes, commentField } from './fields.ts'
 import { avoidsNodes, parseRule } from './placement.ts'
 import { compareFailover, impactOfMoves, previewChecks } from './preview.ts'
@@ -50,7 +50,7 @@ export const haRuleResource = defineResource({
   compare: (change, { ha }) =>
     change.to && ruleChecks(ha, change.id, change.to).length > 0
       ? []
-      : compareFailover(ha, withEntry(ha, 'rules', change), splitList((change.to ?? change.from)?.['resources'])),
+      : compareFailover(ha, withEntry(ha, 'rules', change), splitPveList((change.to ?? change.from)?.['resources'])),
 })
 
 /** PVE only reports the errors of the rule that is written, so all of them are read afterwards. */
@@ -86,7 +86,7 @@ const NewRule = z
 const EditedRule = z.object({
   rule: nameField({ given: true }),
   vmids: guestsField({
-    current: ({ resources }) => splitList(resources).map((sid) => String(vmidOfSid(sid))),
+    current: ({ resources }) => splitPveList(resources).map((sid) => String(vmidOfSid(sid))),
   }).optional(),
   keep: choice(keepChoices('together', 'apart'), {
     label: 'ha-rule.keep',

@@ -30,7 +30,7 @@ import { SavePointInput } from './remove.ts'
 type Input = z.infer<typeof SavePointInput>
 
 /** A guest that can be rolled back. `newer`: later save points, which have to be removed first. */
-type Able = {
+type EligibleGuest = {
   vmid: number
   facts: RollbackReadings
   runs: boolean
@@ -45,7 +45,7 @@ type Able = {
 type Readings = {
   label: string | null
   at: number | null
-  able: readonly Able[]
+  able: readonly EligibleGuest[]
   leftOut: readonly SkippedGuest[]
   networks: readonly ChangedNetwork[]
 }
@@ -60,18 +60,18 @@ export const savePointRollback = defineRunbook<Input, Readings>({
   async read({ name, vmids }, pve, overrides = []) {
     const { networks, running } = await pve.cluster.savedWith(name)
     const context = createSafetyContext(pve)
-    const judged = await checkEachGuest(vmids, pve, (vmid) =>
-      judge({ vmid, name, ran: running.includes(vmid), overrides }, context),
+    const checked = await checkEachGuest(vmids, pve, (vmid) =>
+      checkGuest({ vmid, name, ran: running.includes(vmid), overrides }, context),
     )
-    const points = judged.flatMap(({ found }) => found?.point ?? [])
-    const takenAt = judged.flatMap(
+    const points = checked.flatMap(({ found }) => found?.point ?? [])
+    const takenAt = checked.flatMap(
       ({ found }) => found?.facts.snapshots.find((snapshot) => snapshot.name === name)?.takenAt ?? [],
     )
     return {
       label: points[0]?.label ?? null,
       // The name has the time of the plan, and the snapshots were taken a little later.
       at: takenAt.length > 0 ? Math.min(...takenAt) : (points[0]?.at ?? null),
-      able: judged.flatMap(({ vmid, found, reasons }) => {
+      able: checked.flatMap(({ vmid, found, reasons }) => {
         if (!found || reasons.length > 0) return []
         const { facts: readings, newer, notes } = found
         return [
@@ -86,7 +86,7 @@ export const savePointRollback = defineRunbook<Input, Readings>({
           },
         ]
       }),
-      leftOut: skippedGuestsOf(judged),
+      leftOut: skippedGuestsOf(checked),
       networks: await changedNetworks(networks, pve),
     }
   },
@@ -95,7 +95,7 @@ export const savePointRollback = defineRunbook<Input, Readings>({
     upgrade: (old: WithOptional<Readings, 'networks'>) => ({
       networks: [],
       ...old,
-      able: old.able.map((entry: WithOptional<Able, 'ran' | 'notes'>) => ({
+      able: old.able.map((entry: WithOptional<EligibleGuest, 'ran' | 'notes'>) => ({
         ran: null,
         notes: [],
         ...entry,
@@ -119,25 +119,29 @@ export const savePointRollback = defineRunbook<Input, Readings>({
   alternatives: (_, { networks }) => networks.map(suggestNetworkRevert),
 })
 
-type Judging = { vmid: number; name: string; ran: boolean; overrides: readonly string[] }
+type GuestToCheck = { vmid: number; name: string; ran: boolean; overrides: readonly string[] }
 
-async function judge({ vmid, name, ran, overrides }: Judging, context: SafetyContext) {
+async function checkGuest({ vmid, name, ran, overrides }: GuestToCheck, context: SafetyContext) {
   const { pve } = context
   const readings = await readRollback(vmid, pve)
   const own = readings.snapshots.find((snapshot) => snapshot.name === name)
   const point = own ? savePointOf(own) : null
   const later = readings.snapshots.filter((snapshot) => own && (snapshot.takenAt ?? 0) > (own.takenAt ?? 0))
   // Snapshots that users took are never removed: such a guest is left out, with the reason.
-  const mayGo =
+  const canDeleteNewer =
     later.length > 0 && later.every((snapshot) => savePointOf(snapshot) !== null && !savePointOf(snapshot)?.isKept)
-  const mustGo = mayGo && readings.guest && (await rollsBackToNewestOnly(readings.guest, name, context)) ? later : []
-  const without = { ...readings, snapshots: readings.snapshots.filter((snapshot) => !mustGo.includes(snapshot)) }
+  const snapshotsToDelete =
+    canDeleteNewer && readings.guest && (await rollsBackToNewestOnly(readings.guest, name, context)) ? later : []
+  const without = {
+    ...readings,
+    snapshots: readings.snapshots.filter((snapshot) => !snapshotsToDelete.includes(snapshot)),
+  }
   const against: RunCheck[] = listChecks(
     own && !point && block('foreign', say('savepoint.foreign', { snapshot: name })),
     // Steward would return to that moment too, and forget this change in the middle of it.
     readings.self && block('self', say('savepoint.self')),
   )
-  const newer = mustGo.map((snapshot) => snapshot.name)
+  const newer = snapshotsToDelete.map((snapshot) => snapshot.name)
   const checks = [...against, ...rollbackChecks({ name }, without)]
   const start = ran || readings.guest?.status === 'running'
   const steps = checks.some(({ level }) => level === 'block') ? [] : rollbackSteps({ vmid, name, start }, without)
@@ -161,13 +165,16 @@ function checksOf(_: Input, { able, leftOut, networks }: Readings): RunCheck[] {
   )
 }
 
-const lossesOf = ({ newer, runs, ran }: Able): StoredCheck[] => [
+const lossesOf = ({ newer, runs, ran }: EligibleGuest): StoredCheck[] => [
   ...(runs ? [{ id: 'runs', says: say('savepoint.restarts') }] : []),
   ...(ran && !runs ? [{ id: 'starts', says: say('savepoint.starts') }] : []),
   ...(newer.length > 0 ? [{ id: 'newer', says: say('savepoint.newer-removed', { snapshots: newer.join(', ') }) }] : []),
 ]
 
-function childRunsFor(name: string, { vmid, facts: readings, runs, ran, newer, needsCheck }: Able): ChildRun[] {
+function childRunsFor(
+  name: string,
+  { vmid, facts: readings, runs, ran, newer, needsCheck }: EligibleGuest,
+): ChildRun[] {
   // The newest first: some storages merge a removed snapshot into the next one.
   const removed = newer.toSorted().toReversed()
   const idOf = (snapshot: string) => `${vmid}/${snapshot}`

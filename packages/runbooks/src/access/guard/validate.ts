@@ -10,7 +10,7 @@ import {
   permissionsRemovedBy,
   privilegesOfRole,
   rootUser,
-  splitList,
+  splitCommaList,
   userOf,
   type AccessChange,
 } from '../model/config.ts'
@@ -48,10 +48,10 @@ export function entryChecks(change: AccessChange, context: GuardContext): RunChe
 function unknownNames({ kind, id, to }: AccessChange, { after, isComplete }: GuardContext): string[] {
   if (!to) return []
   const missing = (...holders: string[]) => holders.filter((holder) => isComplete && !hasHolder(after, holder))
-  if (kind === 'user') return missing(...splitList(to['groups']).map((group) => `@${group}`))
+  if (kind === 'user') return missing(...splitCommaList(to['groups']).map((group) => `@${group}`))
   if (kind === 'api-token') return missing(userOf(id))
   if (kind === 'role')
-    return splitList(to['privs']).filter((name) => !privilegesOfRole(after, 'Administrator').includes(name))
+    return splitCommaList(to['privs']).filter((name) => !privilegesOfRole(after, 'Administrator').includes(name))
   if (kind !== 'permission') return []
   const { holder, role } = parsePermissionId(id)
   return [...missing(holder), ...(after.role.has(role) ? [] : [role])]

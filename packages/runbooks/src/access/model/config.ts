@@ -23,7 +23,7 @@ export const realmOf = (userid: string): string => userid.slice(userid.lastIndex
 export const isOwnHolder = (holder: string): boolean =>
   /^steward(-board|-test)?@pve(!|$)|!steward-schedule-/.test(holder)
 
-export const splitList = (list: string | undefined): string[] => (list ? list.split(',') : [])
+export const splitCommaList = (list: string | undefined): string[] => (list ? list.split(',') : [])
 
 export const permissionId = ({ holder, path, role }: AclEntry): string => `${holder} ${path} ${role}`
 export function parsePermissionId(id: string): AclEntry {
@@ -33,9 +33,9 @@ export function parsePermissionId(id: string): AclEntry {
 
 export const permissionsIn = (config: AccessConfig): AclEntry[] => [...config.permission.keys()].map(parsePermissionId)
 export const privilegesOfRole = (config: AccessConfig, role: string): string[] =>
-  splitList(config.role.get(role)?.['privs'])
+  splitCommaList(config.role.get(role)?.['privs'])
 export const groupsOf = (config: AccessConfig, userid: string): string[] =>
-  splitList(config.user.get(userid)?.['groups'])
+  splitCommaList(config.user.get(userid)?.['groups'])
 
 export const hasHolder = (config: AccessConfig, holder: string): boolean =>
   isGroup(holder) ? config.group.has(holder.slice(1)) : config[isToken(holder) ? 'api-token' : 'user'].has(holder)

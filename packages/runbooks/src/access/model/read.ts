@@ -1,7 +1,7 @@
 import { propertiesOf } from '@steward/contracts'
 import type { PveReader } from '../../pve-reader.ts'
 import { readEntries, type PveList } from '../../resource/entries.ts'
-import { permissionId, splitList, type AccessConfig } from './config.ts'
+import { permissionId, splitCommaList, type AccessConfig } from './config.ts'
 
 type Reader = Pick<PveReader, 'get'>
 
@@ -12,7 +12,7 @@ export const userList = {
   entryPath: '/access/users/{userid}',
   idKey: 'userid',
   readRows: async (pve) =>
-    (await readUserRows(pve)).map((row) => ({ ...row, groups: splitList(row.groups).toSorted().join() })),
+    (await readUserRows(pve)).map((row) => ({ ...row, groups: splitCommaList(row.groups).toSorted().join() })),
   computed: ['tokens', 'realm-type', 'totp-locked', 'tfa-locked-until'],
   defaults: { enable: '1', expire: '0' },
   clearsWithEmpty: true,

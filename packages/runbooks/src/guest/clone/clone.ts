@@ -27,7 +27,7 @@ import { text } from '../../text.ts'
 import { lineDifferences, writeConfigAct } from '../config/config-change.ts'
 import { privilegeForKey } from '../config/config-keys.ts'
 import { fileSystemNotGrownRemark, growAct, readDiskGib, diskGibOf } from '../config/disk.ts'
-import { isDataDisk } from '../../shared/guest/drive-line.ts'
+import { isVmDataDrive } from '../../shared/guest/drive-line.ts'
 import { editableGuestChecks, qemuRespondsChecks } from '../../shared/guest/checks.ts'
 import { requireGuest, readGuest, guestTitleParams, Vmid, type GuestReadings } from '../../shared/guest/read-guest.ts'
 import {
@@ -377,7 +377,7 @@ export const disksToCopy = (
   grown: Readonly<Record<string, number>> = {},
 ): { storage: string; bytes: number }[] =>
   Object.entries(values)
-    .filter(([key, line]) => key === 'rootfs' || /^mp\d+$/.test(key) || isDataDisk(key, line))
+    .filter(([key, line]) => key === 'rootfs' || /^mp\d+$/.test(key) || isVmDataDrive(key, line))
     .flatMap(([key, line]) => {
       const { storage, size } = parseDisk(key, line)
       return storage === null ? [] : [{ storage, bytes: Math.max(size ?? 0, grown[key] ?? 0) }]

@@ -8,7 +8,7 @@ import type { Step } from '../../step.ts'
 import { Vmid } from '../../shared/guest/read-guest.ts'
 import { defineConfigRunbook } from './config-runbook.ts'
 import { lineDifferences, currentLinesOf, overwrittenConfigLines, writeConfigAct } from './config-change.ts'
-import { isDataDisk } from '../../shared/guest/drive-line.ts'
+import { isVmDataDrive } from '../../shared/guest/drive-line.ts'
 
 const Input = z.object({
   vmid: Vmid,
@@ -37,7 +37,7 @@ export const guestBootOrder = defineConfigRunbook({
 /** The repaired boot order in PVE's format, such as `order=scsi0;net0`; null if there is no disk to boot from. */
 export function fixedBootOrder(config: Values, wanted: string | null): string | null {
   const disk = wanted ?? systemDisk(config)
-  if (disk === null || !isDataDisk(disk, config[disk] ?? 'none')) return null
+  if (disk === null || !isVmDataDrive(disk, config[disk] ?? 'none')) return null
   return bootOrderWithFirst(config, disk)
 }
 

@@ -2,7 +2,7 @@ import { isPveFalse, isPveTrue, configuredMemoryMib } from '@steward/pve-format'
 import type { GuestKind } from '@steward/contracts'
 import type { RunMessageKey } from '../../say.ts'
 import type { ConfigChange } from './config-change.ts'
-import { isCdrom, isCloudInitDrive, isDataDisk, driveOptionOf } from '../../shared/guest/drive-line.ts'
+import { isCdrom, isCloudInitDrive, isVmDataDrive, driveOptionOf } from '../../shared/guest/drive-line.ts'
 
 type Given = { config: Readonly<Record<string, string>>; kind: GuestKind }
 type Fix = {
@@ -17,7 +17,7 @@ const isLinux = ({ config }: Given) => /^l2[46]$/.test(config['ostype'] ?? '')
 const linesWhere = ({ config }: Given, fits: (key: string, line: string) => boolean): string[] =>
   Object.keys(config).filter((key) => fits(key, config[key] ?? ''))
 const ofDisks = (given: Given, fits: (key: string, line: string) => boolean): string[] =>
-  linesWhere(given, (key, line) => isDataDisk(key, line) && fits(key, line))
+  linesWhere(given, (key, line) => isVmDataDrive(key, line) && fits(key, line))
 const each = (drives: readonly string[], option: string, value: string | null): Partial<ConfigChange> => ({
   drives: drives.map((drive) => ({ drive, option, value })),
 })

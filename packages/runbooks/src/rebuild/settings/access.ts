@@ -8,7 +8,7 @@ import {
   permissionId,
   privilegesOfRole,
   realmOf,
-  splitList,
+  splitCommaList,
   withChanges,
   type AccessConfig,
 } from '../../access/model/config.ts'
@@ -84,7 +84,7 @@ export async function readAccessPlan(
   const withKnown = ({ privs }: StoredSettings) =>
     withEdits(null, {
       privs:
-        splitList(privs)
+        splitCommaList(privs)
           .filter((name) => known.includes(name))
           .join() || null,
     })

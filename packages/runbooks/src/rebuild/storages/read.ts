@@ -1,7 +1,7 @@
 import type { RebuildStorage } from '@steward/contracts'
 import { getOwnProperty, isPveTrue, reportOutput, type NodeReport, type StoredSettings } from '@steward/pve-format'
 import { disksOf, savedDiskLayout } from '@steward/verdicts/disks'
-import { splitList } from '../../access/model/config.ts'
+import { splitCommaList } from '../../access/model/config.ts'
 import { block, listChecks, warn } from '../../define-runbook.ts'
 import type { PveReader, StorageConfigNow } from '../../pve-reader.ts'
 import type { EntryChange } from '../../resource/entries.ts'
@@ -93,7 +93,7 @@ async function survey(
     source: isMoved && !isBoot ? { kind: 'remote' } : source,
     path: settings['path'] ?? null,
     provesMount: source.kind === 'mount' && hasMountGuard(after),
-    content: splitList(after['content']),
+    content: splitCommaList(after['content']),
     isUsable,
     freeBytes: freeBytesIn(report, id) ?? (isBoot ? null : freeBytesIn(saved, id)),
     write,
@@ -106,7 +106,7 @@ async function survey(
 export async function readStoragePlans(context: Context): Promise<Part<SurveyedStorage[]>> {
   const { node, pve, input, saved, isMember } = context
   const onNode = (list: readonly StorageConfigNow[]) =>
-    list.filter(({ settings: { nodes } }) => !nodes || splitList(nodes).includes(node))
+    list.filter(({ settings: { nodes } }) => !nodes || splitCommaList(nodes).includes(node))
   const all = await readStorageConfigs(pve)
   const lists = { defined: onNode(all), installed: await readStorageConfigs(context.installation) }
   const former = onNode(await readStorageConfigs(context.former))

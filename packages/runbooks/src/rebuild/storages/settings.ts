@@ -1,5 +1,5 @@
 import { isPveTrue, maskedValue, type StoredSettings } from '@steward/pve-format'
-import { splitList } from '../../access/model/config.ts'
+import { splitCommaList } from '../../access/model/config.ts'
 import type { StorageConfigNow } from '../../pve-reader.ts'
 import { withEdits, type EntryChange, type SettingEdits } from '../../resource/entries.ts'
 import type { Source } from './sources.ts'
@@ -34,7 +34,7 @@ const options = /^(?:prune-backups|max-protected-backups|blocksize|sparse|bwlimi
 
 /** The installer's storages get back their content types and options. */
 export function editOf({ id, settings }: StorageConfigNow, from: StoredSettings): EntryChange | null {
-  const content = [...new Set([from, settings].flatMap((side) => splitList(side['content'])))].toSorted().join()
+  const content = [...new Set([from, settings].flatMap((side) => splitCommaList(side['content'])))].toSorted().join()
   const own = Object.entries(withEdits(settings, retentionEdits(settings))).filter(([key]) => options.test(key))
   const to = { ...from, ...Object.fromEntries(own.toSorted(([a], [b]) => a.localeCompare(b))), content }
   const isSame = Object.entries(to).every(([key, value]) => from[key] === value)

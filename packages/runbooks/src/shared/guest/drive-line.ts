@@ -1,12 +1,5 @@
 import type { GuestKind } from '@steward/contracts'
-import {
-  isDataDisk as holdsData,
-  isPveTrue,
-  ownerOfVolume,
-  parseDisk,
-  parseProperty,
-  type Disk,
-} from '@steward/pve-format'
+import { isDataDisk, isPveTrue, ownerOfVolume, parseDisk, parseProperty, type Disk } from '@steward/pve-format'
 
 /** Options of a disk that can change without another volume, with the values that PVE accepts. */
 const options: Readonly<Record<string, RegExp>> = {
@@ -27,9 +20,9 @@ export const driveOptionOf = (line: string, option: string): string | null =>
 
 export const isCdrom = (line: string): boolean => driveOptionOf(line, 'media') === 'cdrom'
 export const isCloudInitDrive = (line: string): boolean => parseDisk('ide0', line).role === 'cloudinit'
-/** Whether the line is a disk with the guest's own data. */
-export const isDataDisk = (key: string, line: string): boolean =>
-  /^(scsi|virtio|sata|ide)\d+$/.test(key) && holdsData(parseDisk(key, line))
+/** Whether the line is a VM's disk with its own data. A container's volumes do not count. */
+export const isVmDataDrive = (key: string, line: string): boolean =>
+  /^(scsi|virtio|sata|ide)\d+$/.test(key) && isDataDisk(parseDisk(key, line))
 
 /**
  * PVE lists a detached volume as unused only if it is the guest's own, and never a container's root disk (qemu-server:

@@ -1,7 +1,7 @@
 import { PveError } from '@steward/pve-client'
 import type { BackupReader } from '@steward/runbooks'
 import { withBackupFlags } from './backups.ts'
-import { nullIfUnreadable, type ReaderContext } from './reader-context.ts'
+import { nullIfCallFails, type ReaderContext } from './reader-context.ts'
 
 export const backupReader = ({ api, clusterView, fetchData }: ReaderContext): BackupReader => ({
   guests: async () =>
@@ -13,7 +13,7 @@ export const backupReader = ({ api, clusterView, fetchData }: ReaderContext): Ba
       )
       .toSorted((a, b) => a.vmid - b.vmid),
   async defaults(place) {
-    const data = await fetchData('backupDefaults', place).catch(nullIfUnreadable)
+    const data = await fetchData('backupDefaults', place).catch(nullIfCallFails)
     if (!data) return null
     // With a storage, `dumpdir` is only its directory.
     const keys = [data.storage === undefined ? 'dumpdir' : 'storage', 'mode', 'remove', 'script', 'prune-backups']

@@ -1,7 +1,7 @@
 import { PveError, type CallReply, type PveApi } from '@steward/pve-client'
 import type { CephDaemon, CephNow, SafetyReader } from '@steward/runbooks'
 import { clusterWideKey } from '../../../pve/readers/reading-store.ts'
-import { nullIfUnreadable, type ReaderContext } from './reader-context.ts'
+import { nullIfCallFails, type ReaderContext } from './reader-context.ts'
 
 /** Whether the error means that Ceph was never installed on the node, or never set up. */
 const isAbsent = (error: unknown): boolean =>
@@ -16,7 +16,7 @@ export function cephReads({
   const wasAbsentAtLastPoll = () => clusterView().poller.gathered().inputs.ceph.read.get(clusterWideKey)?.value === null
   return {
     async ceph(node) {
-      const now = await readCeph(api(), node, [...clusterState().nodes.keys()]).catch(nullIfUnreadable)
+      const now = await readCeph(api(), node, [...clusterState().nodes.keys()]).catch(nullIfCallFails)
       return now ?? (wasAbsentAtLastPoll() ? 'none' : null)
     },
     async cephDaemons() {
@@ -26,7 +26,7 @@ export function cephReads({
       // Only a node that has Ceph installed can answer.
       for (const { name } of online) {
         const daemons = await readDaemons(api(), name, [...nodes.keys()]).catch((error: unknown) =>
-          isAbsent(error) ? ('none' as const) : nullIfUnreadable(error),
+          isAbsent(error) ? ('none' as const) : nullIfCallFails(error),
         )
         if (daemons === 'none') absent += 1
         else if (daemons) return daemons
@@ -42,7 +42,7 @@ export function cephReads({
       for (const daemon of daemons) {
         const reply = await api()
           .call('cephSafety', { node, ...daemon, action: 'stop' })
-          .catch(nullIfUnreadable)
+          .catch(nullIfCallFails)
         if (!reply) return null
         const { safe, status = '' } = reply.data
         if (!safe) return { reason: `${daemon.service}.${daemon.id}: ${status}`.trim() }

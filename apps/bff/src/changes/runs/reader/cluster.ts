@@ -10,7 +10,7 @@ import { readHaGroups, readHaRulesOf } from './guest/node-references.ts'
 import { readUsedAddresses } from './guest/used-addresses.ts'
 import type { VmidReads } from './guest/vmids.ts'
 import { brokenServiceOf } from '../../../pve/readers/rounds/view-rounds.ts'
-import { auditorApi, nullIfForbidden, nullIfUnreadable, type ReaderContext, type ReaderView } from './reader-context.ts'
+import { auditorApi, nullIfForbidden, nullIfCallFails, type ReaderContext, type ReaderView } from './reader-context.ts'
 
 type Quorum = ReturnType<ReaderView['status']>['quorum']
 type Sources = { entry: PveReader['entry']; vmids: VmidReads } & Pick<
@@ -65,7 +65,7 @@ export const clusterReader = (
     if (tags === tags.toLowerCase()) return tags
     // Without permission to read the options, PVE's default applies: lower case (pve-guest-common:
     // src/PVE/GuestHelpers.pm).
-    const options = await fetchData('clusterOptions').catch(nullIfUnreadable)
+    const options = await fetchData('clusterOptions').catch(nullIfCallFails)
     return options?.['tag-style']?.['case-sensitive'] ? tags : tags.toLowerCase()
   },
   pools: async () => (await fetchData('pools')).map(({ poolid }) => poolid),

@@ -6,7 +6,7 @@ import { cardsOf, parseScope } from '@steward/verdicts/firewall'
 import { firewallReadingOf } from '../../../pve/readers/sources/firewall.ts'
 import { connects } from '../../../pve/readers/sources/node-views.ts'
 import { isLoopbackAddress, onLinkSourceOf, resolveHost, routedSourceOf } from '../../../runtime/local-network.ts'
-import { auditorApi, nullIfUnreadable, type ReaderContext } from './reader-context.ts'
+import { auditorApi, nullIfCallFails, type ReaderContext } from './reader-context.ts'
 
 function clientAddressOf(text: string): string | null {
   const address = text.replace(/^::ffff:(?=\d+\.)|\/(32|128)$/, '')
@@ -42,7 +42,7 @@ export function firewallReader(
     const isOnline = state !== 'offline'
     const rows =
       inputs().nodeNetwork.read.get(name)?.value.interfaces ??
-      (isOnline ? (await auditorApi(context).call('nodeNetwork', { node: name }).catch(nullIfUnreadable))?.data : null)
+      (isOnline ? (await auditorApi(context).call('nodeNetwork', { node: name }).catch(nullIfCallFails))?.data : null)
     const interfaces = (rows ?? []).flatMap(({ iface, altnames, cidr, cidr6, gateway, gateway6 }) => {
       const names = [iface, ...(Array.isArray(altnames) ? altnames.map(String) : [])]
       return [

@@ -7,7 +7,7 @@ import {
   type CallReply,
 } from '@steward/pve-client'
 import type { GuestNow, ExternalClient, PveReader, CallTarget } from '@steward/runbooks'
-import { nullIfUnreadable as nullIfEngineError } from '@steward/runbooks'
+import { nullIfUnreadable } from '@steward/runbooks'
 import type { Cluster } from '../../../pve/clusters/cluster.ts'
 import type { Diagnosis } from '../../../pve/diagnosis/diagnosis.ts'
 import type { StuckView } from '../../../pve/diagnosis/stuck.ts'
@@ -92,8 +92,8 @@ export const auditorApi = ({ api, cluster, may }: Pick<ReaderContext, 'api' | 'c
 /** Whether this is a child run of a very large batch, which must not send requests of its own. */
 export const isLargeBatchChild = ({ shared }: ReaderContext): boolean => shared !== undefined && !shared.isHandful
 
-/** Also takes PVE's errors before they are translated. */
-export const nullIfUnreadable = (error: unknown): null => nullIfEngineError(toEngineError(error))
+/** `nullIfUnreadable` for a direct call to PVE, whose errors are not translated yet. */
+export const nullIfCallFails = (error: unknown): null => nullIfUnreadable(toEngineError(error))
 
 /** Treats what the user may not see as missing. */
 export function nullIfForbidden(error: unknown): null {

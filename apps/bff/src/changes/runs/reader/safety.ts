@@ -5,7 +5,7 @@ import { probeStorage } from '../../../pve/readers/storages/probe.ts'
 import { cephReads } from './ceph.ts'
 import { readConfig } from './guest/guest-config.ts'
 import { forecastOf, problemsOf, readProblems } from './problems.ts'
-import { nullIfUnreadable, type ReaderContext, type ReaderView } from './reader-context.ts'
+import { nullIfCallFails, type ReaderContext, type ReaderView } from './reader-context.ts'
 import { readUsage } from './storages-now.ts'
 import { readHa, readVotes } from './votes.ts'
 import { polledFailoverFacts } from './failover.ts'
@@ -46,11 +46,11 @@ export function safetyReader(
       const fresh =
         isInLargeBatch && known && !options?.isFresh
           ? []
-          : await context.fetchData('storageConfig').catch(nullIfUnreadable)
+          : await context.fetchData('storageConfig').catch(nullIfCallFails)
       return new Map([...(known ?? []), ...(fresh ?? [])].map((row) => [row.storage, traitsOf(row)]))
     },
     usage: async (node) => (isInLargeBatch ? null : readUsage(api(), node)),
-    thinMetadata: async (node) => (isInLargeBatch ? null : readThinMetadata(api(), node).catch(nullIfUnreadable)),
+    thinMetadata: async (node) => (isInLargeBatch ? null : readThinMetadata(api(), node).catch(nullIfCallFails)),
     votes: async (options) => readVotes(context, await cluster.votes(), options),
     async entryNodes() {
       const named =

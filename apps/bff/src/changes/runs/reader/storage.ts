@@ -4,7 +4,7 @@ import { withBackupFlags, type BackupFlags, type backupReads } from './backups.t
 import { readStorageSettings } from './cluster-reads.ts'
 import type { StartReads } from './guest/start-reads.ts'
 import { readCurrentConfigs } from './guest/used-addresses.ts'
-import { nullIfUnreadable, type ReaderContext, type ReaderView } from './reader-context.ts'
+import { nullIfCallFails, type ReaderContext, type ReaderView } from './reader-context.ts'
 import { readStoragesNow } from './storages-now.ts'
 import { readVolumeUsers } from './volume-users.ts'
 
@@ -48,7 +48,7 @@ export const storageReader = (
   backupConfig: backups.config,
   findVolume: starts.findVolume,
   async volume({ node, storage, volid }) {
-    const data = await fetchData('storageVolume', { node, storage, volume: volid }).catch(nullIfUnreadable)
+    const data = await fetchData('storageVolume', { node, storage, volume: volid }).catch(nullIfCallFails)
     return data && { bytes: data.size, format: data.format, path: data.path, ...(data.used ? { used: data.used } : {}) }
   },
   usersOf: (volid) => readVolumeUsers(clusterView(), api, volid),

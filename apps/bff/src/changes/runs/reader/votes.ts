@@ -5,7 +5,7 @@ import { hasArmedWatchdog, isHaDisarmed } from '@steward/verdicts'
 import { unixSeconds } from '../../../runtime/clock.ts'
 import { askQuorum, readQdevice, viaNode } from './cluster-reads.ts'
 import { votesOf } from './cluster.ts'
-import { auditorApi, nullIfForbidden, nullIfUnreadable, type ReaderContext } from './reader-context.ts'
+import { auditorApi, nullIfForbidden, nullIfCallFails, type ReaderContext } from './reader-context.ts'
 
 /** Counts the votes again. `polled` is null if the last poll could not count them. */
 export async function readVotes(
@@ -16,7 +16,7 @@ export async function readVotes(
   if (polled === null) return askForVotes(context)
   if (polled.needed === null) return polled
   const counting = countVotes(context).catch(nullIfForbidden)
-  return { ...polled, ...(await (options?.fresh ? counting : counting.catch(nullIfUnreadable))) }
+  return { ...polled, ...(await (options?.fresh ? counting : counting.catch(nullIfCallFails))) }
 }
 
 /** The answers of all nodes that give one. */
@@ -27,7 +27,7 @@ async function askEachNode<Answer>(
   const api = auditorApi(context)
   // An address without a node's name, such as a load balancer, only gets calls that name none.
   const routes: CallOptions[] = [{}, ...[...context.clusterState().nodes.keys()].map(viaNode)]
-  const answers: (Answer | null)[] = await Promise.all(routes.map((there) => ask(api, there).catch(nullIfUnreadable)))
+  const answers: (Answer | null)[] = await Promise.all(routes.map((there) => ask(api, there).catch(nullIfCallFails)))
   return answers.filter((answer): answer is Answer => answer !== null)
 }
 
@@ -75,7 +75,7 @@ async function readStoppingNodes(context: ReaderContext, there: CallOptions): Pr
 }
 
 export const readHa = async (context: ReaderContext): Promise<HaNow | null> =>
-  (await askForHa(auditorApi(context), {}).catch(nullIfUnreadable)) ?? (await askEachNode(context, askForHa))[0] ?? null
+  (await askForHa(auditorApi(context), {}).catch(nullIfCallFails)) ?? (await askEachNode(context, askForHa))[0] ?? null
 
 /** An agent does not wait for resources in these states (pve-ha-manager: src/PVE/HA/Tools.pm). */
 const idleStates = new Set(['stopped', 'freeze', 'error', 'request_start'])

@@ -4,7 +4,7 @@ import { isTestVmid, type GuestNow, type GuestReader, type SnapshotNow } from '@
 import { readStuckDiagnosis, type StuckView } from '../../../../pve/diagnosis/stuck.ts'
 import type { backupReads } from '../backups.ts'
 import { disksOfConfig, markDuplicateName, readConfiguredGuest, readReplicas } from '../offline-nodes.ts'
-import { nullIfUnreadable, type ReaderContext, type ReaderDeps } from '../reader-context.ts'
+import { nullIfCallFails, type ReaderContext, type ReaderDeps } from '../reader-context.ts'
 import type { ShellReads } from '../shell-reads.ts'
 import { readActiveTasks, readLastTask } from '../tasks.ts'
 import { agentReads } from './guest-agent.ts'
@@ -76,7 +76,7 @@ export function guestReader(
         job.guest === vmid && job.target !== undefined ? [job.target] : [],
       ),
     async replication({ node, vmid }) {
-      const jobs = await fetchData('nodeReplication', { node, guest: vmid }).catch(nullIfUnreadable)
+      const jobs = await fetchData('nodeReplication', { node, guest: vmid }).catch(nullIfCallFails)
       return (jobs ?? []).flatMap(({ id, guest, target, disable, last_sync: syncedAt = null }) =>
         guest === vmid && target !== undefined && !disable ? [{ id, target, syncedAt }] : [],
       )

@@ -1,7 +1,7 @@
 import { PveError } from '@steward/pve-client'
 import { parseProperty, parseNodeInterface } from '@steward/pve-format'
 import type { GuestReader, NodeReader, StorageReader } from '@steward/runbooks'
-import { isLargeBatchChild, nullIfUnreadable, type ReaderContext } from '../reader-context.ts'
+import { isLargeBatchChild, nullIfCallFails, type ReaderContext } from '../reader-context.ts'
 import { readVnets } from '../vnets.ts'
 import { readLxcValues, readNextStartConfig } from './guest-config.ts'
 
@@ -31,16 +31,16 @@ export function startReads(context: ReaderContext): StartReads {
       const seesAll = ['SDN.Audit', 'SDN.Use'].some((right) => may('/sdn/zones/localnetwork', right))
       const known = clusterView().poller.gathered().inputs.nodeNetwork.read.get(node)?.value
       const answer = seesAll
-        ? await api().call('nodeNetwork', { node }, { timeoutMs: answersWithinMs }).catch(nullIfUnreadable)
+        ? await api().call('nodeNetwork', { node }, { timeoutMs: answersWithinMs }).catch(nullIfCallFails)
         : known && { data: known.interfaces, changes: known.changes }
       // Pending changes are listed as if they were in use.
       if (!answer || answer.changes) return null
-      const vnets = await readVnets(node, { api, clusterView, may }, answersWithinMs).catch(nullIfUnreadable)
+      const vnets = await readVnets(node, { api, clusterView, may }, answersWithinMs).catch(nullIfCallFails)
       return { all: [...answer.data.map(parseNodeInterface), ...(vnets ?? [])], isFresh: seesAll }
     },
     async pciDevices(node) {
       const all = { node, 'pci-class-blacklist': '' }
-      const answer = await api().call('nodePci', all, { timeoutMs: answersWithinMs }).catch(nullIfUnreadable)
+      const answer = await api().call('nodePci', all, { timeoutMs: answersWithinMs }).catch(nullIfCallFails)
       // Every machine has PCI devices, so an empty list means that they could not be read.
       return answer?.data.length ? answer.data : null
     },
@@ -49,7 +49,7 @@ export function startReads(context: ReaderContext): StartReads {
       if (!['Mapping.Audit', 'Mapping.Use'].some((right) => may(`/mapping/${kind}/${mapping}`, right))) return null
       const answer = await api()
         .call(`${kind}Mappings`, { 'check-node': node }, { timeoutMs: answersWithinMs })
-        .catch(nullIfUnreadable)
+        .catch(nullIfCallFails)
       if (!answer) return null
       const { map = [], checks = [], errors = [] } = answer.data.find(({ id }) => id === mapping) ?? {}
       const isMapped = map.some((entry) => parseProperty(entry).options['node'] === node)
@@ -61,7 +61,7 @@ export function startReads(context: ReaderContext): StartReads {
         await api().call('storageVolume', { node, storage, volume: volid }, { timeoutMs: answersWithinMs })
         return 'there'
       } catch (error) {
-        nullIfUnreadable(error)
+        nullIfCallFails(error)
         if (error instanceof PveError && error.kind === 'forbidden') return 'hidden'
         const isSure =
           error instanceof PveError && error.kind === 'failed' && clock.monotonic() - askedMs < surelyLookedMs
