@@ -119,17 +119,14 @@ export function createEndpointSender({ gate, timeouts, now, monotonic, ...option
     request: TransportRequest,
     { deadline, hasChoice }: Limits,
   ): Promise<GatePermit> => {
-    const ended = AbortSignal.any([
-      AbortSignal.timeout(Math.max(1, Math.ceil(deadline - performance.now()))),
-      ...(request.signal ? [request.signal] : []),
-    ])
     try {
       const isQuick = request.reading && !request.slow
       return await gate.enter([endpoint.name, request.node], {
         isQuick,
         hasChoice,
         together: request.together ?? false,
-        ended,
+        signal: request.signal,
+        deadline,
       })
     } catch (reason) {
       breaker.undecided()

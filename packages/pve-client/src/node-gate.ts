@@ -38,7 +38,9 @@ export type GateRequest = {
   hasChoice: boolean
   /** Marks one of several calls that must be simultaneous. Once the first is answered, the others are sent at once. */
   together: boolean
-  ended: AbortSignal
+  signal: AbortSignal | undefined
+  /** When to stop waiting, as a time of `performance.now()`. A timeout signal for each call would cost far more. */
+  deadline: number
 }
 
 export type GatePermit = {
@@ -91,6 +93,11 @@ export function createNodeGate(now: () => number): NodeGate {
     changed = Promise.withResolvers()
     before.resolve()
   }
+  async function nextChange() {
+    let timer: NodeJS.Timeout | undefined
+    await Promise.race([changed.promise, new Promise((done) => (timer = setTimeout(done, lookAgainMs)))])
+    clearTimeout(timer)
+  }
 
   const isDirect = ({ way: [entry, target] }: ActiveCall) => target === null || target === entry
   const isSilent = (flight: ActiveCall) => flight.isQuick && performance.now() >= flight.silentFromMs
@@ -130,19 +137,20 @@ export function createNodeGate(now: () => number): NodeGate {
       if (evenUnanswered) for (const flight of place.flights) if (isSilent(flight)) place.flights.delete(flight)
       wakeWaiting()
     },
-    async enter(way, { isQuick, hasChoice, together, ended }) {
+    async enter(way, { isQuick, hasChoice, together, signal, deadline }) {
       const [entry, target] = way
       const doors: (readonly [string, CallRouteKind])[] = [[entry, 'direct']]
       if (target !== null && target !== entry) doors.push([target, 'handed-on'])
       for (;;) {
-        ended.throwIfAborted()
+        signal?.throwIfAborted()
         for (const [node, by] of doors) {
           const since = silentSince(node, by)
           if (since !== null) throw new NodeUnresponsiveError(node, since)
         }
         if (hasChoice && isLateAt(entry, 'direct')) throw new NodeUnresponsiveError(entry, now())
         if (!doors.some((door) => isBusy(...door) && !(together && hasJustAnswered(...door)))) break
-        await Promise.race([changed.promise, new Promise((done) => setTimeout(done, lookAgainMs))])
+        await nextChange()
+        if (performance.now() >= deadline) throw new Error('the deadline has passed')
       }
       const atMs = performance.now()
       const flight: ActiveCall = { way, isQuick, atMs, at: now(), silentFromMs: Infinity }

@@ -36,36 +36,36 @@ export function splitArgs(
 }
 
 function written(name: string, kind: ParamKind | 'raw', value: ParamValue): ParamValue {
-  const wrong = new TypeError(`${name} has the wrong type for this call`)
+  const wrong = () => new TypeError(`${name} has the wrong type for this call`)
   if (typeof kind !== 'string') {
     const choices = 'maybe' in kind ? kind.maybe : kind
-    if (typeof value !== 'string' || !choices.includes(value)) throw wrong
+    if (typeof value !== 'string' || !choices.includes(value)) throw wrong()
     return value
   }
   switch (kind.replace('?', '')) {
     case 'integer':
-      if (!Number.isSafeInteger(value)) throw wrong
+      if (!Number.isSafeInteger(value)) throw wrong()
       return value
     case 'number':
-      if (typeof value !== 'number') throw wrong
+      if (typeof value !== 'number') throw wrong()
       return value
     case 'boolean':
-      if (typeof value !== 'boolean') throw wrong
+      if (typeof value !== 'boolean') throw wrong()
       return value
     case 'list':
       // A separator cannot be escaped inside an entry.
-      if (!Array.isArray(value) || value.some((entry) => /[,;\s]/.test(String(entry)))) throw wrong
+      if (!Array.isArray(value) || value.some((entry) => /[,;\s]/.test(String(entry)))) throw wrong()
       return value.join(',')
     case 'array':
-      if (!Array.isArray(value)) throw wrong
+      if (!Array.isArray(value)) throw wrong()
       return value
     case 'urlencoded':
-      if (typeof value !== 'string') throw wrong
+      if (typeof value !== 'string') throw wrong()
       return urlencodedValue(value)
     case 'raw':
       return value
     default:
-      if (typeof value !== 'string') throw wrong
+      if (typeof value !== 'string') throw wrong()
       return value
   }
 }
