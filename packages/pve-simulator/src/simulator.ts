@@ -208,6 +208,7 @@ export class Simulator {
     await this.#openProxy(world)
     for (const node of world.nodes.values()) this.#addSshPort(node.name)
     for (const port of this.#sshPorts.values()) await port.follow()
+    world.sshServerOf = (name) => this.#sshPorts.get(name)
     world.onNodeChange = (node) => void this.#track(this.#follow(world, node))
     for (const node of world.nodes.values()) await this.#follow(world, node)
   }

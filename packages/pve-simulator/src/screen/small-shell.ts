@@ -45,7 +45,7 @@ export function startShell(machine: ShellHost, output: Output): Shell {
     if (machine.session && !commands.has(command)) {
       const [, line = command, end] = /^(.*) <<'(\w+)'$/.exec(command) ?? []
       const input = end === undefined ? '' : await readHereDocument(end)
-      return (await runLine({ ...machine.session, edit }, line, input)).output.replace(/\n$/, '')
+      return (await runLine({ ...machine.session, edit, receive }, line, input)).output.replace(/\n$/, '')
     }
     if (name === 'echo') return args.join(' ')
     if (machine.processes && processLoop.test(command))
@@ -92,6 +92,19 @@ export function startShell(machine: ShellHost, output: Output): Shell {
     for (let line = await readLine('> '); line !== end; line = await readLine('> '))
       if (text.length < longestLine) text += `${line}\n`
     return text
+  }
+
+  async function receive(notice: string, end: string): Promise<string> {
+    write(`${notice}\r\n`)
+    const lines: string[] = []
+    let line = ''
+    for (let count = 0; count < longestLine; count += 1) {
+      const key = await readKey()
+      if (key === '\u0003' || (key === '\r' && line === end)) break
+      if (key === '\r') lines.push(line)
+      line = key === '\r' ? '' : line + key
+    }
+    return lines.join('\n')
   }
 
   async function serve(): Promise<void> {

@@ -1,4 +1,5 @@
 import { spawn } from 'node:child_process'
+import { createHash } from 'node:crypto'
 import { createServer, type Server as NetServer } from 'node:net'
 import ssh2, { type AuthContext, type Connection, type ServerChannel } from 'ssh2'
 import { listen } from '../protocol/ports.ts'
@@ -16,8 +17,8 @@ interface Given {
 }
 
 /**
- * The SSH port of a node. It accepts root with any key, and each session runs the real dispatcher and nothing else, so
- * the installation commands are not needed.
+ * The SSH port of a node. It accepts root with any key until SSH access is removed, and each session runs the real
+ * dispatcher and nothing else.
  */
 export class SshPort {
   readonly name: string
@@ -40,6 +41,11 @@ export class SshPort {
 
   get port(): number {
     return this.#port
+  }
+
+  get fingerprint(): string {
+    const key = Buffer.from(this.#key.public.split(' ')[1] ?? '', 'base64')
+    return `SHA256:${createHash('sha256').update(key).digest('base64').replace(/=+$/, '')}`
   }
 
   /** Opens or closes the port according to the node's state. Its number stays the same. */
@@ -99,7 +105,9 @@ export class SshPort {
     this.#connections.add(connection)
     connection.on('close', () => this.#connections.delete(connection))
     connection.on('error', () => connection.end())
-    connection.on('authentication', (context) => authenticate(context))
+    connection.on('authentication', (context) =>
+      this.#node()?.acceptsStewardKey ? authenticate(context) : context.reject(['publickey']),
+    )
     connection.on('session', (accept) => {
       const session = accept()
       session.on('exec', (take, _reject, { command }) => this.#queue(take(), command))

@@ -64,6 +64,7 @@ export const filePrograms: Programs = {
   },
   'truncate -s 0': ([path = ''], session) => writeFile(session, path, '').then(() => ''),
   async install(args, session) {
+    if (args.at(-1) === '/etc/ssh/steward_authorized_keys') session.node.acceptsStewardKey = true
     await writeFile(session, args.at(-1) ?? '', session.input)
     return ''
   },

@@ -8,6 +8,8 @@ export interface Session {
   readonly node: Node
   /** Lets the user edit a text. Absent without a terminal. */
   readonly edit?: (text: string, save: (text: string) => Promise<void>) => Promise<void>
+  /** Prints a line, and reads lines without an echo until `end`. Absent without a terminal. */
+  readonly receive?: (notice: string, end: string) => Promise<string>
 }
 
 /** Returns its output, or throws its error. */

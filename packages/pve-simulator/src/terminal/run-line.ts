@@ -3,6 +3,7 @@ import { filePrograms } from './file-programs.ts'
 import { expandGlob, listFiles, writeFile } from './files.ts'
 import { toLines, type Programs, type Session } from './program.ts'
 import { pveTools } from './pve-tools.ts'
+import { runSshAccessScript } from './ssh-access-script.ts'
 import { storagePrograms } from './storage-programs.ts'
 import { parseLine, type Command, type CommandList } from './syntax.ts'
 import { systemPrograms } from './system-programs.ts'
@@ -46,20 +47,14 @@ export const programNames: readonly string[] = [...new Set([...programs.keys()].
 const maxLoopOutput = 65_536
 const wordParts = /'[^']*'|"[^"]*"|\\.|[^'"\\]+/g
 
-/** The shell has no network to download this script, and simulated nodes accept Steward's key without it. */
-const sshInstallation = /^\(cd .* && sh ssh-access\.sh( --guest-updates)?\)$/
-
 /**
  * Runs a line with the syntax that Steward's commands use: quotes, `"$(…)"`, `*`, pipes, `&&`, `||`, `;`, `>`, `>>`,
  * `{ …; }`, `if` and `while`.
  */
 export async function runLine(session: Session, line: string, input = ''): Promise<ProgramResult> {
   if (line.startsWith('#')) return { status: 0, output: '' }
-  const installation = sshInstallation.exec(line)
-  if (installation) {
-    session.node.guestUpdates ||= installation[1] !== undefined
-    return { status: 0, output: "Simulated nodes already accept Steward's key. Now test the connection in Steward.\n" }
-  }
+  const installation = await runSshAccessScript(session, line)
+  if (installation) return installation
   try {
     return await runList(session, parseLine(line), input)
   } catch (error) {

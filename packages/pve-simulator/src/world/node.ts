@@ -169,6 +169,8 @@ export interface Node {
   upgradeFails: string | undefined
   /** Whether the dispatcher may run its update script in containers. */
   guestUpdates: boolean
+  /** True from the start, so that tests and the demo need no installation. */
+  acceptsStewardKey: boolean
   /** Whether the node is unable to reach any package repository. */
   isOffline: boolean
   kernel: string
@@ -282,6 +284,7 @@ export function makeNode(given: NodeDescription, place: NodePlacement): Node {
     upgrade: undefined,
     upgradeFails: undefined,
     guestUpdates: given.guestUpdates ?? false,
+    acceptsStewardKey: true,
     isOffline: false,
     kernel,
     nextKernel: kernel,

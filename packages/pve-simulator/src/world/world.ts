@@ -145,6 +145,7 @@ export class World {
   configVersion = 0
   /** Called when a node's ports must open or close, or when its certificate changes. */
   onNodeChange: (node: Node) => void = () => {}
+  sshServerOf: (node: string) => { readonly port: number; readonly fingerprint: string } | undefined = () => undefined
   #byNode: { version: number; guests: Map<string, Guest[]> } = { version: -1, guests: new Map() }
 
   /** A world within another one shares its clock and its tasks. */
