@@ -130,6 +130,10 @@ function periodicJobsOf(services: Services): PeriodicJob[] {
     { everyMs: 30 * second, work: () => runs.restoreTests.check() },
     { everyMs: 30 * second, work: async () => runs.guestUpdates.check() },
     { everyMs: 30 * second, work: runs.recheckGuests },
+    {
+      everyMs: 30 * second,
+      work: () => Promise.all(registry.all().map((cluster) => services.updateTasks.check(cluster))),
+    },
     { everyMs: 10 * minute, work: () => runs.scheduleMonitor.checkNextOwner() },
     { everyMs: 30 * second, quietMs: 4 * idleIntervalMs, work: () => runs.cleanUps.check() },
     { everyMs: 30 * second, quietMs: 4 * idleIntervalMs, work: () => versionKeeper.round() },

@@ -1,5 +1,6 @@
 import type { InternalRuleInput } from '@steward/diagnostics'
 import type { Runs } from './changes/runs/area.ts'
+import type { UpdateTaskService } from './changes/update-tasks/service.ts'
 import type { OwnDataServices } from './data/own-data/services.ts'
 import type { ReleaseChecker } from './outbound/internet/releases.ts'
 import type { NotificationServices } from './outbound/notifications/services.ts'
@@ -19,11 +20,12 @@ type OwnSources = {
   devices: BoardDeviceService
   pages: PageMonitor
   runs: Runs
+  updateTasks: UpdateTaskService
 }
 
 /** Rule input from Steward itself. Some of it concerns no cluster and is reported with the first one. */
 export const ownInput =
-  ({ clock, findCluster, ownData, notifications, releases, devices, runs, pages }: OwnSources) =>
+  ({ clock, findCluster, ownData, notifications, releases, devices, runs, pages, updateTasks }: OwnSources) =>
   (cluster: string, isHome: boolean): Omit<InternalRuleInput, 'overload' | 'installations'> => ({
     failingTargets: isHome ? notifications.notifier.failing() : emptyInternalInput.failingTargets,
     newerVersions: isHome ? releases.newer() : emptyInternalInput.newerVersions,
@@ -31,6 +33,7 @@ export const ownInput =
     tilePages: isHome ? pages.ruleInput() : emptyInternalInput.tilePages,
     ownData: isHome ? ownData.ruleInput() : emptyInternalInput.ownData,
     settingsCopy: settingsCopyInput(findCluster(cluster), ownData.externalCopies(), clock),
+    unfinishedSetup: updateTasks.ruleInput(cluster),
     plannedChanges: runs.scheduleProblems.of(cluster),
     schedules: runs.scheduleMonitor.ruleInput(cluster),
     restoreTests: runs.restoreTests.ruleInput(cluster),

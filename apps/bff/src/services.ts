@@ -18,6 +18,7 @@ import { wireCore } from './wiring/core.ts'
 import type { AppDeps, Later } from './wiring/deps.ts'
 import { wireRecorders } from './wiring/recorders.ts'
 import { wireRuns } from './wiring/runs.ts'
+import { wireSetup } from './wiring/setup.ts'
 
 /** Creates the server's services, each after those that it needs. */
 export async function createServices(deps: AppDeps) {
@@ -34,7 +35,8 @@ export async function createServices(deps: AppDeps) {
   const core = await wireCore(deps, later)
   const { audit, backupHistory, channel, onClusterRemoved, sessions, storedBoards } = core
   const runs = await wireRuns(core, later)
-  const { pages, registry, versionKeeper } = await wireRegistry(core, runs, later)
+  const setup = await wireSetup(core, runs, later)
+  const { pages, registry, versionKeeper } = await wireRegistry({ ...core, ...setup }, runs, later)
   hasRegistry = true
   if (config.pve && !config.demoControlUrl) await connectFromEnvironment(registry, config.pve, clock)
   const boardTokens = await createBoardTokens({ clock, registry, onClusterRemoved, store: storedBoards })
@@ -70,6 +72,7 @@ export async function createServices(deps: AppDeps) {
     ...createBoardServices({ ...core, store: storedBoards, registry, runs, tokens: boardTokens, pages }),
     ...accessServices,
     ...recorders,
+    ...setup,
     accessCode,
     backups: createBackupDownloads(config, database),
     choices,

@@ -46,6 +46,8 @@ export const routes = {
   checkFirewall: { method: 'GET', path: '/api/clusters/:cluster/firewall/check' },
   readReinstallation: { method: 'GET', path: '/api/clusters/:cluster/reinstallation' },
   reconnectNode: { method: 'POST', path: '/api/clusters/:cluster/reinstallation' },
+  readUpdateTasks: { method: 'GET', path: '/api/clusters/:cluster/update-tasks' },
+  finishUpdate: { method: 'POST', path: '/api/clusters/:cluster/update-tasks' },
   readOwnAccess: { method: 'GET', path: '/api/clusters/:cluster/nodes/:node/own-access' },
   renewOwnAccess: { method: 'POST', path: '/api/clusters/:cluster/nodes/:node/own-access' },
   resumeNodeSchedules: { method: 'POST', path: '/api/clusters/:cluster/nodes/:node/resume-schedules' },
@@ -147,6 +149,9 @@ export const routes = {
   downloadBackupFile: { method: 'GET', path: '/api/clusters/:cluster/nodes/:node/backup-files/download' },
 
   // SSH access to nodes
+  planSshSetup: { method: 'POST', path: '/api/clusters/:cluster/ssh-setup/plan' },
+  openSshSetup: { method: 'POST', path: '/api/clusters/:cluster/ssh-setup' },
+  finishSshSetup: { method: 'POST', path: '/api/clusters/:cluster/ssh-setup/finish' },
   readChannel: { method: 'GET', path: '/api/clusters/:cluster/channel' },
   setUpChannel: { method: 'POST', path: '/api/clusters/:cluster/channel/:node' },
   confirmHostKey: { method: 'POST', path: '/api/clusters/:cluster/channel/:node/host-key' },

@@ -91,7 +91,7 @@ export {
 } from './guest-update/report.ts'
 export { type UpdateReport } from './reader/guest-update.ts'
 export { snapshotNameOf } from './guest-update/save-steps.ts'
-export { emptyBridgePath, emptyMapping } from './restore-test/copy.ts'
+export { emptyBridgePath, emptyMapping, needsEmptyBridge } from './restore-test/copy.ts'
 export { testPool } from './shared/guest/test-copy.ts'
 export { isTestCopy, isTestVmid } from './shared/guest/test-copy.ts'
 export { blamesBackup, outcomeOfTest } from './restore-test/outcome.ts'

@@ -1,4 +1,5 @@
 import type { Runs } from '../changes/runs/area.ts'
+import type { UpdateTaskService } from '../changes/update-tasks/service.ts'
 import { clusterStore } from '../data/store/tables/clusters.ts'
 import { connectionStore } from '../data/store/tables/connections.ts'
 import { findingStore } from '../data/store/tables/findings.ts'
@@ -19,7 +20,7 @@ import type { Core } from './core.ts'
 import type { Later } from './deps.ts'
 
 /** The connected clusters, which begin to read at once, and the two services that they read from. */
-export async function wireRegistry(core: Core, runs: Runs, later: Later) {
+export async function wireRegistry(core: Core & { updateTasks: UpdateTaskService }, runs: Runs, later: Later) {
   const { config, clock, log, database, seal, onClusterRemoved } = core
   const { backupHistory, channel, hub, notifications, sessions, storedBoards, versions } = core
   const pages = await createPageMonitor({

@@ -75,6 +75,7 @@ export const PlannedCall = z
       'create-role',
       'create-power-role',
       'create-limited-role',
+      'extend-role',
       'create-pool',
       'create-user',
       'grant-user',

@@ -44,6 +44,10 @@ export const OwnDataNotices = z
       .literal(true)
       .exactOptional()
       .describe('The nightly backups are incomplete until root@pam sets their password.'),
+    isBackupPasswordOutdated: z
+      .literal(true)
+      .exactOptional()
+      .describe('That password is from an earlier release, so `readUpdateTasks` lists it too.'),
   })
   .describe("Notices about Steward's own data that every signed-in user sees.")
 export type OwnDataNotices = z.infer<typeof OwnDataNotices>

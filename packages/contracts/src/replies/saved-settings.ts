@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { ChannelState } from './channel.ts'
 import { SettingsCopy } from './recovery-plan.ts'
 import { PlannedCall } from './connections.ts'
 import { TranslatableMessage } from './message.ts'
@@ -18,6 +19,7 @@ export type SaveFailure = z.infer<typeof SaveFailure>
 
 export const SavedSettingsStatus = z.object({
   copy: SettingsCopy,
+  sshAccess: ChannelState.describe('The node’s own files are only saved by SSH access.'),
   isPossible: z.boolean().describe('False if the cluster has no reading token.'),
   installation: z.string().nullable().describe("The node's current installation; null until it has been read."),
   savedAt: z.number().nullable().describe('When the settings of the current installation were last saved.'),

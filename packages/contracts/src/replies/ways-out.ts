@@ -30,6 +30,7 @@ const page = z.enum([
   'connection',
   'add-connection',
   'ssh-access',
+  'ssh-container-updates',
 ])
 
 export const WayOut = z

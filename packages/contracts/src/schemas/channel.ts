@@ -1,5 +1,6 @@
 import { z } from 'zod'
 import { serialPorts } from '../consoles.ts'
+import { containerAccessKinds, sshSetupActions } from '../ssh-setup.ts'
 import { cluster, nodeParams, type Routes } from './fields.ts'
 
 /** SSH access to nodes, consoles, and node logs. */
@@ -53,6 +54,51 @@ export const channel = {
     access: 'admin',
     params: cluster,
     response: (r) => r.ChannelReply,
+  },
+  readUpdateTasks: {
+    summary: 'List what is left to do after an update of Steward',
+    access: 'admin',
+    params: cluster,
+    response: (r) => r.UpdateTasksReply,
+  },
+  finishUpdate: {
+    summary: 'Give Steward’s tokens the permissions that this release needs',
+    access: 'admin',
+    params: cluster,
+    response: (r) => r.UpdateTasksReply,
+  },
+  planSshSetup: {
+    summary: 'Plan the installation, update or removal of SSH access on all nodes',
+    access: 'admin',
+    params: cluster,
+    body: z.object({
+      action: z.enum(sshSetupActions).optional().describe('Default: only what is left to do.'),
+      node: nodeParams.shape.node.optional().describe('Only this node, in its own terminal.'),
+      onlyOutdated: z.boolean().optional().describe('Only the nodes with the script of an earlier release.'),
+      containerAccess: z
+        .partialRecord(z.enum(containerAccessKinds), z.boolean())
+        .optional()
+        .describe('What to turn on or off inside containers. Default: off in a first installation, otherwise kept.'),
+    }),
+    response: (r) => r.SshSetupPlan,
+  },
+  openSshSetup: {
+    summary: 'Open the terminal for the command of such a plan (root@pam only)',
+    access: 'admin',
+    params: cluster,
+    body: z.object({
+      action: z.enum(sshSetupActions),
+      node: nodeParams.shape.node.describe('The node of the terminal.'),
+      targets: z.array(nodeParams.shape.node).min(1).max(256),
+    }),
+    response: (r) => r.ConsoleReply,
+  },
+  finishSshSetup: {
+    summary: 'Test the nodes that the command in that terminal has changed (root@pam only)',
+    access: 'admin',
+    params: cluster,
+    body: z.object({ console: z.string().max(64) }),
+    response: (r) => r.SshSetupResult,
   },
   setUpChannel: {
     summary: 'Set the address of a node’s SSH server and fetch its host key',

@@ -59,6 +59,7 @@ const kinds: Readonly<Record<InputName, 'lasting' | 'passing' | 'context'>> = {
   lockedDevices: 'passing',
   networkChange: 'passing',
   newerVersions: 'passing',
+  unfinishedSetup: 'passing',
   nodeReplication: 'passing',
   nodeServices: 'passing',
   nodeStatus: 'passing',

@@ -295,6 +295,11 @@ export type RuleInput = {
   failingTargets: InputReading<readonly FailingTarget[]>
   /** Releases of Steward that are newer than the running one; only read if the check is enabled. */
   newerVersions: InputReading<readonly string[]>
+  /** What an update of Steward has left to do, and the nodes that have missed a change of SSH access. */
+  unfinishedSetup: InputReading<{
+    updateTasks: readonly string[]
+    sshNodes: Readonly<Record<'install' | 'remove' | 'outdated', readonly string[]>>
+  }>
   /** URLs on boards that are no guest's own page. `isOff`: a guest of the tile does not run. */
   tilePages: InputReading<readonly { tile: string; name: string; url: string; check: PageCheck; isOff: boolean }[]>
   /** `reinstalledAt` is set until the node is rebuilt. `failure`: of saving its settings. */
@@ -373,6 +378,7 @@ export type InternalRuleInput = Pick<
   RuleInput,
   | 'failingTargets'
   | 'newerVersions'
+  | 'unfinishedSetup'
   | 'tilePages'
   | 'installations'
   | 'lockedDevices'

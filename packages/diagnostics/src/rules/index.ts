@@ -189,12 +189,14 @@ import { snapshotUnfinished } from './guest/disks/snapshot-unfinished.ts'
 import { snapshotWithMemory } from './guest/disks/snapshot-with-memory.ts'
 import { snapshotsMany } from './guest/disks/snapshots-many.ts'
 import { socketsMany } from './guest/sockets-many.ts'
+import { sshAccessUnfinished } from './steward/ssh-access-unfinished.ts'
 import { stewardBackupFailed } from './steward/steward-backup-failed.ts'
 import { stewardBackupOnNode } from './steward/steward-backup-on-node.ts'
 import { stewardDataRolledBack } from './steward/steward-data-rolled-back.ts'
 import { stewardDiskFull } from './steward/steward-disk-full.ts'
 import { stewardOverLimit } from './steward/steward-over-limit.ts'
 import { stewardReleaseNewer } from './steward/steward-release-newer.ts'
+import { stewardUpdateUnfinished } from './steward/steward-update-unfinished.ts'
 import { storageDisabledInUse } from './storage/storage-disabled-in-use.ts'
 import { storageFilling } from './storage/storage-filling.ts'
 import { storageFullSoon } from './storage/storage-full-soon.ts'
@@ -414,12 +416,14 @@ export const rules: readonly AnyRule[] = [
   snapshotWithMemory,
   snapshotsMany,
   socketsMany,
+  sshAccessUnfinished,
   stewardBackupFailed,
   stewardBackupOnNode,
   stewardDataRolledBack,
   stewardDiskFull,
   stewardOverLimit,
   stewardReleaseNewer,
+  stewardUpdateUnfinished,
   storageDisabledInUse,
   storageFilling,
   storageFullSoon,

@@ -131,6 +131,7 @@ export function inputsOf(values: Partial<RuleInput>): RuleInputs {
     'observed',
     'failingTargets',
     'newerVersions',
+    'unfinishedSetup',
     'tilePages',
     'installations',
     'lockedDevices',

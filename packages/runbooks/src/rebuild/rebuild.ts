@@ -62,6 +62,10 @@ function stepsOf(input: RebuildInput, { work, rejoin, saved }: Readings, known: 
   )
 }
 
+/**
+ * Each part plans the difference between the saved settings and the node, so a second run finishes the first. Each
+ * guest is a branch, so that its failure does not stop the others.
+ */
 export const nodeRebuild = defineRunbook<RebuildInput, Readings>({
   id: 'node-rebuild',
   input: RebuildInput,

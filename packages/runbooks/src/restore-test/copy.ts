@@ -14,6 +14,7 @@ export const emptyMapping = 'steward-restore-test'
  */
 export const emptyBridge = 'stewardtest'
 export const emptyBridgePath = `/sdn/zones/localnetwork/${emptyBridge}`
+export const needsEmptyBridge = (pveVersion: string): boolean => /^(?:[78]\.|9\.0|$)/.test(pveVersion)
 
 const gibibyte = 1024 ** 3
 

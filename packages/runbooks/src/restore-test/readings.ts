@@ -3,7 +3,14 @@ import { isRawLxcKey, isSettingEnabled, parseVolume, type ConfigValues } from '@
 import { diskContentType } from '../guest/backup/backup-contents.ts'
 import { isAgentEnabled } from '../guest/config/agent.ts'
 import type { BackupActivity, FileNow, GuestNow, PveReader, StorageWithUsage } from '../pve-reader.ts'
-import { emptyBridge, irremovableSettings, replacedSettings, restoredDisks, settingsToDelete } from './copy.ts'
+import {
+  emptyBridge,
+  irremovableSettings,
+  replacedSettings,
+  restoredDisks,
+  settingsToDelete,
+  needsEmptyBridge,
+} from './copy.ts'
 
 export type TestInput = { vmid: number; volume?: string | undefined; storage?: string | undefined }
 
@@ -86,7 +93,7 @@ async function planCopy(
   const storage = chooseStorage(storages, { kind, diskBytes, usual: disks[0]?.storage ?? null }, pve)
   const memoryMib = Number(/\d+/.exec(config['memory'] ?? '')?.[0] ?? 512)
   const hasCards = Object.keys(config).some((key) => /^net\d+$/.test(key))
-  const needsBridge = hasCards && /^(?:[78]\.|9\.0|$)/.test((await pve.node.version(node)) ?? '')
+  const needsBridge = hasCards && needsEmptyBridge((await pve.node.version(node)) ?? '')
   return {
     ...(needsBridge && !(await pve.restoreTest.mayUseEmptyBridge()) && { isTokenOutdated: true }),
     waitsForJobs: true,

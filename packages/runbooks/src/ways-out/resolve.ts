@@ -4,8 +4,9 @@ import * as z from 'zod'
 import type { Runbook } from '../define-runbook.ts'
 import { anyField, type Blocked, type Offers } from './builders.ts'
 import { waysOut } from './table.ts'
+import { sshAccess } from './tables/ssh-access.ts'
 
-const table: Readonly<Record<string, Offers>> = waysOut
+const table: Readonly<Record<string, Offers>> = { ...waysOut, ...sshAccess }
 const Values = z.record(z.string(), z.unknown()).catch({})
 
 type Planned = { checks: readonly (RunCheck & { group?: string })[]; input: unknown; subject: RunSubject }
@@ -17,7 +18,11 @@ export function withWaysOut(
 ): RunCheck[] {
   return checks.map(({ group, ...check }) => {
     const offers = getOwnProperty(table, check.says.key) ?? getOwnProperty(table, group ?? '')
-    const isWanted = check.level === 'block' || check.instead || (group !== undefined && !check.overridden)
+    const isWanted =
+      check.level === 'block' ||
+      check.instead ||
+      check.says.key in sshAccess ||
+      (group !== undefined && !check.overridden)
     if (!offers || check.waysOut || !isWanted) return check
     const input = Values.parse(given)
     const params = check.says.params ?? {}

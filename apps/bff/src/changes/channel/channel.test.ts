@@ -3,10 +3,10 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import SQLite from 'better-sqlite3'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
-import type { ChannelNode } from '@steward/contracts'
+import { sshScriptPath, type ChannelNode } from '@steward/contracts'
 import { eventually } from '../../testing/steward.ts'
 import { cluster, openWorld, params, type RunWorld } from '../runs/testing/world.ts'
-import { installScript, installScriptPath } from './install.ts'
+import { installScript } from './install.ts'
 
 let world: RunWorld
 beforeEach(async () => {
@@ -32,9 +32,9 @@ async function prove(node: string): Promise<ChannelNode> {
 describe('setting it up', () => {
   test('shows the commands with a key that is generated once, and never returns the private key', async () => {
     const node = world.steward.browser()
-    expect((await node.get(installScriptPath)).status).toBe(404)
+    expect((await node.get(sshScriptPath)).status).toBe(404)
     const first = await world.root.call('readChannel', { params })
-    expect(await node.get(installScriptPath)).toEqual({ status: 200, text: installScript(first.publicKey) })
+    expect(await node.get(sshScriptPath)).toEqual({ status: 200, text: installScript(first.publicKey) })
     // The test's browser is on loopback, which no node can reach.
     expect(first.installLine).toBeNull()
     expect(first.publicKey).toMatch(/^ssh-ed25519 [A-Za-z0-9+/=]+ steward$/)

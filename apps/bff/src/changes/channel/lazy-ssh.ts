@@ -1,4 +1,4 @@
 /** Everything that needs the SSH library, so that it is loaded when it is first used. */
 export { makeKeyPair } from './keys.ts'
 export { verifySshAccess } from './verify-access.ts'
-export { fetchHostKey, runOverSsh } from './ssh.ts'
+export { fetchHostKey, openSsh, runOverSsh } from './ssh.ts'

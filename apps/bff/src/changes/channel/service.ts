@@ -1,25 +1,20 @@
 import type { ChannelNode, ChannelReply, ChannelState } from '@steward/contracts'
-import {
-  commandInput,
-  commandOutputBytes,
-  dispatcherArguments,
-  commandRisk,
-  commandTimeoutSec,
-  type ShellCommand,
-} from '@steward/runbooks'
+import { commandRisk, type ShellCommand } from '@steward/runbooks'
 import type { AuditLog } from '../../data/store/tables/audit.ts'
 import { createSettingsAuditor } from '../../data/store/tables/settings-auditor.ts'
-import type { SshKeyPair, SshAccessStore, StoredSshAccess } from '../../data/store/tables/ssh-access.ts'
+import type { SshAccessStore, StoredSshAccess } from '../../data/store/tables/ssh-access.ts'
 import { AppError } from '../../runtime/app-error.ts'
 import type { Cluster } from '../../pve/clusters/cluster.ts'
 import { parseHostInput } from '../../pve/connections/addresses.ts'
 import type { Requester } from '../../pve/connections/service.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
-import { dispatcherDigest, refusedExitStatus } from './dispatcher.ts'
+import { createSshConnector, ssh } from './connector.ts'
+import { dispatcherDigest } from './dispatcher.ts'
 import { interpretExitStatus, type ShellOutcome } from './exit-status.ts'
 import { sshSetupCommands } from './install.ts'
-import type { SshAddress, SshResult, SshTarget } from './ssh.ts'
+import type { SshAddress, SshResult } from './ssh.ts'
 import { SshFailure } from './ssh-failure.ts'
+import { failureFields, fresh, isUsable, stateOf, unproven } from './stored-access.ts'
 
 /** The route adds `installLine`, because only it knows the address that the browser uses. */
 export type SshAccessStatus = Omit<ChannelReply, 'installLine' | 'guestUpdates'>
@@ -28,6 +23,8 @@ export type SshAccessService = {
   /** null until an administrator has opened the page for SSH access, which creates the key. */
   publicKey(): Promise<string | null>
   read(cluster: Cluster): Promise<SshAccessStatus>
+  /** Unlike `read`, it does not create the key. */
+  stateOn(cluster: string, node: string): Promise<ChannelState>
   /** Saves the SSH server's address and reads its host key, without signing in. */
   setUp(cluster: Cluster, node: string, address: SshAddress, actor: Requester): Promise<SshAccessStatus>
   /** Confirms the most recently shown host key, after the user has verified it. */
@@ -52,64 +49,6 @@ type Deps = {
   audit: AuditLog
   /** Returns the address of a node's SSH server if it is known. */
   suggest: (cluster: string, node: string) => SshAddress | null
-}
-
-/** Loaded lazily, because most installations never use SSH and the library takes several megabytes. */
-const ssh = () => import('./lazy-ssh.ts')
-
-/** Signs in to nodes with Steward's key, and stores why a connection has failed. */
-function createSshConnector(store: SshAccessStore) {
-  let held: SshKeyPair | null = null
-  /** Returns Steward's key pair, and creates it on first use. The private key never leaves this server. */
-  async function ownKey(): Promise<SshKeyPair> {
-    held ??= (await store.key()) ?? (await store.keepKey((await ssh()).makeKeyPair('steward')))
-    return held
-  }
-
-  async function find(cluster: string, node: string): Promise<StoredSshAccess | null> {
-    return (await store.list()).find((channel) => channel.cluster === cluster && channel.node === node) ?? null
-  }
-
-  const targetOf = async ({ host, port, user, hostKey }: StoredSshAccess): Promise<SshTarget> => {
-    if (hostKey === null) throw new AppError('channel-unconfirmed', 'Confirm the key of the SSH server first.')
-    return { host, port, user, hostKey, privateKey: (await ownKey()).privateKey }
-  }
-
-  /** Returns null if the node's SSH access is untested, or if its dispatcher is too old for the command. */
-  async function runListed(
-    cluster: string,
-    node: string,
-    command: ShellCommand,
-  ): Promise<SshResult | SshFailure | null> {
-    const channel = await find(cluster, node)
-    if (!channel || !isUsable(channel)) return null
-    try {
-      const options = {
-        input: commandInput(command),
-        timeoutMs: commandTimeoutSec(command) * 1000,
-        keptBytes: commandOutputBytes(command),
-      }
-      const ended = await (
-        await ssh()
-      ).runOverSsh(await targetOf(channel), dispatcherArguments(command).join(' '), options)
-      // An older dispatcher does not know every command, and a refused command was never started.
-      return stateOf(channel) === 'outdated' && ended.status === refusedExitStatus ? null : ended
-    } catch (error) {
-      if (!(error instanceof SshFailure)) throw error
-      await saveResult(channel, failureFields(error))
-      return error
-    }
-  }
-
-  /** A connection can last minutes. Its result is dropped if the access was removed or replaced meanwhile. */
-  async function saveResult(used: StoredSshAccess, result: Partial<StoredSshAccess>): Promise<void> {
-    const current = await find(used.cluster, used.node)
-    if (current?.host === used.host && current.port === used.port && current.hostKey === used.hostKey)
-      await store.save({ ...current, ...result })
-  }
-
-  const publicKey = async () => (held ?? (await store.key()))?.publicKey ?? null
-  return { ownKey, publicKey, find, targetOf, runListed, saveResult }
 }
 
 export function createSshAccessService({ clock, store, audit, suggest }: Deps): SshAccessService {
@@ -150,6 +89,10 @@ export function createSshAccessService({ clock, store, audit, suggest }: Deps): 
   return {
     read,
     publicKey,
+    async stateOn(cluster, node) {
+      const channel = await find(cluster, node)
+      return channel ? stateOf(channel) : 'off'
+    },
     async setUp(cluster, node, { host: typed, port }, actor) {
       if (!nodesOf(cluster).includes(node)) throw new AppError('not-found', `There is no node ${node}.`)
       const host = parseHostInput(typed)
@@ -235,43 +178,10 @@ export function createSshAccessService({ clock, store, audit, suggest }: Deps): 
   }
 }
 
-/** The checksum stays, so that an outdated dispatcher can pass again after an outage. */
-const unproven = { provenAt: null }
-
-/** A failure is stored, so that the reason can be shown later. */
-const failureFields = ({ kind, message, seen }: SshFailure): Partial<StoredSshAccess> => ({
-  problem: `${kind}: ${message}`,
-  ...(seen !== null && { seenHostKey: seen }),
-})
-
-const fresh = (cluster: string, node: string, { host, port }: SshAddress): StoredSshAccess => ({
-  cluster,
-  node,
-  host,
-  port,
-  user: 'root',
-  hostKey: null,
-  seenHostKey: null,
-  ...unproven,
-  provenDigest: null,
-  probes: [],
-  problem: null,
-})
-
 function nodesOf(cluster: Cluster): string[] {
   const clusterState = cluster.anyPoller()?.clusterState()
   return [...(clusterState?.nodes.keys() ?? [])]
 }
-
-function stateOf({ hostKey, seenHostKey, provenAt, provenDigest, probes }: StoredSshAccess): ChannelState {
-  if (hostKey === null) return 'unconfirmed'
-  if (seenHostKey !== null && seenHostKey !== hostKey) return 'host-key-changed'
-  if (provenAt === null) return probes.length === 0 ? 'unproven' : 'not-proven'
-  return provenDigest === dispatcherDigest ? 'proven' : 'outdated'
-}
-
-/** An outdated dispatcher was also tested, and still runs the commands that it knows. */
-const isUsable = (channel: StoredSshAccess) => ['proven', 'outdated'].includes(stateOf(channel))
 
 function toNode(channel: StoredSshAccess): ChannelNode {
   const { node, host, port, user, hostKey, seenHostKey, provenAt, probes, problem } = channel

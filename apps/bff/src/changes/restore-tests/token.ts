@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto'
 import type { TokenPlan, TokenSetUpReply } from '@steward/contracts'
 import { PveError } from '@steward/pve-client'
-import { emptyBridgePath, emptyMapping, say, testPool } from '@steward/runbooks'
+import { emptyBridgePath, emptyMapping, needsEmptyBridge, say, testPool } from '@steward/runbooks'
 import type { Database } from '../../data/store/database.ts'
 import { jsonSetting } from '../../data/store/tables/settings.ts'
 import { AppError } from '../../runtime/app-error.ts'
@@ -12,6 +12,7 @@ import {
   withoutResultMessage,
   type AccountStep,
 } from '../../pve/connections/reader-account.ts'
+import type { Cluster } from '../../pve/clusters/cluster.ts'
 import type { Clock } from '../../runtime/clock.ts'
 import { readRoles, type RolePrivileges } from '../../pve/permissions/grants.ts'
 import { refreshUserAccess } from '../../users/access/permission-refresher.ts'
@@ -36,12 +37,15 @@ export type RestoreTestToken = {
   isSetUp(cluster: string): Promise<boolean>
   /** The token as an actor on behalf of the requester; null if it is missing or PVE refuses it. */
   actorFor: (requester: Actor) => Promise<Actor | null>
+  /** The permissions that the token of an earlier release lacks on this cluster's version of PVE. */
+  upgradeSteps(cluster: Cluster): Promise<AccountStep[]>
   plan(admin: Actor): Promise<TokenPlan>
   create(admin: Actor): Promise<TokenSetUpReply>
   remove(admin: Actor): Promise<void>
 }
 
 const user = 'steward-test@pve'
+const bridgeGrant = { path: emptyBridgePath, role: 'PVESDNUser', propagate: false }
 
 function specOf(token: string, existing: RolePrivileges): TokenSpec {
   // PVE 8 has no lesser privilege for asking the guest agent.
@@ -66,7 +70,7 @@ function specOf(token: string, existing: RolePrivileges): TokenSpec {
     grants: [
       { path: '/', role: 'StewardTestSource', propagate: true },
       { path: `/pool/${testPool}`, role: copyRole, propagate: true },
-      { path: emptyBridgePath, role: 'PVESDNUser', propagate: false },
+      bridgeGrant,
       { path: `/mapping/pci/${emptyMapping}`, role: 'PVEMappingUser', propagate: false },
       { path: `/mapping/dir/${emptyMapping}`, role: 'PVEMappingUser', propagate: false },
     ],
@@ -143,6 +147,15 @@ export function createRestoreTestToken({ clock, database, tokens }: Deps): Resto
         clusterView &&
         tokenActor({ user: id, token: auth.token, scope: 'restore-test', owner, cluster, clusterView, address })
       )
+    },
+    async upgradeSteps(cluster) {
+      const nodes = [...(cluster.sharedPoller()?.clusterState().nodes.values() ?? [])]
+      if (!nodes.some(({ version }) => version !== null && needsEmptyBridge(version))) return []
+      const id = await idOf()
+      const auth = tokens.authOf(cluster.record.id, id)
+      if (!auth) return []
+      const { data } = await cluster.api(auth).call('accessPermissions', { path: emptyBridgePath })
+      return 'SDN.Use' in (data[emptyBridgePath] ?? {}) ? [] : [grantStep(bridgeGrant, id, user)]
     },
     async plan(admin) {
       const { spec, steps, existing } = await prepare(admin)

@@ -29,6 +29,7 @@ import { createScheduleMonitor } from '../schedules/monitor.ts'
 import { createReinstalledSchedules } from '../schedules/reinstalled.ts'
 import { createScheduleService } from '../schedules/service.ts'
 import { createRecurringStartCheck } from '../schedules/start-check.ts'
+import { scheduleUpgradeSteps } from '../schedules/upgrade.ts'
 import { createDependentsOf } from './access-dependents.ts'
 import { createActorTokens } from './actor-tokens.ts'
 import { createCredentials } from './credentials.ts'
@@ -252,6 +253,7 @@ export async function createRuns(deps: Deps) {
     schedules,
     reinstalledSchedules: createReinstalledSchedules({ clock, scheduler, tokens, checkAccess }),
     scheduleMonitor: monitor,
+    scheduleUpgradeSteps: (cluster: string) => scheduleUpgradeSteps(scheduler, cluster),
     renumberSchedules: () => scheduler.renumber(),
     restoreTests,
     guestUpdates,

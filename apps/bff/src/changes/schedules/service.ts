@@ -130,6 +130,7 @@ export function createScheduleService(deps: Deps): ScheduleService {
       savedKey: key,
       confirmedGuests,
       grants: setUp?.grants ?? [],
+      ungrantedPaths: setUp?.ungrantedPaths ?? [],
     }
     const confirmed = placeholderPlan(actor.user, titleOf(action, actor), key)
     const start = (recurring: Recurring) => ({ ...identity, confirmed, ...waitingAfter(recurring, now, now) })

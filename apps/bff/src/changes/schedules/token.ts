@@ -25,7 +25,13 @@ export type ScheduleRequest = ScheduleDefinition & {
 }
 
 /** `steps` are those that the user may send. */
-export type TokenSetUp = { plan: TokenPlan; steps: AccountStep[]; grants: readonly Grant[]; editedRole: string | null }
+export type TokenSetUp = {
+  plan: TokenPlan
+  steps: AccountStep[]
+  grants: readonly Grant[]
+  ungrantedPaths: readonly string[]
+  editedRole: string | null
+}
 
 /** The same for planning and saving, so that the plan can show the token's name. */
 export const shortIdOf = (key: string): string => createHash('sha256').update(key).digest('hex').slice(0, 6)
@@ -92,6 +98,7 @@ export async function planToken(
   return {
     steps: own,
     grants: spec.grants,
+    ungrantedPaths: mayGrant(actor, '/storage') ? [] : ['/storage'],
     editedRole: editedRole(spec, existing),
     plan: {
       token: spec.token,

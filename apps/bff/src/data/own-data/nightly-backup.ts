@@ -27,6 +27,8 @@ export type NightlyBackups = {
   setPassword(password: BackupPassword | null): Promise<void>
   /** Whether backups are on, but root@pam has not chosen their password. */
   isIncomplete(): boolean
+  /** Whether that is because a release before 0.14 stored the password. */
+  isPasswordOutdated(): boolean
   runNow(): Promise<void>
   runIfDue(): Promise<void>
 }
@@ -156,6 +158,7 @@ export async function createNightlyBackups({ clock, log, database, seal, config 
     }),
     failure: currentFailure,
     isIncomplete: () => password !== null && !state.isComplete,
+    isPasswordOutdated: () => password !== null && state.isComplete === undefined,
     share: () => state.share ?? null,
     setPassword: (next) =>
       inTurn(async () => {

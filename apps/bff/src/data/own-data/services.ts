@@ -107,6 +107,7 @@ export async function createOwnDataServices(deps: Deps) {
         rollback: rollback && { to: rollback.to },
         hasLostSecrets: missingSecrets().length > 0,
         ...(nightly.isIncomplete() && { needsBackupPassword: true }),
+        ...(nightly.isPasswordOutdated() && { isBackupPasswordOutdated: true }),
       }
     },
     /** A backup command that was killed leaves its copy of the database. */

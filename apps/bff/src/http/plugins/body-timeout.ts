@@ -4,7 +4,13 @@ import type { FastifyInstance } from 'fastify'
 
 const limitMs = 60_000
 /** These make many calls to PVE, and the connection is silent meanwhile. */
-const slowRoutes = [routes.planRun, routes.startRun, routes.saveNodeSettings, routes.renewOwnAccess]
+const slowRoutes = [
+  routes.planRun,
+  routes.startRun,
+  routes.saveNodeSettings,
+  routes.renewOwnAccess,
+  routes.finishSshSetup,
+]
 const slowLimitMs = 600_000
 
 /** Closes connections whose request body takes too long to arrive. File uploads have no time limit. */

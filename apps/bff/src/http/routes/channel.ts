@@ -1,11 +1,7 @@
-import type { ChannelReply } from '@steward/contracts'
-import {
-  buildInstallCommand,
-  disableGuestUpdatesCommand,
-  enableGuestUpdatesCommand,
-  installScript,
-  installScriptPath,
-} from '../../changes/channel/install.ts'
+import { sshScriptPath, type ChannelReply } from '@steward/contracts'
+import { disableGuestUpdatesCommand, enableGuestUpdatesCommand } from '../../changes/channel/container-switches.ts'
+import { buildInstallCommand, installScript } from '../../changes/channel/install.ts'
+import type { SshSetupService } from '../../changes/channel/setup/service.ts'
 import type { SshAccessStatus, SshAccessService } from '../../changes/channel/service.ts'
 import { AppError } from '../../runtime/app-error.ts'
 import type { OwnAddresses } from '../../outbound/own-address.ts'
@@ -14,16 +10,26 @@ import type { RequestAuth } from './auth.ts'
 import type { Handlers } from './register-handlers.ts'
 import type { FastifyInstance, FastifyRequest } from 'fastify'
 
-type Names = 'readChannel' | 'setUpChannel' | 'confirmHostKey' | 'proveChannel' | 'removeChannel'
+type Names =
+  | 'readChannel'
+  | 'setUpChannel'
+  | 'confirmHostKey'
+  | 'proveChannel'
+  | 'removeChannel'
+  | 'planSshSetup'
+  | 'openSshSetup'
+  | 'finishSshSetup'
 
 export function channelHandlers({
   requestAuth,
   channel,
+  sshSetup,
   ownAddress,
   ownAddresses,
 }: {
   requestAuth: RequestAuth
   channel: SshAccessService
+  sshSetup: SshSetupService
   ownAddress: BaseUrlOf
   ownAddresses: OwnAddresses
 }): Pick<Handlers, Names> {
@@ -32,6 +38,12 @@ export function channelHandlers({
     const { cluster } = requestAuth.ticket(request, id)
     return { cluster, actor: requestAuth.requireSettings(request, id) }
   }
+  const starter = (request: FastifyRequest, id: string) => ({
+    ...admin(request, id).actor,
+    // A session can have another user in each cluster, and this cluster's counts.
+    ...requestAuth.ticket(request, id),
+    session: requestAuth.require(request).idHash,
+  })
   async function reply(request: FastifyRequest, result: Promise<SshAccessStatus>): Promise<ChannelReply> {
     const read = await result
     const address = ownAddresses.forOthers(ownAddress(request))
@@ -43,6 +55,10 @@ export function channelHandlers({
     }
   }
   return {
+    planSshSetup: ({ params, body }, { request }) =>
+      sshSetup.plan(admin(request, params.cluster).cluster, body, ownAddresses.forOthers(ownAddress(request))),
+    openSshSetup: ({ params, body }, { request }) => sshSetup.open(starter(request, params.cluster), body),
+    finishSshSetup: ({ params, body }, { request }) => sshSetup.finish(starter(request, params.cluster), body.console),
     readChannel: ({ params }, { request }) => reply(request, channel.read(admin(request, params.cluster).cluster)),
     setUpChannel({ params, body }, { request }) {
       const { cluster, actor } = admin(request, params.cluster)
@@ -67,7 +83,7 @@ export function channelHandlers({
  * Serves the installation script. Nodes download it without a sign-in: it holds only the dispatcher and the public key.
  */
 export function installSshScriptRoute(app: FastifyInstance, channel: SshAccessService) {
-  app.get(installScriptPath, async (_request, reply) => {
+  app.get(sshScriptPath, async (_request, reply) => {
     const publicKey = await channel.publicKey()
     if (publicKey === null) throw new AppError('not-found', 'Open the page for SSH access in Steward first.')
     return reply.type('text/plain; charset=utf-8').send(installScript(publicKey))

@@ -1,5 +1,7 @@
 import type { FastifyInstance } from 'fastify'
 import type { SshAccessService } from '../../changes/channel/service.ts'
+import type { SshSetupService } from '../../changes/channel/setup/service.ts'
+import type { UpdateTaskService } from '../../changes/update-tasks/service.ts'
 import type { Runs } from '../../changes/runs/area.ts'
 import type { Config } from '../../config.ts'
 import type { OwnDataServices } from '../../data/own-data/services.ts'
@@ -44,6 +46,7 @@ import { certificateHandlers, installRootFiles } from './certificate.ts'
 import { channelHandlers, installSshScriptRoute } from './channel.ts'
 import { installClusterStateRoutes, clusterStateHandlers } from './cluster-state.ts'
 import { connectionHandlers } from './connections.ts'
+import { updateTaskHandlers } from './update-tasks.ts'
 import { consoleHandlers, installConsoleRoute } from './consoles.ts'
 import { draftHandlers } from './drafts.ts'
 import { findingHandlers } from './findings.ts'
@@ -92,6 +95,8 @@ type Parts = {
   demo: Demo | null
   connections: ConnectionService
   channel: SshAccessService
+  sshSetup: SshSetupService
+  updateTasks: UpdateTaskService
   runs: Runs
   history: HistoryStore
   backupHistory: BackupHistoryStore
@@ -140,6 +145,7 @@ export async function installRoutes(app: FastifyInstance, parts: Parts): Promise
     ...certificateHandlers(parts),
     ...notificationHandlers({ ...notifications, requestAuth, ownAddress }),
     ...consoleHandlers(parts),
+    ...updateTaskHandlers(parts),
     ...nodeLogHandlers(parts),
     ...scheduleHandlers(parts),
     ...guestUpdateHandlers(parts),

@@ -1,4 +1,5 @@
 import type { FastifyRequest } from 'fastify'
+import type { SshAccessService } from '../../changes/channel/service.ts'
 import { readRecoveryPlan } from '../../changes/lookups/recovery-plan.ts'
 import type { OwnDataServices } from '../../data/own-data/services.ts'
 import type { Cluster } from '../../pve/clusters/cluster.ts'
@@ -17,6 +18,7 @@ type Deps = {
   settingsSaver: SettingsSaver
   ownData: OwnDataServices
   clock: Clock
+  channel: SshAccessService
 }
 type Names = 'readRecoveryPlan' | 'listSavedSettings' | 'readSavedSettings' | 'saveNodeSettings'
 
@@ -26,6 +28,7 @@ export function savedSettingsHandlers({
   settingsSaver,
   ownData,
   clock,
+  channel,
 }: Deps): Pick<Handlers, Names> {
   function administered(request: FastifyRequest, id: string): Cluster {
     requestAuth.requireSettings(request, id)
@@ -41,6 +44,7 @@ export function savedSettingsHandlers({
   const statusOf = async (cluster: Cluster, node: string) => ({
     ...(await savedSettingsStatus(cluster, node)),
     copy: copyOf(cluster, node),
+    sshAccess: await channel.stateOn(cluster.record.id, node),
   })
   return {
     async readRecoveryPlan({ params }, { request }) {

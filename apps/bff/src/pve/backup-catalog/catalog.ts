@@ -21,7 +21,10 @@ import { listedMarksOf, type ListedFile } from './listed-marks.ts'
  * each archive.
  */
 export type BackupCatalog = {
-  /** `storages`: their settings, if the caller has newer ones than the last poll. */
+  /**
+   * All code that lists backups must apply these marks. `storages`: their settings, if the caller has newer ones than
+   * the last poll.
+   */
   marksOf(file: ListedFile, storages?: readonly StorageConfig[]): BackupMarks
   /** A guest's own damaged archives, and its newest good one on each storage. */
   decidingArchives(vmid: number): { volid: string; takenAt: number; isGood: boolean }[]

@@ -24,7 +24,10 @@ type Reading = { value: readonly FinishedBackupTask[]; readAt: number }
 const logsPerRound = 15
 const keptSec = 60 * 86_400
 
-/** Stores the backup tasks and listings that the reading token's poller has read, and reads the logs that it skips. */
+/**
+ * Stores the backup tasks and listings that the reading token's poller has read, and reads the logs that it skips.
+ * They are filtered by the viewer's permissions when they are read.
+ */
 export function createBackupRecorder(deps: Deps) {
   const { clock, log, store, clusters, renumbered, isUnpaced } = deps
   deps.onClusterRemoved((cluster) => store.forget(cluster))

@@ -91,6 +91,21 @@ export const createUserStep = (userid: string, comment: string): AccountStep => 
   run: async (api) => withoutResultMessage(api.call('userCreate', { userid, comment })),
 })
 
+/** Adds what the role of an earlier release lacks. `held`: the token's privileges on `/`. */
+export function extendReaderRoleSteps(held: ReadonlySet<string>): AccountStep[] {
+  const missing = privileges.filter((privilege) => !held.has(privilege))
+  // A token that has lost the role itself has a problem of its own.
+  if (missing.length === 0 || !held.has('Sys.Audit')) return []
+  const privs = missing.join()
+  const command = `pveum role modify ${role} --append 1 --privs ${privs}`
+  return [
+    {
+      planned: describeAccountCall('extend-role', 'PUT', `/access/roles/${role}`, { privs, append: '1' }, command),
+      run: (api) => withoutResultMessage(api.call('roleUpdate', { roleid: role, privs: missing, append: true })),
+    },
+  ]
+}
+
 /** The role of an earlier release lacks Sys.Syslog. */
 async function createOrExtendRole(api: PveApi): ReturnType<AccountStep['run']> {
   try {

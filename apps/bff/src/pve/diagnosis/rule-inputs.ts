@@ -33,6 +33,11 @@ export const newInputCache = (): InputCache => ({
 
 export const emptyInternalInput: InternalRuleInput = {
   failingTargets: { value: [], readAt: 0, call: 'seen by Steward' },
+  unfinishedSetup: {
+    value: { updateTasks: [], sshNodes: { install: [], remove: [], outdated: [] } },
+    readAt: 0,
+    call: 'seen by Steward',
+  },
   newerVersions: { value: [], readAt: 0, call: 'asked by Steward' },
   installations: { value: [], readAt: 0, call: 'seen by Steward' },
   tilePages: { value: [], readAt: 0, call: 'asked by Steward' },

@@ -31,7 +31,7 @@ function messagesOf({ first, lines }: Page, part: readonly string[] = lines): Jo
   return part.flatMap((line) => toMessage(line, clock) ?? [])
 }
 
-/** Pages back from the end of a journal to the cursor of the last reading. */
+/** Pages back from a journal's end to the last reading's cursor, because PVE only limits a reply in that direction. */
 export async function readJournal(
   call: JournalCall,
   held: NodeJournal | undefined,

@@ -12,14 +12,19 @@ const perSession = 8
 const normalClosure = 1000
 /** Browsers request each frame, so one with this much unread data has stopped reading. */
 const unsentBytes = 32 * 1024 * 1024
+/** pveproxy refuses frames above 128 KiB. */
+const frameBytes = 16 * 1024
 
 export type ConsoleSubject = { node: string } & ({ kind: 'qemu' | 'lxc'; vmid: number } | { kind: 'node' })
 type ConsoleOwner = { session: string; cluster: string; user: string; subject: ConsoleSubject }
 export type OpenConsole = ConsoleOwner & { end: () => void }
+/** Follows a text console from the server's side, and can type into it. */
+type Observe = (type: (text: string) => void) => { onOutput(data: Buffer): void; onClose(): void }
 type RequestOptions = ConsoleOwner & {
   api: PveApi
   isText: boolean
   serial?: SerialPort | undefined
+  observe?: Observe
 }
 
 export type ConsoleProxy = {
@@ -41,11 +46,15 @@ type Offered = ConsoleOwner & {
   /** The first line of a text console. Steward sends it, so the ticket never reaches the browser. */
   login: string | null
   untilMs: number
+  observe: Observe | undefined
 }
 
 const ofSession = (consoles: OpenConsole[], session: string) => consoles.filter((open) => open.session === session)
 
-/** Proxies guest consoles and node shells, opened with the user's own ticket. Steward does not inspect the traffic. */
+/**
+ * Proxies guest consoles and node shells, opened with the user's own ticket. Steward only inspects the traffic of the
+ * terminal that sets up SSH access.
+ */
 export function createConsoleProxy(clock: Clock): ConsoleProxy {
   const offered = new Map<string, Offered>()
   const connected = new Set<OpenConsole>()
@@ -58,7 +67,7 @@ export function createConsoleProxy(clock: Clock): ConsoleProxy {
 
   return {
     async open(request) {
-      const { api, session, cluster, user, subject } = request
+      const { api, session, cluster, user, subject, observe } = request
       for (const [id, { untilMs }] of offered) if (untilMs < clock.monotonic()) offered.delete(id)
       if (ofSession(all(), session).length >= perSession)
         throw new AppError('too-many-requests', `At most ${perSession} consoles can be open at a time. Close one.`, {
@@ -69,7 +78,17 @@ export function createConsoleProxy(clock: Clock): ConsoleProxy {
       const path = subject.kind === 'node' ? `/nodes/${node}` : `/nodes/${node}/${subject.kind}/${subject.vmid}`
       const id = randomBytes(18).toString('hex')
       // The port is open on the node that answered, not on the guest's node.
-      offered.set(id, { api, session, cluster, user, subject, path, ...offer, untilMs: clock.monotonic() + offeredMs })
+      offered.set(id, {
+        api,
+        session,
+        cluster,
+        user,
+        subject,
+        observe,
+        path,
+        ...offer,
+        untilMs: clock.monotonic() + offeredMs,
+      })
       return { console: id, password }
     },
     connect(id, session, browser) {
@@ -87,11 +106,17 @@ export function createConsoleProxy(clock: Clock): ConsoleProxy {
       }
       const open = { session, cluster, user, subject, end }
       connected.add(open)
+      const observer = offer.observe?.((text) => {
+        const input = Buffer.from(`0:${Buffer.byteLength(text)}:${text}`)
+        for (let at = 0; at < input.length; at += frameBytes) pve.send(input.subarray(at, at + frameBytes))
+      })
       pve.binaryType = 'arraybuffer'
       if (login !== null) pve.addEventListener('open', () => pve.send(Buffer.from(login)))
       pve.addEventListener('message', ({ data }: { data: unknown }) => {
         if (browser.bufferedAmount > unsentBytes) return browser.terminate()
-        if (data instanceof ArrayBuffer) browser.send(Buffer.from(data))
+        if (!(data instanceof ArrayBuffer)) return
+        observer?.onOutput(Buffer.from(data))
+        browser.send(Buffer.from(data))
       })
       pve.addEventListener('error', () => browser.close(1011, 'PVE has refused the console'))
       pve.addEventListener('close', () => browser.close(1000))
@@ -100,6 +125,7 @@ export function createConsoleProxy(clock: Clock): ConsoleProxy {
         if (pve.readyState === pve.OPEN && Buffer.isBuffer(data)) pve.send(data)
       })
       browser.on('close', () => {
+        observer?.onClose()
         connected.delete(open)
         pve.close(normalClosure)
       })

@@ -7,7 +7,7 @@ import type { Cluster } from '../clusters/cluster.ts'
 export async function savedSettingsStatus(
   { installations, record }: Cluster,
   node: string,
-): Promise<Omit<SavedSettingsStatus, 'copy'>> {
+): Promise<Omit<SavedSettingsStatus, 'copy' | 'sshAccess'>> {
   const known = installations.of(node)
   const copies = await installations.copies.list(node)
   return {

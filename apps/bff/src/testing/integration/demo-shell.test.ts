@@ -3,7 +3,8 @@ import { commandText } from '@steward/runbooks'
 import { acquireSimulator } from '@steward/testing/open-simulator'
 import type { Simulator } from '@steward/testing/start-simulator'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { buildInstallCommand, enableGuestUpdatesCommand, sshSetupCommands } from '../../changes/channel/install.ts'
+import { enableGuestUpdatesCommand } from '../../changes/channel/container-switches.ts'
+import { buildInstallCommand, sshSetupCommands } from '../../changes/channel/install.ts'
 import { sampleCommands } from '../../changes/channel/testing/node.ts'
 
 let simulator: Simulator
@@ -56,7 +57,7 @@ test('the commands that set up and remove SSH access succeed, and switch the upd
   const isEnabled = async () => (await run(enableGuestUpdatesCommand.replace('touch', 'test -e'))).status === 0
   for (const enable of [
     enableGuestUpdatesCommand,
-    buildInstallCommand(key, 'http://steward', { guestUpdates: true }),
+    buildInstallCommand(key, 'http://steward', { containerAccess: { updates: true } }),
   ]) {
     for (const line of `${install}${remove}`.replaceAll(/ <<'?STEWARD.*?\nSTEWARD$/gms, '').split('\n'))
       expect(await run(line), line).toMatchObject({ status: 0 })

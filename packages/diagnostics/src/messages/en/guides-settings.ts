@@ -105,6 +105,12 @@ export const guidesSettings = {
   'allow-browser-again.title': 'Allow notifications in the browser again',
   'allow-browser-again.steps':
     'On the device, open Steward, then Settings, Notifications and {{target}}.\nPress “Allow in this browser” and save.\nIf the device is no longer used, remove the target.',
+  'finish-steward-update.title': 'Finish the update of Steward',
+  'finish-steward-update.steps':
+    'Sign in as root@pam, and choose Finish the update.\nRead what is missing, and start the change.',
+  'finish-ssh-access.title': 'Change SSH access on the remaining nodes',
+  'finish-ssh-access.steps':
+    'Sign in as root@pam, and open SSH access.\nRun the command that is typed into the terminal.',
   'update-steward.title': 'Update Steward',
   'update-steward.steps':
     'Open About Steward. It links to the release and what has changed.\nDownload a backup of Steward there.\nInstall the new version the way Steward was installed. The data is kept.',

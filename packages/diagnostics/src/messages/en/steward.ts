@@ -12,6 +12,17 @@ export const steward = {
   'steward-release-newer.says': 'Steward {{version}} is available',
   'steward-release-newer.detail': 'The release notes list what has changed',
   'steward-release-newer.cost': 'Fixes and features of the new version are missing here',
+  'steward-update-unfinished.title': 'Update of Steward not finished',
+  'steward-update-unfinished.says': 'The update of Steward is not finished',
+  'steward-update-unfinished.detail':
+    'This release needs more than an earlier one has set up. What worked before keeps working.',
+  'steward-update-unfinished.cost': 'Some newer checks and repairs are missing',
+  'ssh-access-unfinished.title': 'SSH access not changed on all nodes',
+  'ssh-access-unfinished.says': 'SSH access is still missing on {{nodes}}',
+  'ssh-access-unfinished.says_remove': 'SSH access is still installed on {{nodes}}',
+  'ssh-access-unfinished.detail': 'The command that changed the other nodes did not finish there',
+  'ssh-access-unfinished.cost': 'Shell commands there have to be run manually',
+  'ssh-access-unfinished.cost_remove': 'Steward’s key can still run its commands there',
   'board-device-locked.title': 'Device of a household board locked',
   'board-device-locked.says': '{{device}}: an old key was used again',
   'board-device-locked.detail':

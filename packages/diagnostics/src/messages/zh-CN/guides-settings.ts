@@ -107,6 +107,10 @@ export const guidesSettings = translationOf<typeof english>()({
   'allow-browser-again.title': '在浏览器中重新允许通知',
   'allow-browser-again.steps':
     '在该设备上打开 Steward，依次进入设置、通知和 {{target}}。\n按“在此浏览器中允许”，然后保存。\n如果不再使用该设备，请移除此目标。',
+  'finish-steward-update.title': '完成 Steward 的更新',
+  'finish-steward-update.steps': '以 root@pam 登录，然后选择“完成更新”。\n查看缺少的内容，然后开始操作。',
+  'finish-ssh-access.title': '在其余节点上更改 SSH 访问',
+  'finish-ssh-access.steps': '以 root@pam 登录，然后打开 SSH 访问。\n运行终端中已输入的命令。',
   'update-steward.title': '更新 Steward',
   'update-steward.steps':
     '打开“关于 Steward”，其中有该版本及其更改的链接。\n在那里下载 Steward 的备份。\n按原来的安装方式安装新版本，数据会保留。',

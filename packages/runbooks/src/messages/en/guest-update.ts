@@ -20,11 +20,9 @@ export const guestUpdate = {
     'The guest agent may not run commands. To allow it, edit /etc/sysconfig/qemu-ga in the VM and restart the agent.',
   'guest-update.not-running': 'The guest is not running',
   'guest-update.root-only': 'Containers are updated over SSH access, which only root@pam can use',
-  'guest-update.no-ssh':
-    'Containers are updated over SSH access, and {{node}} has none that works. Set it up or test it in Settings.',
-  'guest-update.old-dispatcher':
-    'The SSH script on {{node}} is too old for container updates. Install it again from Settings, SSH access.',
-  'guest-update.not-enabled': 'Container updates are not enabled on {{node}}. Settings, SSH access shows the command.',
+  'guest-update.no-ssh': 'Containers are updated over SSH access, and {{node}} has none that works',
+  'guest-update.old-dispatcher': 'The SSH script on {{node}} is too old for container updates',
+  'guest-update.not-enabled': 'Container updates are not enabled in the SSH access of {{node}}',
   'guest-update.no-answer': 'The guest did not answer in time',
   'guest-update.count-refresh': 'The package lists could not be refreshed: {{words}}',
   'guest-update.count-repository-changed':

@@ -108,6 +108,7 @@ export const plan = {
   'way.page-problems': 'Show problems',
   'way.page-add-connection': 'Add the node to Steward',
   'way.page-connection': 'Set up the API token',
+  'way.page-ssh-container-updates': 'Set up container updates',
   'way.page-ssh-access': 'Set up SSH access',
   'prepared.shutdown': 'Shut down {{name}}, move its disk and start it',
   'done.prepared.shutdown': 'The disk was moved, and {{name}} is running again',

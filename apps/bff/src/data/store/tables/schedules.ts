@@ -37,6 +37,8 @@ export type Recurring = Readonly<{
   confirmedGuests: readonly number[]
   /** The ACL entries of the schedule's own token. */
   grants: readonly { path: string; role: string; propagate: boolean }[]
+  /** The paths of optional entries that its owner could not grant. Absent before 0.16. */
+  ungrantedPaths?: readonly string[]
   paused: SchedulePause | null
   /** When the next time was calculated. It lies in the future if the clock was set back. */
   calculatedAt: number

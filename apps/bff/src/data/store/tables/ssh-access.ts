@@ -1,7 +1,8 @@
-import type { ChannelProbe } from '@steward/contracts'
+import type { ChannelProbe, SshSetupAction } from '@steward/contracts'
 import { z } from 'zod'
 import type { Database } from '../database.ts'
 import type { SecretCipher } from '../secret-cipher.ts'
+import { jsonSetting, type JsonSetting } from './settings.ts'
 
 export type StoredSshAccess = {
   cluster: string
@@ -19,7 +20,11 @@ export type StoredSshAccess = {
 /** `privateKey` is sealed on disk and readable only in memory. */
 export type SshKeyPair = { publicKey: string; privateKey: string }
 
+/** By node: the installation or removal that it has missed. */
+export type PostponedSshSetups = Readonly<Record<string, SshSetupAction>>
+
 export type SshAccessStore = {
+  postponed(cluster: string): JsonSetting<PostponedSshSetups>
   list(): Promise<StoredSshAccess[]>
   save(channel: StoredSshAccess): Promise<void>
   remove(cluster: string, node: string): Promise<void>
@@ -40,6 +45,7 @@ export function sshAccessStore(database: Database, seal: SecretCipher): SshAcces
   }
   return {
     key,
+    postponed: (cluster) => jsonSetting(database, `ssh-postponed/${cluster}`),
     async keepKey(made) {
       const sealed = seal.seal(made.privateKey, purpose)
       await database

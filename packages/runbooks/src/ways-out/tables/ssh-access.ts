@@ -1,0 +1,17 @@
+import type { RunMessageKey } from '../../say.ts'
+import { page, type Offers } from '../builders.ts'
+
+const setUp: Offers = [page('ssh-access')]
+const withContainerUpdates: Offers = [page('ssh-container-updates')]
+
+/** Checks that SSH access would resolve. They offer it also as warnings. */
+export const sshAccess = {
+  'guest-update.no-ssh': withContainerUpdates,
+  'guest-update.not-enabled': withContainerUpdates,
+  'guest-update.old-dispatcher': withContainerUpdates,
+  'network.timer-old': setUp,
+  'power.paths-unchecked': setUp,
+  'snippet.agent-manual': setUp,
+  'snippet.manual': setUp,
+  'update.by-hand': setUp,
+} satisfies Partial<Record<RunMessageKey, Offers>>
