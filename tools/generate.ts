@@ -10,6 +10,7 @@ import { joinShellSources } from './generate/shell-sources.ts'
 import { guestScriptModule, joinGuestScript } from './generate/guest-script.ts'
 import { inlineCode, generatedPage, markdownTable } from './generate/markdown.ts'
 import { pveWrites } from './generate/pve-writes.ts'
+import { releaseNotesPage } from './generate/release-notes-page.ts'
 import { rulesPage } from './generate/rules-page.ts'
 import { runbookInputs } from './generate/runbook-inputs.ts'
 import { textPlaces } from './generate/text-places.ts'
@@ -32,6 +33,7 @@ const accessLabels: Record<RouteAccess, string> = {
 
 const pages: Record<string, string> = {
   'causes.md': causesPage(),
+  'release-notes.md': releaseNotesPage(),
   'errors.md': generatedPage(
     'Error codes',
     'Every error of the API has one of these codes. `retry`: the same request may succeed later.',

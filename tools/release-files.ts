@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import { about as english } from '../apps/web/src/messages/en/pages/about.ts'
 import { about as chinese } from '../apps/web/src/messages/zh-CN/pages/about.ts'
 import { releaseNotes } from '../apps/web/src/pages/about/release-notes.ts'
+import { formatReleaseNote } from './generate/release-notes-page.ts'
 import { writeChecksums } from './packaging/checksums.ts'
 import { readNodeScript } from './packaging/node-scripts.ts'
 import { readRelease, type Release } from './packaging/release.ts'
@@ -42,8 +43,8 @@ export function writeReleaseFiles(folder: string, release: Release): string {
     writeFileSync(join(folder, name), readNodeScript(name, release))
   if (image !== null) writeFileSync(join(folder, 'docker-compose.yml'), composeFileOf(image))
   writeChecksums(folder)
-  const keys = releaseNotes.find((entry) => entry.version === version)?.keys ?? []
-  const lists = [english, chinese].map((texts) => keys.map((key) => `- ${texts[key]}`).join('\n'))
+  const note = releaseNotes.find((entry) => entry.version === version) ?? { version, keys: [] }
+  const lists = [english, chinese].map((texts) => formatReleaseNote(note, texts))
   return [...lists, ...(repository === null ? [] : [installInstructionsOf(release)])].join('\n\n---\n\n')
 }
 

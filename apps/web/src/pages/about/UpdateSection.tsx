@@ -34,6 +34,16 @@ export function UpdateSection({ info }: { info: AboutInfo }) {
                   <li key={key}>{t(`about:${key}`)}</li>
                 ))}
               </ul>
+              {entry.steps && (
+                <>
+                  <h3 className="pt-2 font-semibold">{t('about:afterUpdate')}</h3>
+                  <ul className="grid list-disc gap-1 ps-5">
+                    {entry.steps.map((key) => (
+                      <li key={key}>{t(`about:${key}`)}</li>
+                    ))}
+                  </ul>
+                </>
+              )}
             </Disclosure>
           ))}
         </div>

@@ -1,5 +1,17 @@
+import type { about } from '../../messages/en/pages/about.ts'
+
+type Key<Prefix extends string> = Extract<keyof typeof about, `${Prefix}${string}`>
+
+/** `steps`: what the owner has to do after updating to this version or past it. */
+export type ReleaseNote = {
+  version: string
+  keys: readonly Exclude<Key<'new'>, 'newIn'>[]
+  steps?: readonly Key<'step'>[]
+}
+
 /** The changes that users notice, newest version first. Each version of `package.json` has an entry. */
-export const releaseNotes = [
+export const releaseNotes: readonly [ReleaseNote, ...ReleaseNote[]] = [
+  { version: '0.16.0', keys: ['newSshInOneStep', 'newFinishUpdate', 'newWelcome'] },
   {
     version: '0.15.0',
     keys: [
@@ -20,6 +32,7 @@ export const releaseNotes = [
   },
   {
     version: '0.14.0',
+    steps: ['stepBackupPassword'],
     keys: [
       'newEndedAccess',
       'newBackupAccess',
@@ -32,9 +45,10 @@ export const releaseNotes = [
       'newKeptCompatibility',
     ],
   },
-  { version: '0.13.0', keys: ['newDisks', 'newRecoveryPlan', 'newRebuild'] },
+  { version: '0.13.0', steps: ['stepSshScript'], keys: ['newDisks', 'newRecoveryPlan', 'newRebuild'] },
   {
     version: '0.12.1',
+    steps: ['stepNoAccess'],
     keys: ['newHaCause', 'newSaferShares', 'newUnknownAddress', 'newRefusedUndo', 'newLostPermissions'],
   },
   { version: '0.12.0', keys: ['newUsers', 'newHaRules', 'newFirewall'] },
@@ -43,15 +57,21 @@ export const releaseNotes = [
   { version: '0.11.0', keys: ['newApply', 'newApiSentences', 'newEditableLists'] },
   {
     version: '0.10.1',
+    steps: ['stepSshScript'],
     keys: ['newOwnKeyFiles', 'newMoreRepairs', 'newSaferProposals', 'newLessIdleCpu', 'newPausedAgent'],
   },
-  { version: '0.10.0', keys: ['newCauses', 'newStartRepairs', 'newJournalRules', 'newFreeSpace', 'newExplainCommand'] },
+  {
+    version: '0.10.0',
+    steps: ['stepSshScript', 'stepSyslog'],
+    keys: ['newCauses', 'newStartRepairs', 'newJournalRules', 'newFreeSpace', 'newExplainCommand'],
+  },
   {
     version: '0.9.1',
     keys: ['newQuorumAfterRemoval', 'newPlanValues', 'newEditAfterFailure', 'newReportedAddress', 'newArrowKeys'],
   },
   {
     version: '0.9.0',
+    steps: ['stepConfirmFiles', 'stepSchedules'],
     keys: [
       'newResults',
       'newWorkingClones',
@@ -65,6 +85,7 @@ export const releaseNotes = [
   },
   {
     version: '0.8.1',
+    steps: ['stepSshScript'],
     keys: [
       'newFinishedUpdates',
       'newBrokenByUpdate',
@@ -76,6 +97,7 @@ export const releaseNotes = [
   },
   {
     version: '0.8.0',
+    steps: ['stepSshScript', 'stepApproveLinks', 'stepTestToken'],
     keys: [
       'newPageChecks',
       'newOutagesFirst',
@@ -86,9 +108,13 @@ export const releaseNotes = [
       'newNodeAddress',
     ],
   },
-  { version: '0.7.1', keys: ['newFreshQuorum', 'newPrivileges', 'newTakenVmid', 'newSshRemoval', 'newExports'] },
+  {
+    version: '0.7.1',
+    steps: ['stepExports'],
+    keys: ['newFreshQuorum', 'newPrivileges', 'newTakenVmid', 'newSshRemoval', 'newExports'],
+  },
   { version: '0.7.0', keys: ['newDamagedBackups', 'newFormerBackups', 'newIgnoredFields', 'newGuards'] },
-  { version: '0.6.0', keys: ['newGuestUpdates'] },
+  { version: '0.6.0', steps: ['stepSshScript'], keys: ['newGuestUpdates'] },
   { version: '0.5.0', keys: ['newBackups', 'newRestoreTests', 'newSchedules', 'newStorages'] },
   { version: '0.4.0', keys: ['newApi', 'newScriptChanges', 'newReasons'] },
   {
@@ -97,4 +123,4 @@ export const releaseNotes = [
   },
   { version: '0.2.0', keys: ['newInstall', 'newOwnBackup', 'newResilience', 'newOwnGuest', 'newSooner'] },
   { version: '0.1.0', keys: ['newRevert', 'newSavePoints', 'newPackages', 'newFirstProblems', 'newTabs', 'newGoBack'] },
-] as const
+]

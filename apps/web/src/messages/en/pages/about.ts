@@ -14,20 +14,36 @@ export const about = {
   updatesSmall: 'what is new, and the commands for updates',
   versionOf: 'Steward {{version}}',
   newIn: 'What is new in {{version}}',
-  newFinishedUpdates: 'An interrupted guest update is finished. For containers, install SSH access on each node again.',
+  afterUpdate: 'After the update',
+  stepSshScript: 'If you use SSH access, update its script on the nodes. “Finish the update” does that.',
+  stepSyslog:
+    'Give Steward’s API token Sys.Syslog. “Finish the update” does that if Steward has created the token; otherwise choose “Allow reading journals”.',
+  stepSchedules:
+    'Let reboot schedules read the storages, for their check of ISO images. “Finish the update” does that.',
+  stepTestToken: 'Before PVE 9.1, the token of restore tests needs one more permission. “Finish the update” adds it.',
+  stepBackupPassword:
+    'Set the nightly backup’s password again as root@pam. Until then, new copies lack the SSH key and entered passwords.',
+  stepNoAccess: 'If you have set an end date on a share for a user who had NoAccess on that guest, add NoAccess again',
+  stepConfirmFiles: 'A scheduled change that writes a file may need a new confirmation',
+  stepApproveLinks: 'Some existing links to web pages are only checked after an administrator has approved them',
+  stepExports: 'Export saved scripts again',
+  newSshInOneStep: 'One press sets up, updates or removes SSH access on all nodes, also if they cannot reach Steward',
+  newFinishUpdate:
+    'If an update of Steward leaves work on scripts, tokens or schedules, one problem says so, and “Finish the update” does it',
+  newWelcome: 'The first set-up ends by offering SSH access and notifications',
+  newFinishedUpdates: 'An interrupted guest update is finished',
   newBrokenByUpdate: 'A guest that an update has broken is shown as down, also on boards',
   newTestSafety: 'A restore test no longer calls a backup damaged because a storage is full',
   newCrashRepair: 'The fix for a crashed or frozen VM starts it again',
   newSaferAddress: 'Changing a node’s address causes no false quorum alarms',
   newRebootQuorum: 'A guest’s reboot is blocked without quorum, because PVE would not start it again',
-  newPageChecks:
-    'The web pages of guests are checked every minute. Some existing links need an administrator’s approval first.',
+  newPageChecks: 'The web pages of guests are checked every minute',
   newOutagesFirst: 'Outages come first in the overview, and are also sent during quiet hours',
   newJobResults:
     'Each backup job is checked for each guest. A failed backup that you ignored may be reported once more.',
   newPlanProblems: 'A plan shows the open problems of everything that it depends on',
   newUpdateChecks:
-    'Guest updates also check addresses, web servers and replaced libraries; for containers, set up SSH access again. Their snapshots, and scheduled ones, need 15 % free space.',
+    'Guest updates also check addresses, web servers and replaced libraries. Their snapshots, and scheduled ones, need 15 % free space.',
   newKeep: 'Schedules wait for busy guests, and “Keep” saves a snapshot or backup from expiring',
   newNodeAddress: 'An address that corosync uses cannot be removed by mistake, and an orderly reboot sends no alarm',
   newFreshQuorum: 'A guest’s disks are not deleted if the cluster lost quorum seconds before',
@@ -36,7 +52,7 @@ export const about = {
   newTakenVmid: 'A change stops if another user is creating a guest with its VMID',
   newSshRemoval: 'SSH access stays removed, even if it was being verified at that moment',
   newExports:
-    'Exported scripts use the chosen VMID, stop after a failed task, handle restores and ISO files correctly, and keep a storage’s content types. Export saved scripts again.',
+    'Exported scripts use the chosen VMID, stop after a failed task, handle restores and ISO files correctly, and keep a storage’s content types',
   newDamagedBackups: 'A backup that a restore test found damaged is marked, and cannot replace a guest',
   newFormerBackups:
     'New guests do not get the VMID of a removed guest that still has backups. Where that has happened, a problem offers to protect them.',
@@ -137,8 +153,7 @@ export const about = {
   newWorkingClones: 'New templates install the guest agent. Clones can use saved SSH keys and be spread over nodes.',
   newOwnCloudInit:
     'Your own cloud-init settings and your own mirror. Plans name the problems that a new configuration would have.',
-  newTerminalSteps:
-    'A manual step opens the terminal of its node with the command typed in. A scheduled change that writes a file may need a new confirmation.',
+  newTerminalSteps: 'A manual step opens the terminal of its node with the command typed in',
   newOldTablets: 'The board supports Safari 12 and Chrome 70, and its settings say why a tile is red',
   newPeaks: 'The charts of a node name the guests behind a peak, and Activity has one row for each change',
   newPastedValues: 'Forms accept pasted network paths, full-width characters and sizes such as +10G',
@@ -151,15 +166,13 @@ export const about = {
   newReportedAddress: 'A guest that does not use its configured IP address is shown with the one that it reports',
   newCauses: 'Problems, tasks, changes and notifications name the cause of a failure, with the log line that proves it',
   newStartRepairs: 'A guest that does not start is repaired and started with one plan',
-  newJournalRules:
-    'Steward says why a node rebooted, and reports killed guests and hardware faults. An existing API token needs the permission Sys.Syslog for this.',
-  newFreeSpace:
-    'A storage shows what fills it, and proposes how to free up space. Install the script for SSH access again to let Steward run the new commands.',
+  newJournalRules: 'Steward says why a node rebooted, and reports killed guests and hardware faults',
+  newFreeSpace: 'A storage shows what fills it, and proposes how to free up space',
   newExplainCommand: 'The command “steward explain” finds the cause in a log, without a cluster',
   newSaferProposals: 'Freeing space leaves out volumes that bind mounts use, and a failed thin pool is reported.',
   newMoreRepairs: 'One-step repairs for unmounted disks, lxc.* lines, and ISO images that block a migration',
   newLessIdleCpu: 'Steward uses less CPU time with large clusters while no page is open.',
-  newOwnKeyFiles: 'SSH access keeps root’s custom AuthorizedKeysFile. If you have one, install SSH access again.',
+  newOwnKeyFiles: 'SSH access keeps root’s custom AuthorizedKeysFile',
   newPausedAgent: 'A VM that was paused is no longer reported as having no guest agent.',
   newApply:
     'The commands steward apply and steward run plan and start changes from a terminal. A YAML document can create guests from a template.',
@@ -171,8 +184,7 @@ export const about = {
   newCloneNames: 'Plans for clones warn of names that are already in use.',
   newHaCause:
     'The HA tab says why a guest is in the error state, and opens the log. A frozen guest or a dead HA service no longer counts as protected.',
-  newSaferShares:
-    'A share says which permissions it replaces. If you have set an end date on a share for a user who had NoAccess on that guest, add NoAccess again.',
+  newSaferShares: 'A share says which permissions it replaces',
   newUnknownAddress: 'Firewall plans warn if a guest without a known address may be your storage server or QDevice.',
   newRefusedUndo:
     'Keeping a change after its undo was refused no longer sends it again. Versions name the author of an undo.',
@@ -190,8 +202,7 @@ export const about = {
     'Undoing the removal of a disk or network card restores the boot order. A container’s pending settings can be undone, and steward follow waits for the end of an undo.',
   newDisks:
     'The Disks tab says what each disk’s failure would lose. Use a new disk, wipe one, scrub a pool, or replace one of its disks there.',
-  newRecoveryPlan:
-    'Steward saves each node’s settings daily, and prints a recovery plan. With SSH access, install its script again to save the node’s own files too.',
+  newRecoveryPlan: 'Steward saves each node’s settings daily, and prints a recovery plan',
   newFasterChanges:
     'Changes need fewer requests, large batches no longer pause, and a repaired problem closes with its change',
   newWaysOut:
@@ -218,7 +229,7 @@ export const about = {
   newEndedAccess:
     'Disabling, expiry, removal, a new password and the new Sign out end a user’s sessions and consoles. A console also ends with its permission. A restore of Steward ends all sessions, and pauses embeds until you confirm them.',
   newBackupAccess:
-    'After this update, set the nightly backup’s password again as root@pam: until then, new copies lack the SSH key and entered passwords. Steward’s backup needs all privileges on /, and holds no tickets. Once there is an SSH key, only root@pam can add a cluster.',
+    'Steward’s backup needs all privileges on /, and holds no tickets. Once there is an SSH key, only root@pam can add a cluster.',
   newHiddenGuests:
     'Sys.Modify no longer shows hidden guests in changes, schedules, history and the audit log. Saved settings, rebuilds, boards and notifications need VM.Audit on all guests, and journal lines need Sys.Syslog. Cloud-Init text, env and args are stored encrypted, and masked for other users.',
   newRestorableBackups:
