@@ -9,25 +9,43 @@ test.use({ scenario: 'stale-locks' })
 const node = (page: Page, name: string) => page.getByRole('region', { name: new RegExp(`^${name}`) })
 const channel = '/settings/clusters/stale-locks/shell'
 
-/**
- * Sets up SSH access through the page, as a user would. The simulated node accepts Steward's key without installation.
- */
-async function proveAttic(page: Page) {
-  const attic = node(page, 'attic')
-  await attic.getByRole('button', { name: 'Show host key' }).click()
-  await attic.getByLabel('The host key on the node is the same').check()
-  await attic.getByRole('button', { name: 'Confirm host key' }).click()
-  await attic.getByRole('button', { name: 'Test', exact: true }).click()
-  await expect(attic.getByRole('heading', { level: 3 })).toHaveText(/Steward runs the listed commands/)
+async function setUpAllNodes(page: Page) {
+  await page.getByRole('button', { name: 'Run on 2 nodes' }).click()
+  await expect(headline(page)).toHaveText('SSH access works on all 2 nodes', { timeout: 60_000 })
 }
 
-test('SSH access is set up, and a container’s leftover lock is removed without manual steps', async ({
+test('one press sets up all nodes and leads back, and others switch container updates and remove it', async ({
+  page,
+  openSignedIn,
+}) => {
+  await openSignedIn(page, '/c/stale-locks/welcome')
+  await page.getByRole('link', { name: 'Set up SSH access' }).click()
+  const containers = page.getByLabel('updates inside containers')
+  await expect(containers).not.toBeChecked()
+  await expect(page.getByRole('link', { name: 'Read the script' })).toHaveAttribute('href', '/api/ssh-access.sh')
+  await setUpAllNodes(page)
+  expect(await accessibilityViolations(page)).toEqual([])
+  await containers.check()
+  await setUpAllNodes(page)
+  await expect(page.getByText('container updates on')).toHaveCount(2)
+  await page.getByRole('button', { name: 'Back to “Steward is set up”' }).click()
+  await expect(page.getByRole('region', { name: 'SSH access' })).toContainText('Done')
+
+  await navigate(page, channel)
+  await page.getByRole('button', { name: 'Remove SSH access' }).click()
+  await page.getByRole('button', { name: 'Run on 2 nodes' }).click()
+  await expect(headline(page)).toHaveText('SSH access was removed from 2 nodes')
+})
+
+test('SSH access is set up by hand, and a container’s leftover lock is removed without manual steps', async ({
   page,
   openSignedIn,
 }) => {
   await openSignedIn(page, '/settings/clusters/stale-locks')
   await page.getByRole('link', { name: 'Set up SSH access' }).click()
-  await expect(headline(page)).toHaveText('SSH access to nodes')
+  await expect(headline(page)).toHaveText('Set up SSH access on 2 nodes')
+  await page.getByText('Show the list of commands').click()
+  await page.getByText('Each node by hand').click()
   await expect(page.getByText('Processes are never killed')).toBeVisible()
   await expect(page.getByText('Only changes by root@pam use SSH access', { exact: false })).toBeVisible()
 
@@ -85,7 +103,8 @@ test('a changed host key is refused with advice, and a run waits for a user agai
   openSignedIn,
 }) => {
   await openSignedIn(page, channel)
-  await proveAttic(page)
+  await setUpAllNodes(page)
+  await page.getByText('Each node by hand').click()
   await simulator.event('ssh-host-key-renew', { node: 'attic' })
   const attic = node(page, 'attic')
   const verdict = attic.getByRole('heading', { level: 3 })
@@ -118,6 +137,7 @@ test.describe('on a phone', () => {
     openSignedIn,
   }) => {
     await openSignedIn(page, channel)
+    await page.getByText('Each node by hand').tap()
     const attic = node(page, 'attic')
     await attic.getByLabel('Port').fill('1')
     await attic.getByRole('button', { name: 'Show host key' }).tap()
@@ -130,7 +150,7 @@ test.describe('on a phone', () => {
 
 test('a QDevice is set up by SSH, votes, and is removed before another node joins', async ({ page, openSignedIn }) => {
   await openSignedIn(page, channel)
-  await proveAttic(page)
+  await setUpAllNodes(page)
   await navigate(page, '/c/stale-locks/quorum')
   await page.getByRole('link', { name: 'Set up QDevice' }).click()
   await page.getByLabel('Address of the external host').fill('192.168.1.9')

@@ -49,12 +49,10 @@ test.describe('with SSH access', () => {
   test('a network change only stays if a user confirms it', async ({ page, simulator, openSignedIn }) => {
     await simulator.event('network-stage', { node: 'birch', iface: 'vmbr0', set: { mtu: '1492' } })
     await openSignedIn(page, '/settings/clusters/home-lab/shell')
-    const birch = page.getByRole('region', { name: /^birch/ })
-    await birch.getByRole('button', { name: 'Show host key' }).click()
-    await birch.getByLabel('The host key on the node is the same').check()
-    await birch.getByRole('button', { name: 'Confirm host key' }).click()
-    await birch.getByRole('button', { name: 'Test', exact: true }).click()
-    await expect(birch.getByRole('heading', { level: 3 })).toHaveText(/Steward runs the listed commands/)
+    await page.getByRole('button', { name: 'Run on 3 nodes' }).click()
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText('SSH access works on all 3 nodes', {
+      timeout: 60_000,
+    })
 
     await navigate(page, `/c/home-lab/runs/new?runbook=network-apply&input=${encodeURIComponent('{"node":"birch"}')}`)
     await expect(page.getByText(/^Unless the change is confirmed within 90 s/)).toBeVisible()

@@ -19,7 +19,7 @@ import {
 } from './api/index.ts'
 import { currentCluster, prefetchClusterLists, rememberCluster } from './cluster/index.ts'
 import { withPageStrings } from './messages/index.ts'
-import { rememberLastPage, paths, resumeLastPage, search } from './routes/index.ts'
+import { rememberLastPage, rememberPreviousPage, paths, resumeLastPage, search } from './routes/index.ts'
 import { KnownCluster, NotFoundPage, PageErrorBoundary, RootLayout } from './shell/index.ts'
 
 const root = createRootRoute({
@@ -165,6 +165,9 @@ const clusterPages = [
     'ScheduleFormPage',
     search.scheduleSearch,
   ),
+  clusterPage('ssh-access', () => import('./pages/settings/shell/SshAccessPage.tsx'), 'SshAccessPage'),
+  clusterPage('finish-update', () => import('./pages/finish-update/FinishUpdatePage.tsx'), 'FinishUpdatePage'),
+  clusterPage('welcome', () => import('./pages/setup/WelcomePage.tsx'), 'WelcomePage'),
   clusterPage(
     'backups/setup',
     () => import('./pages/first-backup/FirstBackupPage.tsx'),
@@ -223,7 +226,12 @@ const pages = [
     'ConnectionPage',
     search.clusterSettingsSearch,
   ),
-  page('settings/clusters/$cluster/shell', () => import('./pages/settings/shell/SshAccessPage.tsx'), 'SshAccessPage'),
+  page(
+    'settings/clusters/$cluster/shell',
+    () => import('./pages/settings/shell/SshAccessPage.tsx'),
+    'SshAccessPage',
+    search.sshAccessSearch,
+  ),
   page('settings/boards', () => import('./pages/settings/boards/BoardsPage.tsx'), 'BoardsPage', search.boardsSearch),
   page('settings/boards/$board', () => import('./pages/settings/boards/BoardPage.tsx'), 'BoardPage'),
   page(
@@ -271,6 +279,9 @@ declare module '@tanstack/react-router' {
   }
 }
 
+router.subscribe('onBeforeNavigate', ({ fromLocation, pathChanged }) => {
+  if (fromLocation && pathChanged) rememberPreviousPage(fromLocation.href)
+})
 router.subscribe('onResolved', ({ toLocation, pathChanged }) => {
   rememberLastPage(toLocation.href)
   if (pathChanged) handlePageChange()

@@ -20,6 +20,9 @@ const bySegment = new Map<string, NavItemKey>([
   ['activity', 'history'],
   ['versions', 'history'],
   ['permissions', 'settings'],
+  ['ssh-access', 'settings'],
+  ['finish-update', 'settings'],
+  ['welcome', 'settings'],
 ])
 
 type Address = {

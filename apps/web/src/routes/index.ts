@@ -19,3 +19,4 @@ export {
 export { planSearch } from './search.ts'
 export { fromSort, toSort, useUrlSearch } from './use-url-search.ts'
 export { tabsOfActivity, tabsOfBackups, tabsOfCluster, tabsOfNode, tabsOfStorage, tabsOfUpdates } from './tab-lists.ts'
+export { previousPage, rememberPreviousPage, substitutePreviousPage } from './previous-page.ts'

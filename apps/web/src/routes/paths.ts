@@ -96,6 +96,9 @@ export const paths = {
   mendCluster: (cluster: string, what: 'repin' | 'reading') =>
     ({ to: '/settings/clusters/$cluster', params: { cluster }, search: { do: what } }) as const,
   nodeShell: (cluster: string) => ({ to: '/settings/clusters/$cluster/shell', params: { cluster } }) as const,
+  containerUpdateAccess: (cluster: string) =>
+    ({ to: '/settings/clusters/$cluster/shell', params: { cluster }, search: { needs: 'updates' } }) as const,
+  welcome: (cluster: string) => ({ to: '/c/$cluster/welcome', params: { cluster } }) as const,
   boards: () => ({ to: '/settings/boards' }) as const,
   /** Pass `new` to create a board. */
   board: (board: string) => ({ to: '/settings/boards/$board', params: { board } }) as const,

@@ -42,6 +42,8 @@ export const signInSearch = (given: Record<string, unknown>) => ({
   ...pickedUpTo(8000)('openid')(given),
 })
 export const clusterSettingsSearch = picked('do')
+/** `needs`: the access inside containers that the linking page has missed. */
+export const sshAccessSearch = picked('needs')
 export const runsSearch = picked('do', 'q')
 /** The code that a tablet shows, from its QR code. */
 export const boardsSearch = picked('code')

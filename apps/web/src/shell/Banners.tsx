@@ -43,7 +43,7 @@ function SessionBanner() {
 function OwnDataBanners() {
   const { t, locale } = useLocale()
   const state = useSession()
-  const { rollback, hasLostSecrets, needsBackupPassword } = state?.ownData ?? {}
+  const { rollback, hasLostSecrets, needsBackupPassword, isBackupPasswordOutdated } = state?.ownData ?? {}
   const link = state?.session?.admin && <Link {...paths.ownBackup()}>{t('shell:bannerDataLink')}</Link>
   return (
     <>
@@ -54,7 +54,7 @@ function OwnDataBanners() {
             : t('shell:bannerRollbackTo', { time: formatDateTime(rollback.to, locale) })}
         </Banner>
       )}
-      {needsBackupPassword && state?.session?.user === 'root@pam' && (
+      {needsBackupPassword && !isBackupPasswordOutdated && state?.session?.user === 'root@pam' && (
         <Banner kind="stale" mark="notice" end={link}>
           {t('shell:bannerBackupPassword')}
         </Banner>

@@ -225,6 +225,7 @@ export const run = {
   yourTurnSmall: 'continues automatically afterwards',
   watching: 'Steward notices the effect, even if you use a terminal of your own',
   bySsh: 'Steward can run such commands itself in future:',
+  sshRootOnly: 'Only changes by root@pam use SSH access',
   bySshNow: 'SSH access is ready. To let Steward run the command, cancel this change and start it again.',
   bySshLink: 'set up SSH access',
   rootTitle: 'Sign in as root@pam for this change',

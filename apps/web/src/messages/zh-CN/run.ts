@@ -211,6 +211,7 @@ export const run = translationOf<typeof english>()({
   yourTurnSmall: '之后自动继续',
   watching: '即使您使用自己的终端，Steward 也会发现命令已生效',
   bySsh: '今后可由 Steward 执行这类命令：',
+  sshRootOnly: '仅 root@pam 的操作使用 SSH 访问',
   bySshNow: 'SSH 访问已就绪。如需由 Steward 执行该命令，请取消此操作后重新开始。',
   bySshLink: '设置节点 SSH 访问',
   rootTitle: '以 root@pam 登录以执行此操作',

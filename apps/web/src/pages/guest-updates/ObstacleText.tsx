@@ -20,7 +20,7 @@ export function ObstacleText({ guest, row }: { guest: GuestRow; row: GuestUpdate
       ? translateRunMessage(t, obstacle)
       : t('guestUpdates:notCheckedYet')
   const wayOut = aboutSsh.test(obstacle?.key ?? '') ? (
-    <Link {...paths.nodeShell(cluster)} data-apart className="relative z-1 link-action">
+    <Link {...paths.containerUpdateAccess(cluster)} data-apart className="relative z-1 link-action">
       {t('guestUpdates:sshLink')}
     </Link>
   ) : (

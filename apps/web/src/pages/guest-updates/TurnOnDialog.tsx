@@ -89,7 +89,7 @@ export function TurnOnDialog({ lines, onClose }: { lines: readonly GuestLine[]; 
       {chosen.some(({ guest }) => guest.kind === 'lxc') && (
         <Notice>
           {t('guestUpdates:containersNeedSsh')}{' '}
-          <Link {...paths.nodeShell(cluster)} className="link">
+          <Link {...paths.containerUpdateAccess(cluster)} className="link">
             {t('guestUpdates:sshLink')}
           </Link>
         </Notice>

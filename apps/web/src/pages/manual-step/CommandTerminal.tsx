@@ -1,3 +1,4 @@
+import type { ConsoleReply } from '@steward/contracts'
 import { useBlocker } from '@tanstack/react-router'
 import { useCallback, useEffect, useEffectEvent, useId, useRef, useState } from 'react'
 import { api } from '../../api/index.ts'
@@ -8,12 +9,25 @@ import { TerminalKeys, useTerminal } from '../console/index.ts'
 import { CommandToCopy } from './CommandToCopy.tsx'
 import { useTypedCommand } from './use-typed-command.ts'
 
-type Props = { node: string; command: string; onRunning: (isRunning: boolean) => void; onNext: (() => void) | null }
+type Props = {
+  node: string
+  command: string
+  onRunning: (isRunning: boolean) => void
+  onNext: (() => void) | null
+  /** For a command that gets a script from Steward, and so only works in the terminal that `open` returns. */
+  script?: {
+    open: () => Promise<ConsoleReply>
+    url: string
+    commandElsewhere: string | null
+    label: string
+    hint: string
+  }
+}
 
 const barButton = 'tap relative cursor-pointer whitespace-nowrap hover:underline'
 
 /** A node's terminal with a command typed in. Only the user sends it. */
-export function CommandTerminal({ node, command, onRunning, onNext }: Props) {
+export function CommandTerminal({ node, command, onRunning, onNext, script }: Props) {
   const t = useT()
   const cluster = useClusterId()
   const hintId = useId()
@@ -22,15 +36,20 @@ export function CommandTerminal({ node, command, onRunning, onNext }: Props) {
     () => api.openConsole({ params: { cluster }, body: { node, mode: 'text' } }),
     [cluster, node],
   )
-  const { place, terminal, state, ending, error, again, holdsControl, setHoldsControl } = useTerminal(cluster, open, {
-    takesFocus: false,
-  })
+  const { place, terminal, state, ending, error, again, holdsControl, setHoldsControl } = useTerminal(
+    cluster,
+    script?.open ?? open,
+    {
+      takesFocus: false,
+    },
+  )
   const { phase, send, typeAgain } = useTypedCommand(state === 'connected' ? terminal : null, command)
   useRunningGuard(phase === 'running', onRunning)
   const label = `${t('console:input')}. ${t('console:leaveHint')}`
   useEffect(() => terminal?.textarea?.setAttribute('aria-label', label), [terminal, label])
   const name = sanitizeInlineName(node)
-  const hint = t(`console:phase-${phase}`)
+  const copied = script ? script.commandElsewhere : command
+  const hint = script && (phase === 'typed' || phase === 'running') ? script.hint : t(`console:phase-${phase}`)
   const neverOpened = error !== undefined || ending === 'refused' || ending === 'unreachable' || ending === 'limit'
   return (
     <>
@@ -46,7 +65,12 @@ export function CommandTerminal({ node, command, onRunning, onNext }: Props) {
       >
         <div className="flex h-8.5 items-center gap-4 border-b border-[#333] px-3.5 text-xs text-[#bbb]">
           <span className="me-auto truncate">{t('console:shellOf', { name })}</span>
-          <CopyCommand command={command} />
+          {script && (
+            <a href={script.url} target="_blank" rel="noreferrer" className={barButton}>
+              {t('console:readScript')}
+            </a>
+          )}
+          {copied !== null && <CopyCommand command={copied} />}
           {document.fullscreenEnabled && (
             <button
               type="button"
@@ -94,16 +118,20 @@ export function CommandTerminal({ node, command, onRunning, onNext }: Props) {
               offBy={hintId}
               onClick={send}
             >
-              {t('console:run')}
+              {script?.label ?? t('console:run')}
             </Button>
           )}
-          <p id={hintId} role="status" className={cx('text-sm text-ink-3', phase === 'typed' && 'touch:hidden')}>
+          <p
+            id={hintId}
+            role="status"
+            className={cx('text-sm text-ink-3', phase === 'typed' && !script && 'touch:hidden')}
+          >
             {hint}
           </p>
         </div>
       )}
-      {(state === 'closed' || phase === 'unknown' || phase === 'login') && (
-        <CommandToCopy node={node} command={command} />
+      {(state === 'closed' || phase === 'unknown' || phase === 'login') && copied !== null && (
+        <CommandToCopy node={node} command={copied} />
       )}
     </>
   )

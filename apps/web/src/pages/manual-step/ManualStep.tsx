@@ -1,14 +1,13 @@
 import type { ManualStep as Manual } from '@steward/contracts'
-import { type ComponentProps, lazy, Suspense, useState } from 'react'
+import { type ComponentProps, Suspense, useState } from 'react'
 import { useMayOpenConsole, useSession } from '../../api/index.ts'
 import { useCluster, useClusterId, useNodes } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { translateRunMessage } from '../../runs/index.ts'
 import { Button, CodeLine, Loading, Notice, sanitizeInlineName, StatusLabel } from '../../ui/index.ts'
 import { CommandToCopy } from './CommandToCopy.tsx'
+import { CommandTerminal } from './lazy-terminal.ts'
 import { isTypable } from './prompt.ts'
-
-const CommandTerminal = lazy(async () => ({ default: (await import('./CommandTerminal.tsx')).CommandTerminal }))
 
 type Props = { manual: Manual; owner: string; onRunning: (isRunning: boolean) => void }
 

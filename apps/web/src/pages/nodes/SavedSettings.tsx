@@ -1,8 +1,10 @@
 import { useQuery } from '@tanstack/react-query'
+import { Link } from '@tanstack/react-router'
 import { api, apiQuery, invalidate, useIsClusterAdmin, useSubmit } from '../../api/index.ts'
 import { FormError, useClusterId } from '../../cluster/index.ts'
 import { formatDateTime } from '../../format/index.ts'
 import { useLocale } from '../../messages/index.ts'
+import { paths } from '../../routes/index.ts'
 import { Button, KeyValues, Notice, sanitizeInlineName, Section, StatusLabel } from '../../ui/index.ts'
 import { RenewOwnAccess } from '../reinstalled/index.ts'
 
@@ -37,7 +39,7 @@ export function SavedSettingsSection({ node }: { node: string }) {
     await invalidate('listSavedSettings')
   })
   if (!status) return null
-  const { failure, copies, isPossible } = status
+  const { failure, copies, isPossible, sshAccess } = status
   const former = copies.find(({ installation }) => installation !== status.installation)
   return (
     <>
@@ -61,6 +63,14 @@ export function SavedSettingsSection({ node }: { node: string }) {
             <Notice tone="warn">
               {t(`reinstalled:failure-${failure.reason}`, { detail: sanitizeInlineName(failure.detail, 200) })}
             </Notice>
+          )}
+          {sshAccess !== 'proven' && (
+            <p className="text-sm text-ink-2">
+              {t(sshAccess === 'outdated' ? 'reinstalled:filesOutdated' : 'reinstalled:filesNeedSsh')}{' '}
+              <Link {...paths.nodeShell(cluster)} className="link">
+                {t('guestUpdates:sshLink')}
+              </Link>
+            </p>
           )}
           <FormError error={save.error} />
           {isPossible && (

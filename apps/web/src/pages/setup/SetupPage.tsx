@@ -42,14 +42,14 @@ export function SetupPage() {
           installed={session.data?.setupNode}
           onSignedIn={async ({ id }) => {
             await refreshSession()
-            await navigate({ ...paths.overview(id), replace: true })
+            await navigate({ ...paths.welcome(id), replace: true })
           }}
           finish={(connection) => ({
             label: t('setup:doneGo'),
             lead: t('setup:doneLead', { name: connection.name }),
             go: async () => {
               await refreshSession()
-              await navigate(paths.signIn({ cluster: connection.id }))
+              await navigate(paths.signIn({ cluster: connection.id, from: `/c/${connection.id}/welcome` }))
             },
           })}
         />

@@ -1,10 +1,12 @@
 import { forecastUsage, type SpaceReport } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
+import { Link } from '@tanstack/react-router'
 import type { ReactNode } from 'react'
-import { apiQuery, toApiError } from '../../api/index.ts'
+import { apiQuery, toApiError, useSession } from '../../api/index.ts'
 import { ErrorNotice, formatNameList, useClusterId } from '../../cluster/index.ts'
 import { formatPercent, formatSize } from '../../format/index.ts'
 import { useT } from '../../messages/index.ts'
+import { paths } from '../../routes/index.ts'
 import { translateRunMessage } from '../../runs/index.ts'
 import { FoldedSection, Loading, Section, WithRunStrings } from '../../ui/index.ts'
 import { leadOf } from './lead.ts'
@@ -130,11 +132,20 @@ function Lead({ report }: { report: SpaceReport }) {
 
 function Notes({ report: { notes, runningGuests }, hint }: { report: SpaceReport; hint: ReactNode }) {
   const t = useT()
+  const cluster = useClusterId()
+  const isRoot = useSession()?.session?.user === 'root@pam'
   return (
     <ul className="grid gap-0.5 pt-3 text-sm wrap-anywhere text-ink-2 empty:hidden">
       {runningGuests.length > 0 && <li>{t('space:affects', { names: formatNameList(t, runningGuests) })}</li>}
       {notes.map((note) => (
-        <li key={note.key}>{translateRunMessage(t, note)}</li>
+        <li key={note.key}>
+          {translateRunMessage(t, note)}{' '}
+          {note.key === 'space.note-unmeasured' && isRoot && (
+            <Link {...paths.nodeShell(cluster)} className="link">
+              {t('guestUpdates:sshLink')}
+            </Link>
+          )}
+        </li>
       ))}
       {hint && <li>{hint}</li>}
     </ul>

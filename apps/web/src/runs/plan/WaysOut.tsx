@@ -1,8 +1,9 @@
 import { textPropertiesOf, type RunPlan, uncheckedRequest } from '@steward/contracts'
 import { type LinkOptions, useRouter } from '@tanstack/react-router'
+import { useSession } from '../../api/index.ts'
 import { useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
-import { paths } from '../../routes/index.ts'
+import { paths, substitutePreviousPage } from '../../routes/index.ts'
 import { Button, ButtonLink } from '../../ui/index.ts'
 import { confirmRun } from '../run-host-state.ts'
 import { toPlanSearch } from '../run-request.ts'
@@ -54,6 +55,7 @@ const pages: Record<Extract<WayOut, { kind: 'page' }>['page'], (cluster: string,
   connection: paths.clusterSetting,
   'add-connection': paths.addCluster,
   'ssh-access': paths.nodeShell,
+  'ssh-container-updates': paths.containerUpdateAccess,
 }
 
 /** The form of a request, with those of its values that an address can carry. */
@@ -79,8 +81,19 @@ export function WaysOut({ ways, place }: { ways: readonly WayOut[]; place: PlanP
 function Way({ way, place: { plan, isPage, vmid, onEdit, onLeave } }: { way: WayOut; place: PlanPlace }) {
   const cluster = useClusterId()
   const router = useRouter()
-  const label = translateRunMessage(useT(), way.label)
-  const remember = () => plan && 'runbook' in way && way.kind !== 'steps' && rememberBlocked(cluster, plan, way.runbook)
+  const t = useT()
+  const isRoot = useSession()?.session?.user === 'root@pam'
+  const label = translateRunMessage(t, way.label)
+  const isSsh = way.kind === 'page' && (way.page === 'ssh-access' || way.page === 'ssh-container-updates')
+  const remember = () => {
+    if (!plan) return
+    if ('runbook' in way && way.kind !== 'steps') rememberBlocked(cluster, plan, way.runbook)
+    if (isSsh) {
+      const { href } = router.buildLocation(paths.planRun(cluster, toPlanSearch(uncheckedRequest(plan))))
+      substitutePreviousPage({ href, title: translateRunMessage(t, plan.title) })
+    }
+  }
+  if (isSsh && !isRoot) return <span className="text-sm text-ink-2">{t('run:sshRootOnly')}</span>
   const link = (to: LinkOptions) => (
     <ButtonLink {...to} onClick={remember}>
       {label}

@@ -41,6 +41,7 @@ export const console = {
   typeAgain: 'Type it again',
   openShell: 'Open shell of {{name}}',
   byHand: 'PVE has no API call for this and Steward cannot use SSH here, so you run it yourself',
+  readScript: 'Read the script',
   'phase-waiting': 'Waiting for the prompt of root',
   'phase-login': 'Sign in as root in the terminal. The command is typed in afterwards.',
   'phase-unknown': 'This does not look like the prompt of root, so nothing was typed',

@@ -33,6 +33,8 @@ export const reinstalled = {
   'broken-schedule': 'The schedule “{{name}}” needs a new API token',
   'broken-board': 'The board “{{name}}” needs a new API token',
   'broken-notifications': 'PVE no longer sends its notifications to Steward',
+  filesNeedSsh: 'Without SSH access, mount units, boot options and ID maps are not saved.',
+  filesOutdated: 'The SSH script is outdated, so mount units, boot options and ID maps may be missing.',
   'broken-ssh': 'SSH access to {{name}} has to be set up again',
   'broken-device': 'The device “{{name}}” has to be paired again',
   open: 'Open',

@@ -168,6 +168,8 @@ export const settings = {
   'action-channel-set-up': 'SSH access set up',
   'action-channel-host-key': 'SSH host key confirmed',
   'action-channel-proof': 'SSH access tested',
+  'action-channel-script': 'SSH script run in the terminal',
+  'action-tokens-extended': 'Permissions added after an update',
   'action-channel-removed': 'SSH access removed',
   'action-token-renewed': 'API token renewed',
   'action-freeze': 'changes paused',

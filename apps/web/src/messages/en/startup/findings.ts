@@ -193,6 +193,7 @@ export const findings = {
   'part-tilePages': 'web pages on household boards',
   'part-lockedDevices': 'Devices of household boards',
   'part-failingTargets': 'Notification targets',
+  'part-unfinishedSetup': 'Set-up of Steward',
   'part-newerVersions': 'Releases of Steward',
   'part-pveMessages': 'PVE notifications',
   'part-goneStorages': 'Removed storages',

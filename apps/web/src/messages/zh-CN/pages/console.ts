@@ -43,6 +43,7 @@ export const console = translationOf<typeof en>()({
   typeAgain: '重新输入命令',
   openShell: '打开 {{name}} 的 Shell',
   byHand: 'PVE 没有对应的 API，Steward 在此也无法使用 SSH，因此需要您自己执行',
+  readScript: '查看脚本',
   'phase-waiting': '正在等待 root 提示符',
   'phase-login': '请在终端中以 root 登录，之后会自动输入命令。',
   'phase-unknown': '这不像是 root 提示符，因此未输入任何内容',

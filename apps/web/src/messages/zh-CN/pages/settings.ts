@@ -166,6 +166,8 @@ export const settings = translationOf<typeof english>()({
   'action-channel-set-up': '设置节点 SSH 访问',
   'action-channel-host-key': '确认 SSH 主机密钥',
   'action-channel-proof': '测试节点 SSH 访问',
+  'action-channel-script': '在终端中运行 SSH 脚本',
+  'action-tokens-extended': '更新后补充权限',
   'action-channel-removed': '删除节点 SSH 访问',
   'action-token-renewed': '已更新 API 令牌',
   'action-freeze': '暂停所有操作',

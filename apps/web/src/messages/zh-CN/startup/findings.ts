@@ -188,6 +188,7 @@ export const findings = translationOf<typeof english>()({
   'part-tilePages': '家庭看板上的网页',
   'part-lockedDevices': '家庭看板设备',
   'part-failingTargets': '通知目标',
+  'part-unfinishedSetup': 'Steward 的设置',
   'part-newerVersions': 'Steward 的发布版本',
   'part-pveMessages': 'PVE 通知',
   'part-goneStorages': '已移除的存储',

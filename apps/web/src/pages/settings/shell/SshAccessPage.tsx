@@ -1,10 +1,11 @@
 import { useQuery } from '@tanstack/react-query'
-import { getRouteApi, Link } from '@tanstack/react-router'
+import { Link, useParams, useSearch } from '@tanstack/react-router'
 import { apiQuery, toApiError, useIsClusterAdmin, useSession } from '../../../api/index.ts'
-import { ClusterFrame } from '../../../cluster/index.ts'
+import { ClusterContext, ClusterFrame } from '../../../cluster/index.ts'
 import { loadSshAccessStrings, useT } from '../../../messages/index.ts'
 import { paths } from '../../../routes/index.ts'
 import {
+  Disclosure,
   EmptyState,
   Icon,
   WithLazyStrings,
@@ -12,13 +13,12 @@ import {
   Notice,
   PageHead,
   UntrustedText,
-  Section,
 } from '../../../ui/index.ts'
+import { SshSetup, useSshSetup } from '../../ssh-setup/index.ts'
 import { NotAdmin } from '../NotAdmin.tsx'
 import { SettingsCrumbs } from '../SettingsCrumbs.tsx'
+import { CommandList } from './CommandList.tsx'
 import { NodeSshAccess } from './NodeSshAccess.tsx'
-
-const route = getRouteApi('/inside/settings/clusters/$cluster/shell')
 
 export function SshAccessPage() {
   return (
@@ -30,7 +30,8 @@ export function SshAccessPage() {
 
 function Page() {
   const t = useT()
-  const { cluster } = route.useParams()
+  const { cluster = '' } = useParams({ strict: false })
+  const user = useSession()?.session?.user ?? ''
   const admin = useIsClusterAdmin(cluster)
   const known = useSession()?.clusters.find(({ id }) => id === cluster)
   return (
@@ -46,10 +47,50 @@ function Page() {
           </>
         )}
       </SettingsCrumbs>
-      <PageHead title={known ? t('channel:title') : t('errors:cluster-unknown')} lead={known && t('channel:lead')} />
-      {known && !admin && <NotAdmin reason={t('channel:needs')} />}
-      {known && <AboutChannel admin={admin} />}
-      {known && admin && <Nodes key={cluster} cluster={cluster} />}
+      {known && admin && user === 'root@pam' ? (
+        <ClusterContext key={cluster} value={cluster}>
+          <ForRoot cluster={cluster} />
+        </ClusterContext>
+      ) : (
+        <>
+          <PageHead
+            title={known ? t('channel:title') : t('errors:cluster-unknown')}
+            lead={known && t('channel:lead')}
+          />
+          {known && (
+            <div className="grid gap-3 pb-6">
+              {admin ? (
+                <Notice tone="warn">{t('channel:notRoot', { user })}</Notice>
+              ) : (
+                <NotAdmin reason={t('channel:needs')} />
+              )}
+              <Disclosure summary={t('channel:showList')}>
+                <CommandList />
+              </Disclosure>
+            </div>
+          )}
+          {known && admin && <Nodes key={cluster} cluster={cluster} />}
+        </>
+      )}
+    </>
+  )
+}
+
+function ForRoot({ cluster }: { cluster: string }) {
+  const t = useT()
+  const { needs } = useSearch({ strict: false })
+  const setup = useSshSetup(cluster)
+  const needsUser =
+    setup.plan?.nodes.some(({ state }) => state === 'host-key-changed') ||
+    setup.results.some(({ outcome }) => outcome === 'test-failed')
+  return (
+    <>
+      <SshSetup setup={setup} needs={needs} commandList={<CommandList />} />
+      {(setup.plan ?? setup.error) && (
+        <Disclosure summary={t('channel:byHand')} open={needsUser}>
+          <Nodes cluster={cluster} />
+        </Disclosure>
+      )}
     </>
   )
 }
@@ -71,51 +112,5 @@ function Nodes({ cluster }: { cluster: string }) {
         <NodeSshAccess key={node.node} cluster={cluster} node={node} commands={data} />
       ))}
     </ClusterFrame>
-  )
-}
-
-const can = [
-  'unlock',
-  'move',
-  'services',
-  'pvecm',
-  'files',
-  'ghost',
-  'packages',
-  'guestUpdates',
-  'snippets',
-  'look',
-] as const
-const cannot = ['shell', 'kill', 'self', 'root', 'proof'] as const
-
-/** Explains the purpose of SSH access, its fixed list of commands, and its limits. */
-function AboutChannel({ admin }: { admin: boolean }) {
-  const t = useT()
-  const user = useSession()?.session?.user
-  return (
-    <>
-      <Section label={t('channel:about')} heavy>
-        <div className="grid content-start gap-4">
-          <p>{t('channel:aboutFor')}</p>
-          <ul className="grid max-w-[74ch] gap-2 leading-[1.45] *:border-s *:border-line-2 *:ps-4">
-            {can.map((what) => (
-              <li key={what}>{t(`channel:can-${what}`)}</li>
-            ))}
-          </ul>
-        </div>
-      </Section>
-      <Section label={t('channel:cannot')}>
-        <div className="grid content-start gap-4">
-          <ul className="grid max-w-[74ch] gap-2 leading-[1.45] *:border-s *:border-line-2 *:ps-4">
-            {cannot.map((what) => (
-              <li key={what}>{t(`channel:cannot-${what}`)}</li>
-            ))}
-          </ul>
-          {admin && user !== undefined && user !== 'root@pam' && (
-            <Notice tone="warn">{t('channel:notRoot', { user })}</Notice>
-          )}
-        </div>
-      </Section>
-    </>
   )
 }

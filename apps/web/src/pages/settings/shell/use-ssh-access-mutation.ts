@@ -9,6 +9,8 @@ export function useSshAccessMutation(cluster: string, onDone: () => void) {
     } catch (error) {
       await invalidate('readChannel')
       throw error
+    } finally {
+      void invalidate('planSshSetup')
     }
     onDone()
   })

@@ -1,0 +1,3 @@
+import { lazy } from 'react'
+
+export const CommandTerminal = lazy(async () => ({ default: (await import('./CommandTerminal.tsx')).CommandTerminal }))
