@@ -243,7 +243,13 @@ export const RunReply = RunRow.extend({
     .describe(
       'The question that the run is waiting on, and the deadline for the answer (Unix seconds). Absent otherwise.',
     ),
-  cancelling: z.boolean().describe('Cancelling was requested; the run stops before its next write.'),
+  cancelling: z
+    .boolean()
+    .describe('Cancelling was requested; the run stops before its next write, unless it is `undoing`.'),
+  undoing: z
+    .literal(true)
+    .exactOptional()
+    .describe('An undo or rollback has begun. Only its manual steps can be cancelled.'),
   cancels: CancelOutcome.exactOptional().describe('Absent for parent runs, and while the run cannot be cancelled.'),
   log: z.array(RunLogEntry),
   runs: z.array(RunRow).describe('The child runs that have started.'),

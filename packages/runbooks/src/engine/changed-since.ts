@@ -1,13 +1,13 @@
 import type { ChangedSince } from '@steward/contracts'
 import { inOneSpelling } from '@steward/pve-format'
 import { ReadRefused } from '../reader/errors.ts'
-import type { Step, Undo } from '../step.ts'
+import type { OverwrittenSettings, Step, Undo } from '../step.ts'
 import type { EnginePorts } from './ports.ts'
 import { mayHaveChanged, type RunRecord, type StepRecord } from './record.ts'
 import { stepRecordOf } from './states.ts'
 
-type Back = Extract<Undo, { act: unknown }>
-type Left = { step: Step; record: StepRecord; undo: Back }
+type UndoDefinition = Extract<Undo, { act: unknown }>
+type StepToUndo = { step: Step; record: StepRecord; undo: UndoDefinition }
 
 /**
  * Finds later edits, by others or by a later run: values that differ both from this run's result and from the former
@@ -23,11 +23,11 @@ export async function findLaterEdits(
   /** The values that will remain after the later steps were undone. */
   const ahead = new Map<string, string | null>()
   let isFirst = true
-  for (const left of toTakeBack(run, steps)) {
+  for (const left of stepsToCompare(run, steps)) {
     if ((await left.undo.verify(ports.proof, left.record.before)) === null) continue
     if (left.undo.overwrites) found.push(...(await settingsChanged(left, left.undo.overwrites, { ahead, ports })))
     // A later step may have changed the same setting; it is compared once that one was undone.
-    else if (isFirst) found.push(...(await otherThanLeft(left, ports)))
+    else if (isFirst) found.push(...(await findEditByVerify(left, ports)))
     isFirst = false
   }
   const agreed = new Set((run.agreed ?? []).map(nameOf))
@@ -37,33 +37,41 @@ export async function findLaterEdits(
 /** Identifies an edit by its setting and value, because agreeing to overwrite one value does not extend to the next. */
 const nameOf = ({ step, what, now, says }: ChangedSince): string => JSON.stringify([step, what, now, says])
 
-/** The steps to compare before an undo. Their result is only known if they were verified. */
-const toTakeBack = (run: RunRecord, steps: readonly Step[]): Left[] =>
+/**
+ * The steps to compare before an undo. Their result is only known if they were verified. Otherwise the settings that
+ * they should have written stand in, but only for a user's undo: a rollback must not stop at its own step's wrong result.
+ */
+const stepsToCompare = (run: RunRecord, steps: readonly Step[]): StepToUndo[] =>
   steps.toReversed().flatMap((step) => {
     const record = stepRecordOf(run, step.id)
     const { undo } = step
-    const isProved = record.proven && record.back === null && record.state !== 'undone' && mayHaveChanged(record)
-    return isProved && typeof undo === 'object' && 'act' in undo ? [{ step, record, undo }] : []
+    if (typeof undo !== 'object' || !('act' in undo)) return []
+    const isByUser = run.agreed !== undefined
+    const isComparable = record.proven || (isByUser && undo.overwrites !== undefined && !undo.overwrites.says)
+    return isComparable && record.back === null && record.state !== 'undone' && mayHaveChanged(record)
+      ? [{ step, record, undo }]
+      : []
   })
 
-type Over = NonNullable<Back['overwrites']>
-
 async function settingsChanged(
-  { step, record }: Pick<Left, 'step' | 'record'>,
-  over: Over,
+  { step, record }: Pick<StepToUndo, 'step' | 'record'>,
+  over: OverwrittenSettings,
   { ahead, ports }: { ahead: Map<string, string | null>; ports: EnginePorts },
 ): Promise<ChangedSince[]> {
   const now = await over.now(ports.proof)
   const left = record.left ?? ((await step.verify(ports.proof, record.before)) === null ? now : over.wrote)
   const back = over.back(record.before)
-  const names = new Set([...Object.keys(left), ...Object.keys(now), ...Object.keys(back)])
+  const names = new Set(Object.keys(record.proven ? { ...left, ...now, ...back } : over.wrote))
   const changed = [...names].flatMap((what): ChangedSince[] => {
     const values = { left: left[what] ?? null, now: now[what] ?? null, back: back[what] ?? null }
     const setting = `${over.object ?? ''} ${what}`
     const then = ahead.has(setting) ? (ahead.get(setting) ?? null) : values.now
     ahead.set(setting, values.back)
-    const isThen = (value: string | null) => value === then || (value !== null && inOneSpelling(what, value) === then)
-    return isThen(values.left) || isThen(values.back) ? [] : [{ step: step.id, what, says: null, ...values }]
+    const matchesCurrent = (value: string | null) =>
+      value === then || (value !== null && inOneSpelling(what, value) === then)
+    return matchesCurrent(values.left) || matchesCurrent(values.back)
+      ? []
+      : [{ step: step.id, what, says: null, ...values }]
   })
   if (!over.says || changed.length === 0) return changed
   // The confirmation is for this state, not for a later one.
@@ -71,7 +79,7 @@ async function settingsChanged(
   return [{ step: step.id, what: null, says: over.says, left: null, now: state, back: null }]
 }
 
-async function otherThanLeft({ step, record }: Left, { proof }: EnginePorts): Promise<ChangedSince[]> {
+async function findEditByVerify({ step, record }: StepToUndo, { proof }: EnginePorts): Promise<ChangedSince[]> {
   try {
     const says = await step.verify(proof, record.before)
     return says === null ? [] : [{ step: step.id, what: null, says, left: null, now: null, back: null }]

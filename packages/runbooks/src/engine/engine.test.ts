@@ -682,13 +682,14 @@ describe('trying again', () => {
   })
 })
 
-test('a bug in Steward is reported, and causes no second write', async () => {
+test('a bug in Steward is reported, and causes no write', async () => {
   open(step(1, { guard: async () => Promise.reject(new TypeError('oops')) }))
   expect(await toy.go()).toMatchObject({ state: 'failed', problem: { key: 'engine.broken' } })
   expect(toy.run.endedAt).not.toBeNull()
+  expect(toy.sent).toEqual([])
 })
 
-test('a runbook whose steps have changed since the start of the run needs a user', async () => {
+test('a run fails if the steps of its runbook have changed since its start', async () => {
   open(step(1))
   toy.run.steps = []
   expect(await toy.go()).toMatchObject({ state: 'failed', problem: { key: 'engine.look-refused' } })

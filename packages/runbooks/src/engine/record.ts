@@ -134,7 +134,7 @@ export type RunStatus = {
   undoing: boolean
   /** Later edits that the undo would overwrite. The run waits for a decision about them. */
   since?: readonly ChangedSince[] | null
-  /** Later edits that the user has agreed to overwrite. */
+  /** Later edits that the user has agreed to overwrite. Absent unless a user has asked for the undo. */
   agreed?: readonly ChangedSince[] | null
   /** The state that the run takes once its `always` steps are done. Set while they run after an early stop. */
   outcome?: StopState | null
@@ -166,7 +166,7 @@ export type RunRecord = Readonly<RunStatus> & {
   litter?: readonly { node: string; volid: string }[]
   startedAt: number
   parent: number | null
-  /** The run whose remainder this one does. */
+  /** The run that this one continues. */
   continues?: number
   /** Why child runs were not started, by their position in the batch. */
   refusals?: Readonly<Record<number, TranslatableMessage>>
@@ -242,7 +242,7 @@ export const isActive = (run: Pick<RunRecord, 'state' | 'pausedFor'>): boolean =
 
 export const isStepFinished = ({ state }: StepRecord): boolean => state === 'done' || state === 'skipped'
 
-/** True if the step's write has reached PVE at least once, as far as is known. */
+/** True if the step's write may have reached PVE: a try is counted before it is sent. */
 export const wasSent = (step: StepRecord): boolean => step.tries > 0 || step.changed
 
 /** True unless all tries are known to have changed nothing. It stays true once the step is undone. */

@@ -79,6 +79,8 @@ type RunLevelEvent =
   | { kind: 'goal-reached'; at: number }
   | { kind: 'replace'; problem: TranslatableMessage; at: number }
   | { kind: 'forget-forbidden-undo' }
+  /** A retry follows an undo whose result is unknown, so the step no longer counts as done. */
+  | { kind: 'undo-abandoned' }
   /** A finished step without a write is repeated by a retry. */
   | { kind: 'read-again' }
   /** `repeatsWork`: the retry repeats a step that is not an `always` step. */
@@ -189,7 +191,13 @@ function changesAfter(record: StepRecord, event: StepEvent): Changes {
     case 'undo-failed':
       return { state: 'undo-failed', problem: event.problem, back: null }
     case 'undone':
-      return { state: 'undone', proven: false, back: null, ...(record.back && { undoneBy: record.back }) }
+      return {
+        state: 'undone',
+        proven: false,
+        back: null,
+        ...(record.back && { undoneBy: record.back }),
+        ...(record.state === 'undo-failed' && record.proven && { problem: null, words: null }),
+      }
     case 'reverted':
       return record.state === 'done' ? { state: 'undone', proven: false } : {}
 
@@ -201,6 +209,8 @@ function changesAfter(record: StepRecord, event: StepEvent): Changes {
       return record.state === 'doing' ? { state: 'failed', endedAt: event.at, problem: event.problem } : {}
     case 'forget-forbidden-undo':
       return record.undoRefused ? { state: 'done', problem: null, undoRefused: undefined } : {}
+    case 'undo-abandoned':
+      return record.back ? { state: 'undo-failed', back: null } : {}
     case 'read-again':
       return { state: 'waiting' }
     case 'retry':

@@ -26,13 +26,13 @@ import { transitionStep } from './step-transition.ts'
 
 const verifySec = 20
 const maxTries = 2
-const betweenLooksMs = 1500
+const pollIntervalMs = 1500
 /** Most effects show within a moment, so the first checks follow each other more quickly. */
 const firstPausesMs = [250, 500, 750]
 
 /** Work that may take days is checked less and less often. */
 const pauseMsOf = (waitSec: number, attempt: number): number =>
-  waitSec > 86_400 ? Math.min(15_000, betweenLooksMs + attempt * 250) : betweenLooksMs
+  waitSec > 86_400 ? Math.min(15_000, pollIntervalMs + attempt * 250) : pollIntervalMs
 
 /**
  * Continues one step from its saved state: before the write, after the intent was saved, during the task, or after it.
@@ -317,7 +317,7 @@ async function awaitEffect(context: StepContext): Promise<TranslatableMessage | 
     if (problem === null) return null
     if (problem.key !== last.key) last = { key: problem.key, since: ports.monotonic() }
     if (ports.monotonic() >= Math.min(until, last.since + withoutProgressSec)) return problem
-    await ports.sleep(betweenLooksMs)
+    await ports.sleep(pollIntervalMs)
   }
 }
 

@@ -83,7 +83,14 @@ function statusAfter(run: RunRecord, event: RunEvent): Partial<RunStatus> {
       return { ...running, problem: null, cancelling: false, undoing: false, leftOut: false }
     case 'undo': {
       const agreed = event.overwrite ? (run.since ?? null) : null
-      return { ...running, cancelling: false, undoing: true, since: null, agreed }
+      return {
+        ...running,
+        cancelling: false,
+        undoing: true,
+        since: null,
+        agreed,
+        ...(isOnlyUndoFailed(run) && { problem: null }),
+      }
     }
     case 'give-up':
       // A successful run whose undo was abandoned before it changed anything is still a successful run.
@@ -94,6 +101,10 @@ function statusAfter(run: RunRecord, event: RunEvent): Partial<RunStatus> {
       return { user: event.user, actor: event.actor }
   }
 }
+
+/** The run itself had succeeded, so its problem is that of an earlier undo. */
+const isOnlyUndoFailed = ({ undoing, endedAt, steps }: RunRecord): boolean =>
+  undoing && endedAt !== null && steps.every((step) => step.proven || step.state === 'undone' || isStepFinished(step))
 
 const isUndoUnsent = ({ since, steps }: RunRecord): boolean =>
   (Boolean(since) || steps.some((step) => step.undoRefused)) &&
@@ -121,6 +132,8 @@ function updateSteps(run: RunRecord, event: RunEvent): void {
 function resetForRetry(run: RunRecord): void {
   delete run.left
   delete run.litter
+  Reflect.deleteProperty(run, 'agreed')
+  for (const step of run.steps) transitionStep(step, { kind: 'undo-abandoned' })
   repeatReads(run)
   const repeatsWork = run.steps.some((step) => !step.always && !isStepFinished(step))
   for (const step of run.steps) transitionStep(step, { kind: 'retry', repeatsWork })

@@ -14,7 +14,7 @@ import { transition } from './transition.ts'
 
 /** How long it may take until the former state shows. */
 const verifySec = 20
-const betweenLooksMs = 1500
+const pollIntervalMs = 1500
 /** How often the undo is sent if others change the same file meanwhile. The count is not stored. */
 const maxTries = 3
 
@@ -133,7 +133,14 @@ async function trySend(context: UndoContext, act: Act): Promise<WriteResult> {
 
 /** Continues an undo whose intent was saved. It sends nothing, so the checks of `startUndo` are not repeated. */
 async function resumeUndo(context: UndoContext, { intent, upid, byHand }: SentUndo): Promise<Attempt> {
+  const { run, ports } = context
+  if (byHand && run.undoing && run.cancelling) {
+    const failure = say('engine.undo-cancelled')
+    transition(run, { kind: 'cancel-failed', problem: failure })
+    return { kind: 'ended', failure }
+  }
   if (byHand) return { kind: 'paused', pauseReason: 'person' }
+  if (!ports.gate(run, intent.act)) await resumeRun(run, ports)
   return upid === null ? findAndFollowTask(context, intent) : followTask(context, intent, upid)
 }
 
@@ -166,7 +173,7 @@ async function verifyUndo(context: UndoContext, failure: TranslatableMessage | n
     const difference = await undo.verify(ports.proof, record.before)
     if (difference === null) return completeUndo(context)
     if (ports.monotonic() >= until) return failUndo(context, undo.failure ?? failure ?? difference)
-    await ports.sleep(betweenLooksMs)
+    await ports.sleep(pollIntervalMs)
   }
 }
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { PveUnreachable } from '../reader/errors.ts'
+import { PveUnreachable, ReadRefused } from '../reader/errors.ts'
 import type { WriteResult } from './ports.ts'
 import { openToy, taskFailed, toySays, toyStep, toyUndo, valueOf, type Toy } from './testing/toy.ts'
 import { transition } from './transition.ts'
@@ -108,4 +108,62 @@ test.for([
   const toy = await openUndoing(...Array.from({ length: times }, () => outdated))
   expect((await toy.go()).state).toBe(state)
   expect(toy.sent).toHaveLength(3)
+})
+
+test('a retry after an undo with an unknown result makes the change again', async () => {
+  const toy = await openUndoing(task)
+  toy.onTask = () => {
+    toy.value = 0
+    throw new ReadRefused('no such task')
+  }
+  expect((await toy.go()).state).toBe('needs-attention')
+  transition(toy.run, { kind: 'retry' })
+  expect([(await toy.go()).state, toy.value]).toEqual(['succeeded', 1])
+})
+
+test('a second undo that succeeds leaves no error behind', async () => {
+  const toy = await openUndoing({ kind: 'refused', words: 'locked' })
+  await toy.go()
+  transition(toy.run, { kind: 'undo' })
+  expect(await toy.go()).toMatchObject({ state: 'undone', problem: null, steps: [{ problem: null, words: null }] })
+})
+
+test('an undo that waits for its user can be cancelled', async () => {
+  const toy = await openUndoing({ kind: 'by-hand' })
+  await toy.go()
+  transition(toy.run, { kind: 'cancel' })
+  expect(await toy.go()).toMatchObject({
+    state: 'needs-attention',
+    cancelling: false,
+    problem: { key: 'engine.undo-cancelled' },
+  })
+})
+
+test('a paused undo is running again while it follows its task', async () => {
+  const toy = await openUndoing(task)
+  toy.onTask = () => {
+    throw new PveUnreachable('away')
+  }
+  expect((await toy.go()).state).toBe('paused')
+  await killAt(toy, 'waitTask')
+  expect(toy.disk().state).toBe('running')
+})
+
+test('the undo of a step that was never verified asks before it overwrites a later edit', async () => {
+  const own = () => toy
+  const overwrites = { now: async () => ({ n: String(toy.value) }), wrote: { n: '1' }, back: () => ({ n: '0' }) }
+  const { undo, ...rest } = toyUndo(own)
+  const toy: Toy = openToy([
+    toyStep(own, 1, {
+      ...rest,
+      undo: Object.assign({}, undo, { overwrites }),
+      verify: async () => toySays('not-seen'),
+    }),
+  ])
+  expect((await toy.go()).state).toBe('needs-attention')
+  toy.value = 7
+  transition(toy.run, { kind: 'undo' })
+  expect(await toy.go()).toMatchObject({ state: 'needs-attention', since: [{ now: '7' }] })
+  transition(toy.run, { kind: 'undo', overwrite: true })
+  expect([(await toy.go()).state, toy.value]).toEqual(['undone', 0])
 })

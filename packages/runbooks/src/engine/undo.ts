@@ -11,7 +11,7 @@ import { undoStep } from './undo-step.ts'
  * that cannot be undone are kept and reported; a failed undo stops it.
  *
  * `run.undoing` is saved before this is called, so after a restart or a pause `advanceRun` comes here again. No position
- * is stored: the loop starts over, passes the steps that are saved as undone, and `undoStep` continues the next one.
+ * is stored: the loop starts over, skips the steps that are saved as undone, and `undoStep` continues the next one.
  */
 export async function undoRun(run: RunRecord, steps: readonly Step[], ports: EnginePorts): Promise<void> {
   let hasKeptSteps = false

@@ -147,6 +147,7 @@ export async function toRunReply(
     left: record.left ?? null,
     changedSince: record.since ?? [],
     cancelling: record.cancelling,
+    ...(record.undoing && { undoing: true }),
     ...askingOf(record, steps),
     ...waiting,
     ...(await readRebuildDetails(viewer.cluster, plan.subject, { ...record, ...waiting })),

@@ -68,6 +68,7 @@ export const run = {
   headPartly: '{{failed}} of {{total}} failed',
   headCancelled: 'Cancelled',
   headCancelledMany: 'Cancelled. {{what}}',
+  headUndoing: 'Undoing: {{title}}',
   headUndone: 'Undone',
   headGivenUp: 'Aborted. Completed steps were not undone.',
   'head-token': 'PVE no longer accepts the API token {{token}}',

@@ -65,6 +65,7 @@ export const run = translationOf<typeof english>()({
   headPartly: '{{total}} 项中 {{failed}} 项失败',
   headCancelled: '已取消',
   headCancelledMany: '已取消。{{what}}',
+  headUndoing: '正在撤销：{{title}}',
   headUndone: '已撤销',
   headGivenUp: '已中止，已完成的步骤未撤销。',
   'head-token': 'PVE 不再接受 API 令牌 {{token}}',

@@ -11,7 +11,7 @@ export type ReleaseNote = {
 
 /** The changes that users notice, newest version first. Each version of `package.json` has an entry. */
 export const releaseNotes: readonly [ReleaseNote, ...ReleaseNote[]] = [
-  { version: '0.16.0', keys: ['newSshInOneStep', 'newFinishUpdate', 'newWelcome'] },
+  { version: '0.16.0', keys: ['newSshInOneStep', 'newFinishUpdate', 'newWelcome', 'newUndoResults'] },
   {
     version: '0.15.0',
     keys: [

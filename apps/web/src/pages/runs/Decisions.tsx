@@ -41,6 +41,7 @@ export function RunHeaderActions({ run }: { run: RunReply }) {
   // Once it has ended, there is nothing left to be cancelled.
   const cancels = run.cancelling && (works || run.state === 'paused')
   if (!run.may.cancel && !cancels) return null
+  if (run.undoing && run.pausedFor !== 'person') return null
   const keepLabel = run.runbook === 'permission-remove' ? 'run:permissionKeep' : 'run:savePointKeep'
   const leads = t(run.children ? 'run:leadCancellingMany' : 'run:leadCancelling')
   return (

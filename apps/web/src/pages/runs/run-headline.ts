@@ -26,6 +26,7 @@ type Said = Pick<
   | 'planned'
   | 'runs'
   | 'returnsAt'
+  | 'undoing'
 >
 
 /** The headline: the state of the run in one sentence. */
@@ -36,6 +37,7 @@ export function runHeadlineOf(run: Said, t: T, locale: Locale): string {
   switch (run.state) {
     case 'running':
       if (run.children) return waitingHead(run.runs, t) ?? doneOf(run.children, t)
+      if (run.undoing) return t('run:headUndoing', { title })
       return t('run:headRunning', { step: translateRunMessage(t, step?.title ?? run.title) })
     case 'paused':
       if (run.pausedFor === 'person' && isUndoing(run)) return t('run:headUndoByHand')
@@ -151,7 +153,7 @@ export function runSubtitlesOf(run: Said & Pick<RunReply, 'cancelling'>, t: T, l
   const isBelow = state === 'failed' || state === 'cancelled' || state === 'undone' || isShort(run)
   if (isBelow && run.problem && !isInHead) leads.push(translateRunMessage(t, run.problem))
   if (pausedFor === 'pve' && !untouched) leads.push(t('run:leadAway'))
-  if (run.cancelling && state === 'running')
+  if (run.cancelling && !run.undoing && state === 'running')
     leads.push(t(run.children ? 'run:leadCancellingMany' : 'run:leadCancelling'))
   return leads
 }

@@ -65,6 +65,7 @@ export const engine = {
   'planned.problems_other': 'Not started: {{count}} new critical problems',
   'engine.kept': 'All reversible steps were undone. The marked steps cannot be undone.',
   'engine.changed-since': 'Changed since by another user or a later change. Undo would overwrite that.',
+  'engine.undo-cancelled': 'The undo was cancelled',
   'engine.undo-refused': 'PVE refused the undo',
   'output.vmid': 'VMID',
   'output.volume': 'volume',

@@ -58,6 +58,7 @@ export const engine = translationOf<typeof english>()({
   'planned.problems_other': '未开始：新增 {{count}} 个严重问题',
   'engine.kept': '可撤销的步骤均已撤销，标出的步骤无法撤销。',
   'engine.changed-since': '之后已被他人或后续操作更改，撤销会覆盖这些更改',
+  'engine.undo-cancelled': '撤销已取消',
   'engine.undo-refused': 'PVE 拒绝撤销',
   'output.vmid': 'VMID',
   'output.volume': '卷',

@@ -6,7 +6,7 @@ import { toUnreachableError, isOutcomeUnknown, wasNotSent, pveErrorMessage } fro
 
 /**
  * Sends one write and returns its result. If it is not known whether the write was carried out, the result says so, and
- * the write is never repeated.
+ * the engine decides whether to send it again.
  */
 export async function sendCall(
   api: PveApi,

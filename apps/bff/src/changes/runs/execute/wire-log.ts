@@ -44,7 +44,9 @@ export function createWireLog({ clock, store, audit }: { clock: Clock; store: Ru
     const lines = await store.log(run.id)
     return lines.flatMap((line, at) => {
       if (line.kind !== 'call') return []
-      const answer = lines.slice(at + 1).find((next) => next.kind === 'answer')?.text ?? ''
+      // A call has no answer if Steward was killed while it waited.
+      const next = lines.slice(at + 1).find(({ kind }) => kind === 'answer' || kind === 'call')
+      const answer = next?.kind === 'answer' ? next.text : '–'
       const status = Number(answer.split(' ')[0])
       const result = answer.replace(/^\S+ ?/, '')
       return [{ ...callOf(line.text), status: Number.isInteger(status) ? status : null, result }]

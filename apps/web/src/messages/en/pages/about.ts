@@ -30,6 +30,8 @@ export const about = {
   newSshInOneStep: 'One press sets up, updates or removes SSH access on all nodes, also if they cannot reach Steward',
   newFinishUpdate:
     'If an update of Steward leaves work on scripts, tokens or schedules, one problem says so, and “Finish the update” does it',
+  newUndoResults:
+    'Retrying after an interrupted undo no longer reports success without making the change. Undoing a failed step now asks before it overwrites somebody’s later edit.',
   newWelcome: 'The first set-up ends by offering SSH access and notifications',
   newFinishedUpdates: 'An interrupted guest update is finished',
   newBrokenByUpdate: 'A guest that an update has broken is shown as down, also on boards',

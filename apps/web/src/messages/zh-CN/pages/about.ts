@@ -30,6 +30,8 @@ export const about = translationOf<typeof english>()({
   stepExports: '重新导出已保存的脚本',
   newSshInOneStep: '一键即可在所有节点上设置、更新或删除 SSH 访问，节点无法访问 Steward 时同样可用',
   newFinishUpdate: '如果 Steward 更新后脚本、令牌或计划任务需要调整，会有一个问题提示，并可通过“完成更新”处理',
+  newUndoResults:
+    '撤销中断后重试，不再在未执行更改的情况下报告成功。撤销失败的步骤时，若会覆盖他人之后的修改，现在会先询问。',
   newWelcome: '首次设置结束时会提供 SSH 访问和通知的设置入口',
   newFinishedUpdates: '被中断的客户机更新会继续完成',
   newBrokenByUpdate: '被更新损坏的客户机会显示为故障，看板上也是如此',
