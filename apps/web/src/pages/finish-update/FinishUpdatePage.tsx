@@ -42,7 +42,7 @@ function Tasks() {
   const isRoot = useSession()?.session?.user === 'root@pam'
   const { data, error, refetch } = useQuery({ ...apiQuery('readUpdateTasks', { params }), gcTime: 0 })
   const setup = useSshSetup(cluster, { action: 'install', onlyOutdated: true })
-  // Finished tasks stay in the list, with a tick.
+  // Finished tasks stay in the list.
   const [atStart, setAtStart] = useState<readonly UpdateTask[] | null>(null)
   const [results, setResults] = useState<readonly CallResult[]>([])
   const finish = useSubmit(async () => {
@@ -68,6 +68,8 @@ function Tasks() {
   const hasTerminal = hasScript && isRoot && setup.phase !== 'ended' && setup.plan?.terminal !== null
   const calls = results.length > 0 ? results.map(({ call }) => call) : (data.calls ?? [])
   const adds = setup.plan?.adds.map((name) => t(`channel:adds-${name}`)).join(t('channel:separator'))
+  const reasonFor = (kind: UpdateTask['kind']) =>
+    kind === 'ssh-script' ? adds && t('channel:adds', { names: adds }) : t(`channel:why-${kind}`)
   return (
     <>
       <PageHead
@@ -87,8 +89,8 @@ function Tasks() {
             {tasks.map(({ kind, count }) => (
               <StatusListItem
                 key={kind}
-                mark={isOpen(kind) ? 'off' : 'ok'}
-                small={kind === 'ssh-script' ? adds && t('channel:adds', { names: adds }) : t(`channel:why-${kind}`)}
+                mark={isOpen(kind) ? 'notice' : 'ok'}
+                small={isOpen(kind) ? reasonFor(kind) : t('setup:offerDone')}
               >
                 {t(`channel:task-${kind}`, { count })}
                 {(kind === 'backup-password' || (kind === 'ssh-script' && (hasSshFailed || !isRoot))) && (
