@@ -1,16 +1,4 @@
-import type { about } from '../../messages/en/pages/about.ts'
-
-type Key<Prefix extends string> = Extract<keyof typeof about, `${Prefix}${string}`>
-
-/** `steps`: what the owner has to do after updating to this version or past it. */
-export type ReleaseNote = {
-  version: string
-  keys: readonly Exclude<Key<'new'>, 'newIn'>[]
-  steps?: readonly Key<'step'>[]
-}
-
-/** The changes that users notice, newest version first. Each version of `package.json` has an entry. */
-export const releaseNotes: readonly [ReleaseNote, ...ReleaseNote[]] = [
+const entries = [
   { version: '0.16.0', keys: ['newSshInOneStep', 'newFinishUpdate', 'newWelcome', 'newUndoResults'] },
   {
     version: '0.15.0',
@@ -123,4 +111,16 @@ export const releaseNotes: readonly [ReleaseNote, ...ReleaseNote[]] = [
   },
   { version: '0.2.0', keys: ['newInstall', 'newOwnBackup', 'newResilience', 'newOwnGuest', 'newSooner'] },
   { version: '0.1.0', keys: ['newRevert', 'newSavePoints', 'newPackages', 'newFirstProblems', 'newTabs', 'newGoBack'] },
-]
+] as const
+
+type Entry = (typeof entries)[number]
+
+export type ReleaseNote = {
+  version: string
+  keys: readonly Entry['keys'][number][]
+  /** What the owner has to do after updating to this version or past it. */
+  steps?: readonly Extract<Entry, { steps: unknown }>['steps'][number][]
+}
+
+/** The changes that users notice, newest version first. Each version of `package.json` has an entry. */
+export const releaseNotes: readonly [ReleaseNote, ...ReleaseNote[]] = entries
