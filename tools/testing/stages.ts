@@ -20,7 +20,7 @@ export const browserStage = (name: string, ...args: string[]): Stage => ({
   name,
   needsBrowser: true,
   groups: [
-    [node('tools/build-web.ts')],
+    [node('tools/build-web.ts', '--quick')],
     [node('tools/browser-support/check.ts')],
     [node('e2e/node_modules/@playwright/test/cli.js', 'test', '--config', 'e2e', ...args)],
   ],

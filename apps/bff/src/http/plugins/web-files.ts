@@ -2,11 +2,11 @@ import { createHash } from 'node:crypto'
 import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { extname, join } from 'node:path'
 import { promisify } from 'node:util'
-import { brotliCompress, constants, gunzipSync, gzip, type ZlibOptions } from 'node:zlib'
+import { brotliCompress, constants, gunzipSync, gzip, type BrotliOptions, type ZlibOptions } from 'node:zlib'
 import { negotiate } from '@fastify/accept-negotiator'
 import SQLite from 'better-sqlite3'
 
-const toBrotli = promisify<Buffer, Buffer>(brotliCompress)
+const toBrotli = promisify<Buffer, BrotliOptions, Buffer>(brotliCompress)
 const toGzip = promisify<Buffer, ZlibOptions, Buffer>(gzip)
 
 const types: Readonly<Record<string, string>> = {
@@ -24,7 +24,12 @@ type Row = { type: string; hash: string; plain: Buffer | null; gzip: Buffer | nu
  * Packs the hundreds of small files of the built web app into one SQLite database, compressed in advance. Browsers accept
  * brotli only over TLS, so a gzip copy is stored too.
  */
-export async function packWebFiles(folder: string, file: string): Promise<void> {
+export async function packWebFiles(
+  folder: string,
+  file: string,
+  brotliQuality: number = constants.BROTLI_MAX_QUALITY,
+): Promise<void> {
+  const brotli = { params: { [constants.BROTLI_PARAM_QUALITY]: brotliQuality } }
   const names = readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((name) => name.replaceAll('\\', '/'))
   rmSync(file, { force: true })
   const sqlite = new SQLite(file)
@@ -38,7 +43,7 @@ export async function packWebFiles(folder: string, file: string): Promise<void> 
       const hash = createHash('sha256').update(content).digest('hex').slice(0, 20)
       if (type === 'image/png') insert.run(name, type, hash, content, null, null)
       else {
-        const copies = [await toGzip(content, { level: constants.Z_BEST_COMPRESSION }), await toBrotli(content)]
+        const copies = [await toGzip(content, { level: constants.Z_BEST_COMPRESSION }), await toBrotli(content, brotli)]
         insert.run(name, type, hash, null, ...copies)
       }
     }
