@@ -2,6 +2,7 @@ import { availableParallelism } from 'node:os'
 import { basename, join } from 'node:path'
 import { configDefaults, defineConfig } from 'vitest/config'
 import { BaseSequencer, type TestSpecification } from 'vitest/node'
+import { testV8Flags } from './packages/testing/src/v8-flags.ts'
 
 const packages = [
   'contracts',
@@ -59,10 +60,10 @@ export default defineConfig(({ mode }) => ({
     environment: 'node',
     setupFiles: [join(import.meta.dirname, 'tools/testing/record-cost.ts')],
     sequence: { sequencer: LongestFirst },
-    // One worker is usually waiting. Each further one has to load and warm up the server and its simulators.
-    maxWorkers: Math.max(3, availableParallelism()),
-    // Tests create mostly short-lived objects, which a larger young generation collects less often.
-    execArgv: ['--min-semi-space-size=32'],
+    // Each worker has to load and warm up the server and its simulators. A spare one only pays for the slow tests,
+    // which often wait for other programs.
+    maxWorkers: Math.max(mode === 'fast' ? 2 : 3, availableParallelism()),
+    execArgv: [...testV8Flags],
     maxConcurrency: 8,
     // No test measures time; this only ends one that hangs.
     testTimeout: 300_000,
@@ -79,7 +80,7 @@ export default defineConfig(({ mode }) => ({
             ? { setupFiles: ['apps/web/src/testing/setup.ts'] }
             : // Node's own loader runs TypeScript and caches the result, but knows neither JSX nor `vi.mock`.
               {
-                setupFiles: ['tools/testing/record-checks.ts'],
+                setupFiles: ['tools/testing/resolve-sources.ts', 'tools/testing/record-checks.ts'],
                 experimental: { viteModuleRunner: false, nodeLoader: false },
               }),
           include: folders.map((folder) => `${folder}/${filesOf(mode).include}`),

@@ -7,6 +7,7 @@ import type { Page } from '@playwright/test'
 import { killChildOnExit } from '@steward/testing/end-with-parent'
 import { acquireSimulator } from '@steward/testing/open-simulator'
 import type { Simulator } from '@steward/testing/start-simulator'
+import { testV8Flags } from '@steward/testing/v8-flags'
 import { measuredTest as base } from './measured-test.ts'
 
 export { expect } from '@playwright/test'
@@ -75,7 +76,10 @@ let host: ChildProcess | null = null
 
 async function sendToHost(env: Record<string, string>): Promise<string> {
   if (host?.exitCode !== null) {
-    host = fork(join(import.meta.dirname, '../apps/bff/src/testing/steward-host.ts'), { env: ownEnv, execArgv: [] })
+    host = fork(join(import.meta.dirname, '../apps/bff/src/testing/steward-host.ts'), {
+      env: ownEnv,
+      execArgv: [...testV8Flags],
+    })
     killChildOnExit(host)
   }
   const done = new AbortController()

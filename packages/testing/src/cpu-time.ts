@@ -41,7 +41,8 @@ export function treeCpuSeconds(): number | null {
 }
 
 const root = join(import.meta.dirname, '../../..')
-let recordedSeconds = 0
+/** The total is kept on the process, because component tests load this module anew for each file. */
+const recorded = Symbol.for('steward.recorded-seconds')
 
 /** Charges a test file with the CPU time since the last call, if `STEWARD_COST_LOG` names a file for it. */
 export function recordCost(file: string): void {
@@ -49,7 +50,8 @@ export function recordCost(file: string): void {
   if (!log) return
   const seconds = treeCpuSeconds()
   if (seconds === null) return
+  const recordedSeconds = Number(Reflect.get(process, recorded) ?? 0)
   const cost = { file: relative(root, resolve(root, file)), cpuSeconds: Math.max(0, seconds - recordedSeconds) }
-  recordedSeconds = seconds
+  Reflect.set(process, recorded, seconds)
   appendFileSync(log, `${JSON.stringify(cost)}\n`)
 }

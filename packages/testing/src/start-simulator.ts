@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { askControlPort } from './control-port.ts'
 import { killChildOnExit } from './end-with-parent.ts'
+import { testV8Flags } from './v8-flags.ts'
 
 export type SimulatedNode = { name: string; host: string; port: number; fingerprint: string; sshPort: number | null }
 export type SimulatorInfo = {
@@ -24,8 +25,10 @@ export type Simulator = SimulatorInfo & {
 /** Starts the simulator as a process, for tests, benchmarks and the demo. */
 export async function startSimulator(args: readonly string[] = []): Promise<Simulator> {
   // The test commands provide a bundle, which starts in half the time.
-  const script = process.env['STEWARD_TEST_SIMULATOR'] ?? join(import.meta.dirname, '../../pve-simulator/src/main.ts')
-  const child = spawn(process.execPath, ['--min-semi-space-size=16', script, ...args], {
+  const bundle = process.env['STEWARD_TEST_SIMULATOR']
+  const flags = bundle ? [...testV8Flags, '--initial-old-space-size=128'] : []
+  const script = bundle ?? join(import.meta.dirname, '../../pve-simulator/src/main.ts')
+  const child = spawn(process.execPath, [...flags, '--min-semi-space-size=16', script, ...args], {
     stdio: ['ignore', 'pipe', 'pipe'],
   })
   killChildOnExit(child)

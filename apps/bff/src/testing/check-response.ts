@@ -13,7 +13,14 @@ const closeObjects = (_key: string, value: unknown) =>
 
 function load() {
   const document: OpenApiDocument = JSON.parse(JSON.stringify(describeApi('', cookies(false)), closeObjects))
-  const ajv = new Ajv2020({ strict: false, validateSchema: false, validateFormats: false, inlineRefs: false })
+  const ajv = new Ajv2020({
+    strict: false,
+    validateSchema: false,
+    validateFormats: false,
+    inlineRefs: false,
+    // Optimising a validator takes longer than all its calls.
+    code: { optimize: false },
+  })
   ajv.addSchema({ components: { schemas: document.components.schemas } }, 'api')
   const templates = Object.keys(document.paths).map((path) => ({
     path,
