@@ -98,6 +98,9 @@ export const paths = {
   nodeShell: (cluster: string) => ({ to: '/settings/clusters/$cluster/shell', params: { cluster } }) as const,
   containerUpdateAccess: (cluster: string) =>
     ({ to: '/settings/clusters/$cluster/shell', params: { cluster }, search: { needs: 'updates' } }) as const,
+  /** The same page as `nodeShell`, at an address that a problem's repair can name. */
+  sshAccess: (cluster: string) => ({ to: '/c/$cluster/ssh-access', params: { cluster } }) as const,
+  finishUpdate: (cluster: string) => ({ to: '/c/$cluster/finish-update', params: { cluster } }) as const,
   welcome: (cluster: string) => ({ to: '/c/$cluster/welcome', params: { cluster } }) as const,
   boards: () => ({ to: '/settings/boards' }) as const,
   /** Pass `new` to create a board. */

@@ -44,8 +44,7 @@ function runOn(
   if (!node) return failed('The cluster knows no address of this node.')
   const noConnection = `ssh: connect to host ${node.ip} port 22`
   if (node !== local && (!isUp(node) || node.cutOff || local.cutOff)) return failed(`${noConnection}: No route to host`)
-  const server = isServiceRunning(node, 'sshd') ? world.sshServerOf(name) : undefined
-  if (!server)
+  if (!isServiceRunning(node, 'sshd'))
     return failed(node === local ? 'ssh.service is not active, cannot reload.' : `${noConnection}: Connection refused`)
   node.acceptsStewardKey = !args.includes('--remove')
   if (!node.acceptsStewardKey) {
@@ -55,8 +54,11 @@ function runOn(
   const isSwitched = args.some((word) => word.endsWith('guest-updates'))
   if (isSwitched) node.guestUpdates = args.includes('--guest-updates')
   const switched = isSwitched ? [`Turned ${node.guestUpdates ? 'on' : 'off'} updates inside containers.`] : []
+  // Only a simulator with a dispatcher has SSH servers.
+  const server = world.sshServerOf(name)
+  const identity = server ? [`SSH port ${server.port}`, `Host key ${server.fingerprint}`] : []
   return {
     ok: true,
-    lines: [...switched, `SSH port ${server.port}`, `Host key ${server.fingerprint}`, "Steward's key is installed."],
+    lines: [...switched, ...identity, "Steward's key is installed."],
   }
 }

@@ -57,7 +57,7 @@ export const channel = {
   via: 'reached from {{name}}',
   offline: 'is offline',
   later: 'Steward asks again when it is back',
-  unchanged: 'Its SSH access stays as it is',
+  unchanged: 'SSH access there is not changed',
   'outcome-script-failed': 'did not finish the script',
   'outcome-host-key-changed': 'shows another host key',
   'outcome-test-failed': 'has the script, but failed the test',

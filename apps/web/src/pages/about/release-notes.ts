@@ -1,5 +1,8 @@
 const entries = [
-  { version: '0.16.0', keys: ['newSshInOneStep', 'newFinishUpdate', 'newWelcome', 'newUndoResults'] },
+  {
+    version: '0.16.0',
+    keys: ['newSshInOneStep', 'newFinishUpdate', 'newWelcome', 'newOneLineUpdate', 'newUndoResults'],
+  },
   {
     version: '0.15.0',
     keys: [

@@ -1,7 +1,7 @@
 import type { CallResult, Connection } from '@steward/contracts'
 import { localizeListSeparators } from '@steward/messages'
 import { useQuery } from '@tanstack/react-query'
-import { useNavigate } from '@tanstack/react-router'
+import { Link, useNavigate } from '@tanstack/react-router'
 import { useState } from 'react'
 import { api, invalidate, apiQuery, refreshSession, toApiError, useSubmit } from '../../api/index.ts'
 import { ErrorNotice, FormError } from '../../cluster/index.ts'
@@ -61,7 +61,7 @@ export function DisconnectDialog({ connection, onClose }: { connection: Connecti
   )
 }
 
-/** Steward cannot remove its own files from a node, and the page with the commands goes away with the cluster. */
+/** Steward's key cannot remove its own files, and the page that does goes away with the cluster. */
 function SshAccessLeft({ cluster }: { cluster: string }) {
   const { t, locale } = useLocale()
   const { data, error } = useQuery(apiQuery('readChannel', { params: { cluster } }))
@@ -71,7 +71,10 @@ function SshAccessLeft({ cluster }: { cluster: string }) {
   return (
     <>
       <Notice tone="warn">
-        {t('settings:disconnectSsh', { nodes: localizeListSeparators(nodes.join(', '), locale) })}
+        {t('settings:disconnectSsh', { nodes: localizeListSeparators(nodes.join(', '), locale) })}{' '}
+        <Link {...paths.nodeShell(cluster)} className="link">
+          {t('guestUpdates:sshLink')}
+        </Link>
       </Notice>
       <CodeBlock label={t('settings:disconnectSshCommands')} text={data.remove} />
     </>

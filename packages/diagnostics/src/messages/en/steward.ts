@@ -13,7 +13,7 @@ export const steward = {
   'steward-release-newer.detail': 'The release notes list what has changed',
   'steward-release-newer.cost': 'Fixes and features of the new version are missing here',
   'steward-update-unfinished.title': 'Update of Steward not finished',
-  'steward-update-unfinished.says': 'The update of Steward is not finished',
+  'steward-update-unfinished.says': 'Steward’s update is not finished',
   'steward-update-unfinished.detail':
     'This release needs more than an earlier one has set up. What worked before keeps working.',
   'steward-update-unfinished.cost': 'Some newer checks and repairs are missing',

@@ -31,7 +31,9 @@ export const about = {
   newFinishUpdate:
     'If an update of Steward leaves work on scripts, tokens or schedules, one problem says so, and “Finish the update” does it',
   newUndoResults:
-    'Retrying after an interrupted undo no longer reports success without making the change. Undoing a failed step now asks before it overwrites somebody’s later edit.',
+    'Retrying after an interrupted undo no longer reports success without making the change. Undoing a failed step now asks before it overwrites a later edit.',
+  newOneLineUpdate:
+    'Once releases are published, one line installs or updates Steward without a build, on a node or with Docker',
   newWelcome: 'The first set-up ends by offering SSH access and notifications',
   newFinishedUpdates: 'An interrupted guest update is finished',
   newBrokenByUpdate: 'A guest that an update has broken is shown as down, also on boards',

@@ -32,6 +32,7 @@ export const about = translationOf<typeof english>()({
   newFinishUpdate: '如果 Steward 更新后脚本、令牌或计划任务需要调整，会有一个问题提示，并可通过“完成更新”处理',
   newUndoResults:
     '撤销中断后重试，不再在未执行更改的情况下报告成功。撤销失败的步骤时，若会覆盖他人之后的修改，现在会先询问。',
+  newOneLineUpdate: '发布正式版本后，无论在节点上还是使用 Docker，一条命令即可安装或更新 Steward，无需构建',
   newWelcome: '首次设置结束时会提供 SSH 访问和通知的设置入口',
   newFinishedUpdates: '被中断的客户机更新会继续完成',
   newBrokenByUpdate: '被更新损坏的客户机会显示为故障，看板上也是如此',
