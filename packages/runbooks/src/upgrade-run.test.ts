@@ -10,7 +10,7 @@ test.each([
   ['hi!there@pve', { kind: 'user' }],
   ['steward-board@pve!board-1a2b', { kind: 'token', scope: 'power' }],
 ])('a run of %s from before actors gets the actor %o', (user, actor) => {
-  const run = upgradeRun({ ...earlier, runbook: 'many', facts: {}, user })
+  const run = upgradeRun({ ...earlier, runbook: 'many', facts: {}, steps: [], user })
   expect(run).toMatchObject({ actor, elsewhere: {}, viaSsh: [] })
 })
 

@@ -539,7 +539,7 @@ describe('undoing', () => {
     for (const isOld of [false, true]) {
       open(undoable(5, { verify, undo: { ...back, overwrites: over } }))
       expect((await toy.go()).state).toBe('succeeded')
-      if (isOld) for (const record of toy.run.steps) delete record.left
+      if (isOld) for (const record of toy.run.steps) Reflect.deleteProperty(record, 'left')
       toy.value = 7
       transition(toy.run, { kind: 'undo' })
       const since = [{ step: 'to-5', what: 'value', says: null, left: '5', now: '7', back: '0' }]

@@ -64,7 +64,7 @@ describe('the output of a step', () => {
   test('is read again if the step that failed has changed nothing', async () => {
     toy = openToy([toyStep(world, 0), allocate, toyStep(world, 1, { act: create })])
     toy.answers = [() => ({ kind: 'done' }), () => ({ kind: 'refused', words: 'VM 105 already exists' })]
-    toy.run.steps[0] = { ...toy.run.steps[0]!, changed: true }
+    Object.assign(toy.run.steps[0]!, { changed: true })
     expect((await toy.go()).state).toBe('needs-attention')
     free = 106
     transition(toy.run, { kind: 'retry' })

@@ -74,7 +74,7 @@ test('while the guest is missing, the step is tried again', async () => {
 
 test('a run of an older release has not saved the state in which it left the guest', async () => {
   const { toy, world } = await failing(replacing, { guest: null })
-  for (const step of toy.run.steps) delete step.stake
+  for (const step of toy.run.steps) Reflect.deleteProperty(step, 'stake')
   world.guest = off
   transition(toy.run, { kind: 'retry' })
   expect(await toy.go()).toMatchObject(kept)
