@@ -12,7 +12,10 @@ export async function wireSetup(core: Core, runs: Runs, later: Later) {
   const sshSetup: SshSetupService = createSshSetupService({
     ...core,
     store: sshAccessStore(database, seal),
-    onFinished: (cluster) => updateTasks.check(cluster),
+    async onFinished(cluster) {
+      await runs.refreshSshObstacles(cluster)
+      await updateTasks.check(cluster)
+    },
   })
   const updateTasks: UpdateTaskService = await createUpdateTaskService({
     ...core,

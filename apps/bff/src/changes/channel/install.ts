@@ -54,6 +54,7 @@ const scriptName = 'ssh-access.sh'
 /** The lines of output that Steward looks for in the terminal. */
 export const scriptOutput = {
   receiving: `Receiving ${scriptName}`,
+  wrongChecksum: `${scriptName}: FAILED`,
   port: 'SSH port ',
   hostKey: 'Host key ',
   install: "Steward's key is installed.",

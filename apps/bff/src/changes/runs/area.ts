@@ -12,6 +12,7 @@ import { isRecurring, scheduleStore } from '../../data/store/tables/schedules.ts
 import { secretStore } from '../../data/store/tables/secrets.ts'
 import { createSettingsAuditor } from '../../data/store/tables/settings-auditor.ts'
 import { versionStore } from '../../data/store/tables/versions.ts'
+import type { Cluster } from '../../pve/clusters/cluster.ts'
 import type { ClusterRegistry } from '../../pve/clusters/registry.ts'
 import type { Clock } from '../../runtime/clock.ts'
 import type { Log } from '../../runtime/log.ts'
@@ -22,6 +23,7 @@ import { createRecheck } from '../guest-updates/recheck.ts'
 import { createUpdateRecords } from '../guest-updates/records.ts'
 import { createGuestUpdateService } from '../guest-updates/service.ts'
 import { createSourcesOf } from '../guest-updates/sources.ts'
+import { refreshSshObstacles } from '../guest-updates/ssh-obstacles.ts'
 import { createRestoreTestResults } from '../restore-tests/results.ts'
 import { createRestoreTestToken } from '../restore-tests/token.ts'
 import { createAccessCheck } from '../schedules/access.ts'
@@ -257,6 +259,7 @@ export async function createRuns(deps: Deps) {
     renumberSchedules: () => scheduler.renumber(),
     restoreTests,
     guestUpdates,
+    refreshSshObstacles: (cluster: Cluster) => refreshSshObstacles(cluster, updateRecords, channel),
     recheckGuests: createRecheck({
       clock,
       log,

@@ -15,9 +15,11 @@ test.each([
   ['waiting', 'root@alder:~# rm ', 'unknown'],
   ['running', 'Do you want to continue? [Y/n] ', 'running'],
   ['running', 'root@alder:~# ', 'ended'],
+  ['running', 'root@alder:~# asdf', 'ended'],
+  ['running', 'root@alder:~# pvecm st', 'running'],
   ['ended', 'root@alder:~# ', 'ended'],
 ] as const)('%s, at “%s”, becomes %s', (phase, line, next) => {
-  expect(phaseAfterOutput(phase, line)).toBe(next)
+  expect(phaseAfterOutput(phase, line, 'pvecm status')).toBe(next)
 })
 
 test.each([

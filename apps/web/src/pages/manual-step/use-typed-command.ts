@@ -21,7 +21,7 @@ export function useTypedCommand(terminal: Terminal | null, command: string): Typ
       setPhase(next)
     }
     const readPrompt = () => {
-      const next = phaseAfterOutput(current, lineBeforeCursor(terminal))
+      const next = phaseAfterOutput(current, lineBeforeCursor(terminal), command)
       if (next === current) return
       enter(next)
       if (next === 'typed') terminal.input(command)

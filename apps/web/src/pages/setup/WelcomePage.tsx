@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query'
 import type { LinkOptions } from '@tanstack/react-router'
 import { apiQuery, useIsClusterAdmin } from '../../api/index.ts'
-import { useClusterId } from '../../cluster/index.ts'
+import { useClusterId, useNodes } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { ButtonLink, PageHead, Section, StatusLabel } from '../../ui/index.ts'
@@ -11,10 +11,15 @@ export function WelcomePage() {
   const t = useT()
   const cluster = useClusterId()
   const enabled = useIsClusterAdmin(cluster)
-  // Only what another page has read: the first reading creates the key, after which only root@pam can add clusters.
-  const ssh = useQuery({ ...apiQuery('readChannel', { params: { cluster } }), enabled: false }).data
+  const node = useNodes().rows.find(({ state }) => state === 'online')?.name ?? ''
+  // `readChannel` would create the key, after which only root@pam can add clusters.
+  const saved = useQuery({
+    ...apiQuery('listSavedSettings', { params: { cluster, node } }),
+    enabled: enabled && node !== '',
+    staleTime: 0,
+  })
   const targets = useQuery({ ...apiQuery('listTargets'), enabled }).data
-  const hasSsh = ssh?.nodes.some(({ state }) => state === 'proven') ?? false
+  const hasSsh = saved.data?.sshAccess === 'proven'
   const hasTarget = Boolean(targets?.length)
   return (
     <>

@@ -28,13 +28,17 @@ export function SshSetup({ setup, needs, commandList }: Props) {
   const params = { count: nodes.length, names: formatNameList(t, nodes), total: plan.nodes.length }
   const isIdle = phase === 'ended' || (phase === 'ready' && plan.terminal === null)
   const isInstalled = plan.nodes.some(({ state }) => state !== 'off')
+  const missing = containerAccessKinds.find(
+    (access) =>
+      kind === 'works' && access === needs && plan.nodes.every((entry) => !entry.containerAccess?.includes(access)),
+  )
   const mayChoose = phase === 'ready' || phase === 'ended'
   return (
     <>
       <PageHead
-        title={t(`channel:head-${kind}`, params)}
-        lead={<span role="status">{t(`channel:lead-${kind}`)}</span>}
-        aside={isIdle && kind !== 'failed' && <WayBack />}
+        title={missing ? t(`channel:off-${missing}`) : t(`channel:head-${kind}`, params)}
+        lead={<span role="status">{t(missing ? 'channel:tickBox' : `channel:lead-${kind}`)}</span>}
+        aside={isIdle && kind !== 'failed' && !missing && <WayBack />}
       />
       <div className="grid grid-cols-1 items-start gap-x-12 gap-y-6 border-t-2 border-ink pt-5 pb-8 lg:grid-cols-[minmax(0,1fr)_20rem]">
         <div className="grid grid-cols-1 gap-3 text-sm">
@@ -71,7 +75,7 @@ export function SshSetup({ setup, needs, commandList }: Props) {
                   {t('channel:removeAll')}
                 </Button>
               )}
-              {!isIdle && isInstalled && Object.keys(setup.request).length > 0 && (
+              {!isIdle && Object.keys(setup.request).length > 0 && (
                 <Button size="small" onClick={() => setup.change({})}>
                   {t('cancel')}
                 </Button>

@@ -7,7 +7,7 @@ import type {
 } from '@steward/contracts'
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { useCallback, useRef, useState } from 'react'
-import { api, type ApiError, apiQuery, invalidate, queryClient, toApiError, useSubmit } from '../../api/index.ts'
+import { api, type ApiError, apiQuery, invalidate, toApiError, useSubmit } from '../../api/index.ts'
 
 type Request = {
   action?: SshSetupAction
@@ -41,6 +41,8 @@ export function useSshSetup(cluster: string, initial: Request = {}): SshSetupSta
     ...apiQuery('planSshSetup', { params: { cluster }, body: request }),
     placeholderData: keepPreviousData,
     gcTime: 0,
+    // Another tab may have done it.
+    refetchOnWindowFocus: true,
     refetchInterval: ({ state: { data } }) =>
       data?.nodes.length === 0 ? 1000 : data?.nodes.some(({ isOffline }) => isOffline) ? 15_000 : false,
   })
@@ -57,7 +59,6 @@ export function useSshSetup(cluster: string, initial: Request = {}): SshSetupSta
     const { nodes } = await api.finishSshSetup({ params: { cluster }, body: { console: opened.current } })
     if (nodes.length === 0) return setStarted(undefined)
     await invalidate('readChannel', 'planSshSetup', 'readUpdateTasks')
-    await queryClient.prefetchQuery(apiQuery('readChannel', { params: { cluster } }))
     setResults([...others.current, ...nodes])
     // The focused button or terminal is gone.
     document.querySelector('h1')?.focus()

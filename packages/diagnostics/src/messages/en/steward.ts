@@ -14,9 +14,9 @@ export const steward = {
   'steward-release-newer.cost': 'Fixes and features of the new version are missing here',
   'steward-update-unfinished.title': 'Update of Steward not finished',
   'steward-update-unfinished.says': 'Steward’s update is not finished',
-  'steward-update-unfinished.detail':
-    'This release needs more than an earlier one has set up. What worked before keeps working.',
+  'steward-update-unfinished.detail': 'This release needs more than an earlier one has set up',
   'steward-update-unfinished.cost': 'Some newer checks and repairs are missing',
+  'steward-update-unfinished.cost_backup': 'New nightly backups lack the SSH key and entered passwords',
   'ssh-access-unfinished.title': 'SSH access not changed on all nodes',
   'ssh-access-unfinished.says': 'SSH access is still missing on {{nodes}}',
   'ssh-access-unfinished.says_remove': 'SSH access is still installed on {{nodes}}',

@@ -19,7 +19,7 @@ export const stewardUpdateUnfinished = defineRule({
     return [
       {
         subject: { kind: 'steward', id: 'update' },
-        params: {},
+        params: updateTasks.includes('backup-password') ? { context: 'backup' } : {},
         evidence: [evidenceFrom(unfinishedSetup, 'outdated', updateTasks.join(', '))],
       },
     ]

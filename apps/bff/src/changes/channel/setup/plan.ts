@@ -45,7 +45,7 @@ export function planSetup(
       ? online.filter((node) => (request.onlyOutdated ? node.state === 'outdated' : isForAll || needs(action, node)))
       : nodes.filter(({ node }) => node === request.node)
   // A switch that an earlier installation has left on must not pass for an empty checkbox.
-  const isFirst = targets.every(({ state }) => state === 'off')
+  const isFirst = targets.every(({ state }) => state === 'off' || state === 'unconfirmed')
   const options = {
     action,
     nodes: targets.map(({ node }) => node),

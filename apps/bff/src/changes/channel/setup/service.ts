@@ -93,7 +93,6 @@ export function createSshSetupService(deps: Deps): SshSetupService {
           cluster: cluster.record.id,
           outcome: report.isDone ? 'done' : 'failed',
         })
-        if (!report.isDone) return { node, outcome: 'script-failed' as const, message: report.message }
         return { node, ...(await verifyNode[action]({ cluster, node, report, actor })) }
       }),
     )

@@ -3,6 +3,7 @@ import SQLite from 'better-sqlite3'
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
 import { WebSocket } from 'ws'
 import { callAsRoot, eventually, passTime } from '../../../testing/steward.ts'
+import { turnOn } from '../../guest-updates/testing/lab.ts'
 import { cluster, openWorld, params, type RunWorld } from '../../runs/testing/world.ts'
 import type { SetupRequest } from './plan.ts'
 
@@ -70,6 +71,12 @@ test('nodes are set up and updated, an offline one later, a changed host key is 
 
   await world.simulator.event('node-power-on', { node: last })
   await passTime(world, 120)
+  await eventually(
+    async () => (await world.root.call('listNodes', { params })).rows.every(({ state }) => state === 'online'),
+    'the node to be back',
+  )
+  // Unfinished set-ups are looked for twice a minute.
+  await passTime(world, 30)
   const offer = async () =>
     (await world.root.call('listFindings', { params })).rows.find(({ rule }) => rule === 'ssh-access-unfinished')
   expect((await eventually(offer, 'the offer')).params).toMatchObject({ nodes: last })
@@ -93,4 +100,25 @@ test('nodes are set up and updated, an offline one later, a changed host key is 
   expect(await states()).toEqual(['off', 'off', 'off'])
   const audit = await world.root.call('listAudit', { query: {} })
   expect(audit.filter(({ action, outcome }) => action === 'channel-script' && outcome === 'done')).toHaveLength(8)
+})
+
+test('a container stays closed until its box is ticked, and then no longer blames SSH access', async () => {
+  const { vmid, node } = (await world.root.call('listGuests', { params })).rows.find(
+    ({ kind, state }) => kind === 'lxc' && state === 'running',
+  )!
+  await turnOn(world, [vmid])
+  await world.run('guest-update-check', { vmids: [vmid] })
+  const obstacle = async () =>
+    JSON.stringify(await world.root.call('readGuestUpdates', { params: { cluster, vmid: String(vmid) } }))
+  await runSetup({ node })
+  expect(await obstacle()).toContain('guest-update.not-enabled')
+  await runSetup({ node, containerAccess: { updates: true } })
+  expect(await obstacle()).toContain('"obstacle":null')
+})
+
+test('a node on which the script may have stopped halfway is not forgotten', async () => {
+  await runSetup({ action: 'remove' })
+  const onlyFirst = (command: string) => command.replace(/--nodes \S+/, `--nodes ${nameOf(0)}`)
+  expect(await runSetup({}, onlyFirst)).toEqual(['done', 'script-failed', 'script-failed'])
+  expect(await states()).toEqual(['proven', 'unconfirmed', 'unconfirmed'])
 })

@@ -6,6 +6,8 @@ import { scriptOutput } from '../install.ts'
 /** What the install script has printed for one node. */
 export type NodeReport = {
   isDone: boolean
+  /** False only if the checksum or the connection has failed. An interrupted script prints nothing. */
+  mayHaveRun: boolean
   /** null unless exactly one was printed. */
   hostKey: string | null
   ports: number[]
@@ -57,6 +59,7 @@ function parseReport(all: readonly string[], node: string, action: SshSetupActio
   const other = own.length > 0 ? own.filter((line) => !line.startsWith(scriptOutput.port)).slice(-3) : all.slice(-1)
   return {
     isDone: own.includes(scriptOutput[action]),
+    mayHaveRun: !all.includes(scriptOutput.wrongChecksum) && !own.some((line) => line.startsWith('ssh: connect to ')),
     // Other users of the node can write to root's terminal, but cannot keep the true key from appearing too.
     hostKey: keys.length === 1 ? (keys[0] ?? null) : null,
     ports: ports.filter((port) => Number.isInteger(port) && port > 0 && port < 65_536).slice(0, maxPorts),

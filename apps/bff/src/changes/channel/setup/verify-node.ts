@@ -45,12 +45,17 @@ export function createNodeVerifier({
 }: VerifierDeps): Record<SshSetupAction, (subject: Subject) => Promise<Outcome>> {
   const { find, targetOf } = createSshConnector(store)
   return {
-    async install({ cluster, node, report: { hostKey, ports, message }, actor }) {
+    async install({ cluster, node, report: { isDone, mayHaveRun, hostKey, ports, message }, actor }) {
       const { id } = cluster.record
       const known = await find(id, node)
       const found = hostsOf(cluster, node).flatMap((host) => ports.map((port) => ({ host, port })))
-      const address = hostKey && (await findServer(known?.hostKey ? [known, ...found] : found, hostKey))
-      if (!address) return { outcome: 'script-failed', message }
+      const address = isDone && hostKey && (await findServer(known?.hostKey ? [known, ...found] : found, hostKey))
+      if (!address) {
+        // The key may be on the node. An entry without a host key is never used, but removal and disconnecting name it.
+        if (mayHaveRun && !known)
+          await store.save(fresh(id, node, { host: hostsOf(cluster, node)[0] ?? node, port: 22 }))
+        return { outcome: 'script-failed', message }
+      }
       const { host, port } = address
       const before = (await find(id, node)) ?? fresh(id, node, address)
       // A confirmed key is never replaced here. The test then fails, and the user compares the new one.
@@ -66,7 +71,8 @@ export function createNodeVerifier({
         return { outcome: 'test-failed', message: `${host}:${port}: ${error.message}` }
       }
     },
-    async remove({ cluster, node, actor }) {
+    async remove({ cluster, node, report, actor }) {
+      if (!report.isDone) return { outcome: 'script-failed', message: report.message }
       const known = await find(cluster.record.id, node)
       if (!known) return done
       if (known.hostKey !== null) {

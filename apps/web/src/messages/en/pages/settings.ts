@@ -92,7 +92,8 @@ export const settings = {
   disconnectUnchanged: 'Nothing else in the cluster is changed.',
   disconnectTokens:
     'The API tokens of its schedules are removed with your account. If the cluster does not respond, remove the tokens named steward-schedule-… in PVE.',
-  disconnectSnapshots: 'Snapshots of save points stay on the guests, and are no longer removed automatically.',
+  disconnectSnapshots:
+    'Snapshots of save points stay on the guests, as do those of updates and schedules. They are no longer removed automatically.',
   disconnectSsh:
     'Steward’s SSH key and script stay on {{nodes}}. To remove them, run these commands there as root. Copy them now: they are not shown after you disconnect.',
   disconnectSshCommands: 'Commands that remove SSH access',

@@ -92,7 +92,7 @@ export const settings = translationOf<typeof english>()({
   disconnectUnchanged: '集群中的其他内容不受影响。',
   disconnectTokens:
     '计划任务的 API 令牌会使用你的账户删除。如果集群无响应，请在 PVE 中删除名为 steward-schedule-… 的令牌。',
-  disconnectSnapshots: '还原点的快照会保留在客户机上，且不再自动删除。',
+  disconnectSnapshots: '还原点、更新和计划任务的快照会保留在客户机上，且不再自动删除。',
   disconnectSsh:
     'Steward 的 SSH 密钥和脚本会保留在 {{nodes}} 上。要删除它们，请在这些节点上以 root 身份运行以下命令。请现在复制，断开后将不再显示。',
   disconnectSshCommands: '删除 SSH 访问的命令',
