@@ -29,6 +29,7 @@ export function useDraft({ form, id, version, unsavedKey, onMade }: Options) {
   const made = useRef(onMade)
   made.current = onMade
 
+  const isUnloading = useRef(false)
   const newest = useRef<FormValues | null>(null)
   const noteUnsaved = useCallback(
     (typed: FormValues | null) => {
@@ -48,7 +49,7 @@ export function useDraft({ form, id, version, unsavedKey, onMade }: Options) {
         kept.current.version = (await api.saveDraft({ params: { cluster, draft }, body })).version
         setState('saved')
         // A page that is being left may not get to put the new draft into its address.
-        if (!isNew || document.visibilityState === 'visible')
+        if (!isNew || (document.visibilityState === 'visible' && !isUnloading.current))
           noteUnsaved(newest.current === typed ? null : newest.current)
         if (isNew) made.current(draft)
       } catch (error) {
@@ -84,8 +85,12 @@ export function useDraft({ form, id, version, unsavedKey, onMade }: Options) {
   useEffect(() => {
     // A phone may close a page in the background without further notice.
     const leave = () => document.visibilityState === 'hidden' && void flush()
+    // A reload has already chosen its address, although the page stays visible until the new one arrives.
+    const unload = () => void (isUnloading.current = true)
+    window.addEventListener('beforeunload', unload)
     document.addEventListener('visibilitychange', leave)
     return () => {
+      window.removeEventListener('beforeunload', unload)
       document.removeEventListener('visibilitychange', leave)
       void flush()
     }
