@@ -73,8 +73,13 @@ async function setUp({ watched = true } = {}) {
       monotonic: () => now,
       sleep: (_, signal) =>
         new Promise((done) => {
-          sleepers.push(done)
-          signal?.addEventListener('abort', () => done())
+          // Adding a listener takes longer with each one that is left.
+          function wake() {
+            signal?.removeEventListener('abort', wake)
+            done()
+          }
+          sleepers.push(wake)
+          signal?.addEventListener('abort', wake)
         }),
     },
     log: { debug() {}, info() {}, warn() {}, error() {} },
