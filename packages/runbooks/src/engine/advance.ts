@@ -88,7 +88,7 @@ async function runSteps(running: Running): Promise<void> {
     // The failure decides first whether to roll back; `always` steps come after that.
     if (step.always && failure) break
     if (step.branch !== undefined && broken.has(step.branch)) continue
-    const context = { run, step, record, ports }
+    const context = { run, steps, step, record, ports }
     const isNeedless = step.reverts !== undefined && stepRecordOf(run, step.reverts).state === 'skipped'
     const result =
       failureIn(step, record) ?? (await (isNeedless ? completeStep(context, 'skipped') : advanceStep(context)))

@@ -24,7 +24,7 @@ export async function runAlwaysSteps(
   for (const step of always) {
     const record = stepRecordOf(run, step.id)
     if (isStepFinished(record) || record.state === 'failed') continue
-    const context = { run, step, record, ports }
+    const context = { run, steps, step, record, ports }
     const isNeedless = step.reverts !== undefined && !isInEffect(run, step.reverts)
     const result = await (isNeedless ? completeStep(context, 'skipped') : advanceStep(context))
     if (result.kind === 'paused') return pauseRun(run, result.pausedFor, ports)

@@ -5,6 +5,7 @@ import type { OverwrittenSettings, Step, Undo } from '../step.ts'
 import type { EnginePorts } from './ports.ts'
 import { mayHaveChanged, type RunRecord, type StepRecord } from './record.ts'
 import { stepRecordOf } from './states.ts'
+import { undoDefinitionOf, type StepContext } from './step-end.ts'
 
 type UndoDefinition = Extract<Undo, { act: unknown }>
 type StepToUndo = { step: Step; record: StepRecord; undo: UndoDefinition }
@@ -32,6 +33,28 @@ export async function findLaterEdits(
   }
   const agreed = new Set((run.agreed ?? []).map(nameOf))
   return found.filter((change) => !agreed.has(nameOf(change)))
+}
+
+/**
+ * Whether a step that has written before would overwrite a later edit if it were sent again, as by a retry after a failed
+ * undo. A new digest does not show that, because it is read after the edit.
+ */
+export async function wouldOverwriteLaterEdit({ run, steps, step, record, ports }: StepContext): Promise<boolean> {
+  const undo = undoDefinitionOf(step)
+  if (!undo) return false
+  const { overwrites } = undo
+  // Without a list of settings, only a verified result can be told from an edit.
+  if (!overwrites || overwrites.says)
+    return (
+      record.proven &&
+      (await undo.verify(ports.proof, record.before)) !== null &&
+      (await findEditByVerify({ step, record, undo }, ports)).length > 0
+    )
+  // A guest that the retry has created again has new addresses and volumes, which are no edits.
+  const isUndone = record.undoneBy !== undefined
+  const isNewGuest = steps.some(({ id, createsGuest }) => createsGuest && stepRecordOf(run, id).undoneBy)
+  if (!record.changed && (!isUndone || isNewGuest)) return false
+  return (await settingsChanged({ step, record }, overwrites, { ahead: new Map(), ports })).length > 0
 }
 
 /** Identifies an edit by its setting and value, because agreeing to overwrite one value does not extend to the next. */

@@ -15,7 +15,7 @@ export type StepResult =
   /** `doubtful`: it is not known whether the write took effect. */
   | { kind: 'failed'; says: TranslatableMessage; doubtful: boolean }
 
-export type StepContext = { run: RunRecord; step: Step; record: StepRecord; ports: EnginePorts }
+export type StepContext = { run: RunRecord; steps: readonly Step[]; step: Step; record: StepRecord; ports: EnginePorts }
 
 export async function completeStep(context: StepContext, state: 'done' | 'skipped'): Promise<StepResult> {
   const { run, step, record, ports } = context

@@ -3,6 +3,7 @@ import type { Act } from '../acts.ts'
 import { ReadRefused } from '../reader/errors.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
+import { wouldOverwriteLaterEdit } from './changed-since.ts'
 import type { EnginePorts } from './ports.ts'
 import { isCancelled, mayHaveChanged, type RunRecord, wasSent } from './record.ts'
 import { completeStep, type StepContext, failStep, type StepResult, undoDefinitionOf } from './step-end.ts'
@@ -30,6 +31,9 @@ export async function prepareWrite(context: StepContext, act: Act): Promise<Step
   const other = step.createsGuest ? null : await targetChangedReason(context)
   const refusal = other ?? (await guardOf(step, ports)) ?? tooOld(run, ports.now())
   if (refusal) return failStep(context, { says: refusal, words: null, doubtful: false })
+  // As a doubtful failure, this waits for the user instead of rolling back.
+  if (await wouldOverwriteLaterEdit(context))
+    return failStep(context, { says: say('engine.edited-since'), words: null, doubtful: true })
   // The incomplete result of an earlier try is not the state to return to.
   if (!mayHaveChanged(record) || !undoDefinitionOf(step))
     transitionStep(record, { kind: 'former-state-read', before: (await step.capture?.(ports.pve)) ?? null })

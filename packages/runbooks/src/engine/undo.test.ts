@@ -1,8 +1,8 @@
-import { describe, expect, test } from 'vitest'
+import { beforeEach, describe, expect, test } from 'vitest'
 import { PveUnreachable, ReadRefused } from '../reader/errors.ts'
 import type { WriteResult } from './ports.ts'
 import { openToy, taskFailed, toySays, toyStep, toyUndo, valueOf, type Toy } from './testing/toy.ts'
-import { transition } from './transition.ts'
+import { transition, type RunEvent } from './transition.ts'
 
 /** A run that has set the number from 0 to 1, and whose user has asked to undo it. */
 async function openUndoing(...answers: WriteResult[]): Promise<Toy> {
@@ -166,4 +166,56 @@ test('the undo of a step that was never verified asks before it overwrites a lat
   expect(await toy.go()).toMatchObject({ state: 'needs-attention', since: [{ now: '7' }] })
   transition(toy.run, { kind: 'undo', overwrite: true })
   expect([(await toy.go()).state, toy.value]).toEqual(['undone', 0])
+})
+
+describe('a retry after a failed undo', () => {
+  const refused = (): WriteResult => ({ kind: 'refused', words: 'locked' })
+  let toy: Toy
+  function settingStep(to: number, listsSettings: boolean) {
+    const { undo, ...rest } = toyUndo(() => toy)
+    const overwrites = {
+      now: async () => ({ n: String(toy.value) }),
+      wrote: { n: String(to) },
+      back: () => ({ n: String(to - 1) }),
+    }
+    return toyStep(() => toy, to, { ...rest, undo: Object.assign({}, undo, listsSettings && { overwrites }) })
+  }
+  async function decide(event: RunEvent) {
+    transition(toy.run, event)
+    return [(await toy.go()).state, toy.value]
+  }
+
+  describe.for([true, false])('with a list of settings: %s', (listsSettings) => {
+    beforeEach(async () => {
+      toy = openToy([settingStep(1, listsSettings)])
+      await toy.go()
+      toy.answers = [refused]
+      await decide({ kind: 'undo' })
+    })
+
+    test.for([0, 1])('keeps the change if the value is %i', async (value) => {
+      toy.value = value
+      expect(await decide({ kind: 'retry' })).toEqual(['succeeded', 1])
+    })
+
+    test('overwrites no later edit, however often it is tried', async () => {
+      toy.value = -7
+      expect(await decide({ kind: 'retry' })).toEqual(['needs-attention', -7])
+      expect(await decide({ kind: 'retry' })).toEqual(['needs-attention', -7])
+      expect(toy.run.problem?.key).toBe('engine.edited-since')
+      expect(await decide({ kind: 'undo' })).toEqual(['needs-attention', -7])
+      expect(await decide({ kind: 'undo', overwrite: true })).toEqual(['undone', 0])
+    })
+  })
+
+  test.for([
+    [1, 'succeeded', 2],
+    [-7, 'needs-attention', -7],
+  ] as const)('repeats an undone step only if its setting is unchanged: %i', async ([value, ...expected]) => {
+    toy = openToy([toyStep(() => toy, 1), settingStep(2, true)])
+    await toy.go()
+    expect(await decide({ kind: 'undo' })).toEqual(['needs-attention', 1])
+    toy.value = value
+    expect(await decide({ kind: 'retry' })).toEqual(expected)
+  })
 })

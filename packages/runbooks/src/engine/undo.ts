@@ -18,13 +18,13 @@ export async function undoRun(run: RunRecord, steps: readonly Step[], ports: Eng
   for (const step of steps.toReversed()) {
     const record = stepRecordOf(run, step.id)
     if (!mayHaveChanged(record) || step.undo === 'nothing-to-undo' || record.state === 'undone') continue
-    const context = { run, step, record, ports }
+    const context = { run, steps, step, record, ports }
     if (record.state === 'failed' && (await step.isUnchanged?.(ports.proof))) {
       await commitStep(context, { kind: 'found-unchanged' })
     } else if ('notPossible' in step.undo) {
       await commitStep(context, { kind: 'undo-impossible', problem: step.undo.notPossible })
       hasKeptSteps = true
-    } else if ((await undoStep({ ...context, steps, undo: step.undo })) === 'halted') return
+    } else if ((await undoStep({ ...context, undo: step.undo })) === 'halted') return
   }
   if (hasKeptSteps) transition(run, { kind: 'problem', problem: say('engine.kept') })
   await stopRun(run, hasKeptSteps ? 'needs-attention' : 'undone', ports)

@@ -99,8 +99,8 @@ export function RunDecisionPanel({ run }: { run: RunReply }) {
   const { retry, undo, giveUp, takeOver, keepTime, startNow } = run.may
   if (run.changedSince.length > 0) return <UndoAnyway run={run} />
   if (!retry && !undo && !giveUp && !takeOver) return null
-  // The object of the plan no longer exists, so another attempt would fail as well.
-  const isOther = run.problem?.key === 'engine.other-guest'
+  // The object of the plan was replaced or edited, so another attempt would fail as well.
+  const isOther = run.problem?.key === 'engine.other-guest' || run.problem?.key === 'engine.edited-since'
   const isScheduled = run.planned !== null && (run.planned.until ?? 0) > now
   // A retry completes the original change, which after a failed undo means keeping it.
   const hasFailedUndo = run.steps.some(({ state }) => state === 'undo-failed')
