@@ -49,6 +49,10 @@ export const SshSetupResult = z.object({
           .enum(['done', 'script-failed', 'host-key-changed', 'test-failed'])
           .describe('`script-failed` includes a node that the script did not reach.'),
         message: z.string().describe('The last output of the script, or the error of the test; untrusted input.'),
+        isUntested: z
+          .boolean()
+          .optional()
+          .describe('The script has reported the removal, but Steward could not connect to try its key.'),
       }),
     )
     .describe('Empty if the command has not been run.'),

@@ -63,6 +63,7 @@ export const channel = {
   'outcome-script-failed': 'did not finish the script',
   'outcome-host-key-changed': 'shows another host key',
   'outcome-test-failed': 'has the script, but failed the test',
+  'outcome-untested': 'reports the key as removed, but Steward could not test that',
   'outcome-still-accepted': 'still accepts Steward’s key',
   'advice-host-key-changed': 'Compare it under “Each node by hand”',
   'advice-test-failed': 'Check that the firewall lets Steward reach this port, and that sshd allows root to use a key',

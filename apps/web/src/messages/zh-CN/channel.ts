@@ -56,6 +56,7 @@ export const channel = translationOf<typeof english>()({
   'outcome-script-failed': '未完成脚本',
   'outcome-host-key-changed': '显示了另一个主机密钥',
   'outcome-test-failed': '已安装脚本，但未通过测试',
+  'outcome-untested': '报告密钥已删除，但 Steward 无法验证',
   'outcome-still-accepted': '仍接受 Steward 的密钥',
   'advice-host-key-changed': '请在“手动设置各节点”中比对',
   'advice-test-failed': '请确认防火墙允许 Steward 访问该端口，且 sshd 允许 root 使用密钥',

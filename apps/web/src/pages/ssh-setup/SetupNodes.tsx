@@ -51,6 +51,12 @@ function NodeLine({ entry, plan: { action, terminal }, setup }: LineProps) {
       </StatusListItem>
     )
   }
+  if (result?.isUntested)
+    return (
+      <StatusListItem mark="unknown" small={result.message && <UntrustedText text={result.message} max={400} mono />}>
+        {title(t('channel:outcome-untested'))}
+      </StatusListItem>
+    )
   if (isOffline && !result)
     return (
       <StatusListItem mark="unknown" small={t(isNeeded ? 'channel:later' : 'channel:unchanged')}>

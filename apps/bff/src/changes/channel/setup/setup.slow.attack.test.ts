@@ -19,8 +19,8 @@ const nameOf = (index: number) => world.simulator.nodes[index]!.name
 const readNodes = async () => (await world.root.call('readChannel', { params })).nodes
 const states = async () => (await readNodes()).map(({ state }) => state)
 
-/** Sends the planned command, as the page does, and returns each node's outcome. */
-async function runSetup(body: SetupRequest, edit = (command: string) => command) {
+/** Sends the planned command, as the page does, and returns a function that asks for each node's outcome. */
+async function sendCommand(body: SetupRequest, edit = (command: string) => command) {
   const { action, nodes, terminal } = await world.root.call('planSshSetup', { params, body })
   const targets = nodes.flatMap(({ node, isTarget }) => (isTarget ? node : []))
   const { console } = await world.root.call('openSshSetup', { params, body: { action, targets, node: terminal!.node } })
@@ -33,8 +33,13 @@ async function runSetup(body: SetupRequest, edit = (command: string) => command)
   const input = `${edit(terminal!.command)}\r`
   socket.send(`0:${input.length}:${input}`)
   await prompt()
-  return (await world.root.call('finishSshSetup', { params, body: { console } })).nodes.map(({ outcome }) => outcome)
+  return async () => {
+    const result = await world.root.call('finishSshSetup', { params, body: { console } })
+    return result.nodes.map(({ outcome, isUntested }) => (isUntested ? `${outcome}, untested` : outcome))
+  }
 }
+
+const runSetup = async (...args: Parameters<typeof sendCommand>) => (await sendCommand(...args))()
 
 test('only root@pam opens the terminal, and only that session gets its result', async () => {
   const body = { action: 'install' as const, node: nameOf(0), targets: [nameOf(0)] }
@@ -96,7 +101,7 @@ test('nodes are set up and updated, an offline one later, a changed host key is 
   expect(await runSetup({ node: first })).toEqual(['host-key-changed'])
   expect((await readNodes())[0]).toMatchObject({ state: 'host-key-changed', hostKey })
 
-  expect(await runSetup({ action: 'remove' })).toEqual(['done', 'done', 'done'])
+  expect(await runSetup({ action: 'remove' })).toEqual(['done, untested', 'done', 'done'])
   expect(await states()).toEqual(['off', 'off', 'off'])
   const audit = await world.root.call('listAudit', { query: {} })
   expect(audit.filter(({ action, outcome }) => action === 'channel-script' && outcome === 'done')).toHaveLength(8)
@@ -121,4 +126,13 @@ test('a node on which the script may have stopped halfway is not forgotten', asy
   const onlyFirst = (command: string) => command.replace(/--nodes \S+/, `--nodes ${nameOf(0)}`)
   expect(await runSetup({}, onlyFirst)).toEqual(['done', 'script-failed', 'script-failed'])
   expect(await states()).toEqual(['proven', 'unconfirmed', 'unconfirmed'])
+})
+
+test('a removal fails if the key still works afterwards', async () => {
+  const node = nameOf(0)
+  await runSetup({ node })
+  const finish = await sendCommand({ action: 'remove', node })
+  await runSetup({ node })
+  expect(await finish()).toEqual(['test-failed'])
+  expect((await states())[0]).toBe('proven')
 })

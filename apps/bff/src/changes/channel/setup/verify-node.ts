@@ -6,7 +6,7 @@ import type { Requester } from '../../../pve/connections/service.ts'
 import { AppError } from '../../../runtime/app-error.ts'
 import { createSshConnector, ssh } from '../connector.ts'
 import type { SshAccessService } from '../service.ts'
-import type { SshAddress } from '../ssh.ts'
+import type { SshAddress, SshTarget } from '../ssh.ts'
 import { SshFailure } from '../ssh-failure.ts'
 import { fresh } from '../stored-access.ts'
 import type { NodeReport } from './terminal-output.ts'
@@ -16,6 +16,7 @@ type Subject = { cluster: Cluster; node: string; report: NodeReport; actor: Requ
 type Outcome = Omit<SshSetupResult['nodes'][number], 'node'>
 
 const done: Outcome = { outcome: 'done', message: '' }
+const untested: Outcome = { ...done, isUntested: true }
 
 function asFailure(error: unknown): SshFailure {
   if (error instanceof SshFailure) return error
@@ -36,6 +37,15 @@ async function findServer(addresses: readonly SshAddress[], hostKey: string): Pr
   for (const address of addresses)
     if ((await (await ssh()).fetchHostKey(address).catch(asFailure)) === hostKey) return address
   return addresses[0]
+}
+
+/** Only a refused sign-in proves that the key is gone. */
+async function testRemoval(target: SshTarget): Promise<Outcome> {
+  const session = await (await ssh()).openSsh(target).catch(asFailure)
+  if (session instanceof SshFailure)
+    return session.kind === 'key-refused' ? done : { ...untested, message: session.message }
+  session.close()
+  return { outcome: 'test-failed', message: '' }
 }
 
 /** Checks over SSH what the install script has reported for a node, and stores the result. */
@@ -74,16 +84,11 @@ export function createNodeVerifier({
     async remove({ cluster, node, report, actor }) {
       if (!report.isDone) return { outcome: 'script-failed', message: report.message }
       const known = await find(cluster.record.id, node)
-      if (!known) return done
-      if (known.hostKey !== null) {
-        const session = await (await ssh()).openSsh(await targetOf(known)).catch(asFailure)
-        if (!(session instanceof SshFailure)) {
-          session.close()
-          return { outcome: 'test-failed', message: '' }
-        }
-      }
-      await channel.remove(cluster, node, actor)
-      return done
+      if (!known) return untested
+      const result = known.hostKey === null ? untested : await testRemoval(await targetOf(known))
+      // Otherwise a node whose SSH port is closed could never be removed.
+      if (result.outcome === 'done') await channel.remove(cluster, node, actor)
+      return result
     },
   }
 }
