@@ -1,86 +1,41 @@
-import { backupsMemoryBenchmark, backupsPageBenchmark } from './figures/backups.ts'
-import { boardTileBenchmark } from './figures/board.ts'
-import { everydayChangesBenchmark, tagBatchBenchmark } from './figures/changes.ts'
-import { patchSizeBenchmark, clusterStateBuildBenchmark } from './figures/cluster-state.ts'
-import { consoleLatencyBenchmark } from './figures/console.ts'
-import { dailyRequestsBenchmark } from './figures/daily-requests.ts'
-import { detectionDelayBenchmarks } from './figures/detection-delay.ts'
-import { rulesBenchmark } from './figures/diagnose.ts'
-import { explainBenchmark } from './figures/explain.ts'
-import { fanoutBenchmark } from './figures/fanout.ts'
-import { guestListBenchmark } from './figures/guests.ts'
-import { historyBenchmark } from './figures/history.ts'
-import { homeLabMemoryBenchmark, largeIdleCpuBenchmark, smallIdleCpuBenchmark } from './figures/idle.ts'
-import { initialScanBenchmarks } from './figures/initial-scan.ts'
-import { guestPageCallsBenchmark, layoutShiftBenchmark, navigationBenchmark } from './figures/navigation.ts'
-import { notificationDelayBenchmark } from './figures/notifications.ts'
-import { packageSizeBenchmark } from './figures/package.ts'
-import { peakMemoryBenchmark, pveRequestRateBenchmark, startTimeBenchmark } from './figures/process.ts'
-import { quorumViewsBenchmark } from './figures/quorum-views.ts'
-import { cloningBenchmark, runOverheadBenchmark, savePointBenchmark } from './figures/runs.ts'
-import { manyClustersBenchmark, memoryGrowthBenchmark, metricsScrapeBenchmark } from './figures/scale.ts'
-import { scenarioChangeBenchmark } from './figures/scenario.ts'
-import { scheduleDelayBenchmark } from './figures/schedules.ts'
-import { uploadBenchmark } from './figures/uploads.ts'
-import { usersPageBenchmark } from './figures/users.ts'
-import { versionStoreBenchmark } from './figures/versions.ts'
-import { formOpenBenchmark, guestListPageBenchmark, pageSizeBenchmark } from './figures/web.ts'
-
 /**
  * Runs the benchmarks, and prints one JSON line per result. `--only NAME` runs the benchmark that measures NAME. Ratios
- * are measured within one run, because machines differ and are noisy. Nothing fails automatically: the reader compares
- * each value with its bound.
+ * are measured within one run, because machines differ and are noisy. A missed bound is no failure: the reader compares
+ * each value with it.
  */
-const all = [
-  packageSizeBenchmark,
-  pageSizeBenchmark,
-  clusterStateBuildBenchmark,
-  patchSizeBenchmark,
-  rulesBenchmark,
-  explainBenchmark,
-  fanoutBenchmark,
-  startTimeBenchmark,
-  ...initialScanBenchmarks,
-  scenarioChangeBenchmark,
-  guestListBenchmark,
-  guestListPageBenchmark,
-  formOpenBenchmark,
-  navigationBenchmark,
-  backupsPageBenchmark,
-  backupsMemoryBenchmark,
-  usersPageBenchmark,
-  layoutShiftBenchmark,
-  guestPageCallsBenchmark,
-  boardTileBenchmark,
-  consoleLatencyBenchmark,
-  runOverheadBenchmark,
-  quorumViewsBenchmark,
-  everydayChangesBenchmark,
-  tagBatchBenchmark,
-  cloningBenchmark('clone.batch-ratio', { count: 20, replyMs: 0 }),
-  cloningBenchmark('clone.batch-ratio-50', { count: 50, replyMs: 20 }),
-  savePointBenchmark,
-  scheduleDelayBenchmark,
-  uploadBenchmark,
-  historyBenchmark,
-  versionStoreBenchmark,
-  notificationDelayBenchmark,
-  ...detectionDelayBenchmarks,
-  metricsScrapeBenchmark,
-  memoryGrowthBenchmark,
-  manyClustersBenchmark,
-  peakMemoryBenchmark,
-  homeLabMemoryBenchmark,
-  smallIdleCpuBenchmark,
-  largeIdleCpuBenchmark,
-  pveRequestRateBenchmark,
-  dailyRequestsBenchmark,
-]
-const only = process.argv.includes('--only') ? process.argv[process.argv.indexOf('--only') + 1] : undefined
-const chosen = only === undefined ? all : all.filter((benchmark) => benchmark.figures.includes(only))
-if (chosen.length === 0) {
-  console.error(`Unknown benchmark "${only}". Available: ${all.flatMap((benchmark) => benchmark.figures).join(', ')}`)
-  process.exit(1)
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { killChildOnExit } from '@steward/testing/end-with-parent'
+import { phases } from './phases.ts'
+import type { Benchmark } from './result.ts'
+
+async function runOnly(name: string): Promise<void> {
+  const all = phases.flat(2)
+  const chosen = all.filter(({ figures }) => figures.includes(name))
+  if (chosen.length === 0) {
+    console.error(`Unknown benchmark "${name}". Available: ${all.flatMap(({ figures }) => figures).join(', ')}`)
+    process.exitCode = 1
+  }
+  for (const benchmark of chosen) for (const result of await benchmark.run()) console.log(JSON.stringify(result))
 }
-for (const benchmark of chosen) for (const figure of await benchmark.run()) console.log(JSON.stringify(figure))
-process.exit(0)
+
+/** Each benchmark gets its own process, so that one that fails neither ends the run nor leaves a server behind. */
+async function runInOrder(benchmarks: readonly Benchmark[]): Promise<void> {
+  for (const { figures } of benchmarks) {
+    const child = spawn(process.execPath, [import.meta.filename, '--only', ...figures.slice(0, 1)], {
+      stdio: 'inherit',
+    })
+    killChildOnExit(child)
+    await once(child, 'exit')
+    if (child.exitCode === 0) continue
+    console.error(`Not measured: ${figures.join(', ')}`)
+    process.exitCode = 1
+  }
+}
+
+// Otherwise Ctrl+C would only end the current benchmark.
+process.once('SIGINT', () => process.exit(130))
+
+if (process.argv.includes('--only')) await runOnly(process.argv[process.argv.indexOf('--only') + 1] ?? '')
+else for (const sequences of phases) await Promise.all(sequences.map(runInOrder))
+process.exit()

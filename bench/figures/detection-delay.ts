@@ -218,11 +218,12 @@ const storageOutage: Benchmark = {
 }
 
 export const detectionDelayBenchmarks: readonly Benchmark[] = [
+  // First, because it takes minutes, in which the benchmarks beside it finish their initial scans.
+  serviceOutage,
   nodeOnPage,
   nodeInMetrics,
   guestState,
   hangingShutdown,
   failedStart,
-  serviceOutage,
   storageOutage,
 ]
