@@ -39,7 +39,7 @@ export type GuestIdentities<Source extends Poller = ClusterPoller> = {
    * count.
    */
   isSuspect(poller: Source, vmid: string): boolean
-  /** Code that returns stored data by VMID must ask this; `reused-vmid.attack.test.ts` checks all routes. */
+  /** Code that returns stored data by VMID must ask this; `reused-vmid.slow.attack.test.ts` checks all routes. */
   originOf(vmid: string): GuestOrigin
   /** The VMIDs that have passed to another guest, with the time. The same object until that happens again. */
   reused(): ReadonlyMap<string, number>
