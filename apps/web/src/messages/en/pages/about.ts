@@ -30,6 +30,8 @@ export const about = {
   newSshInOneStep: 'One press sets up, updates or removes SSH access on all nodes, also if they cannot reach Steward',
   newFinishUpdate:
     'If an update of Steward leaves work on scripts, tokens or schedules, one problem says so, and “Finish the update” does it',
+  newSafeRetry: '“Keep the change” and retries now stop if they would overwrite a later edit of the same setting',
+  newUntestedRemoval: 'Removing SSH access names the nodes on which the removal could not be tested',
   newUndoResults:
     'Retrying after an interrupted undo no longer reports success without making the change. Undoing a failed step now asks before it overwrites a later edit.',
   newOneLineUpdate:

@@ -30,6 +30,8 @@ export const about = translationOf<typeof english>()({
   stepExports: '重新导出已保存的脚本',
   newSshInOneStep: '一键即可在所有节点上设置、更新或删除 SSH 访问，节点无法访问 Steward 时同样可用',
   newFinishUpdate: '如果 Steward 更新后脚本、令牌或计划任务需要调整，会有一个问题提示，并可通过“完成更新”处理',
+  newSafeRetry: '“保留更改”和重试若会覆盖同一设置之后的修改，现在会停止',
+  newUntestedRemoval: '删除 SSH 访问时，会指出无法验证删除结果的节点',
   newUndoResults:
     '撤销中断后重试，不再在未执行更改的情况下报告成功。撤销失败的步骤时，若会覆盖他人之后的修改，现在会先询问。',
   newOneLineUpdate: '发布正式版本后，无论在节点上还是使用 Docker，一条命令即可安装或更新 Steward，无需构建',
