@@ -12,6 +12,7 @@ import { FindingEvidence } from './findings/evidence/FindingEvidence.tsx'
 import { QuestionBox } from './firewall/QuestionBox.tsx'
 import { GuestHead } from './guests/guest/GuestHead.tsx'
 import { RunHeaderActions } from './runs/Decisions.tsx'
+import { WelcomePage } from './setup/WelcomePage.tsx'
 
 const params = { cluster: 'home' }
 const list = <Row,>(rows: Row[]) => ({ rows, readAt: 1, version: 1 })
@@ -80,4 +81,16 @@ test('a title names settings in words', async () => {
   expect(translateRunMessage(await loadStartupStrings('en'), title)).toBe(
     'Change CPU limit, start at boot, net0 of web',
   )
+})
+
+test.for([
+  ['proven', false],
+  ['unconfirmed', true],
+] as const)('if the second node’s SSH access is %s, the welcome page offers it: %s', async ([second, isOffered]) => {
+  queryClient.setQueryData(apiQuery('listNodes', { params }).queryKey, list([nodeRow('ash'), nodeRow('birch')]))
+  for (const [node, sshAccess] of Object.entries({ ash: 'proven', birch: second }))
+    queryClient.setQueryData(apiQuery('listSavedSettings', { params: { ...params, node } }).queryKey, {
+      sshAccess,
+    } as never)
+  expect((await textOf(<WelcomePage />)).includes('Set up SSH access')).toBe(isOffered)
 })

@@ -1,4 +1,4 @@
-import { useQuery } from '@tanstack/react-query'
+import { useQueries, useQuery } from '@tanstack/react-query'
 import type { LinkOptions } from '@tanstack/react-router'
 import { apiQuery, useIsClusterAdmin } from '../../api/index.ts'
 import { useClusterId, useNodes } from '../../cluster/index.ts'
@@ -11,15 +11,17 @@ export function WelcomePage() {
   const t = useT()
   const cluster = useClusterId()
   const enabled = useIsClusterAdmin(cluster)
-  const node = useNodes().rows.find(({ state }) => state === 'online')?.name ?? ''
+  const nodes = useNodes().rows.filter(({ state }) => state === 'online')
   // `readChannel` would create the key, after which only root@pam can add clusters.
-  const saved = useQuery({
-    ...apiQuery('listSavedSettings', { params: { cluster, node } }),
-    enabled: enabled && node !== '',
-    staleTime: 0,
+  const saved = useQueries({
+    queries: nodes.map(({ name }) => ({
+      ...apiQuery('listSavedSettings', { params: { cluster, node: name } }),
+      enabled,
+      staleTime: 0,
+    })),
   })
   const targets = useQuery({ ...apiQuery('listTargets'), enabled }).data
-  const hasSsh = saved.data?.sshAccess === 'proven'
+  const hasSsh = saved.length > 0 && saved.every(({ data }) => data?.sshAccess === 'proven')
   const hasTarget = Boolean(targets?.length)
   return (
     <>
