@@ -71,17 +71,16 @@ const exclusive: Sequence = [
 /** Phases run in order, and the sequences of a phase at the same time. */
 export const phases: readonly (readonly Sequence[])[] = [
   [exclusive],
-  // These mostly wait, for about a quarter of an hour each.
+  // These mostly wait.
   [
     detectionDelayBenchmarks,
     [smallIdleCpuBenchmark],
-    [largeIdleCpuBenchmark],
     [pveRequestRateBenchmark],
     [homeLabMemoryBenchmark],
+    [largeIdleCpuBenchmark],
   ],
   // These measure memory or count requests, and no time.
-  [
-    [memoryGrowthBenchmark, manyClustersBenchmark],
-    [peakMemoryBenchmark, dailyRequestsBenchmark],
-  ],
+  [[memoryGrowthBenchmark], [peakMemoryBenchmark, dailyRequestsBenchmark]],
+  // This needs both cores.
+  [[manyClustersBenchmark]],
 ]

@@ -5,6 +5,7 @@
  */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
+import { setTimeout as wait } from 'node:timers/promises'
 import { killChildOnExit } from '@steward/testing/end-with-parent'
 import { phases } from './phases.ts'
 import type { Benchmark } from './result.ts'
@@ -33,9 +34,15 @@ async function runInOrder(benchmarks: readonly Benchmark[]): Promise<void> {
   }
 }
 
+/** If all servers start at once, a large simulator answers too late for Steward's time limits. */
+const startGapMs = 30_000
+
+const runPhase = (sequences: readonly (readonly Benchmark[])[]): Promise<void[]> =>
+  Promise.all(sequences.map((sequence, index) => wait(index * startGapMs).then(() => runInOrder(sequence))))
+
 // Otherwise Ctrl+C would only end the current benchmark.
 process.once('SIGINT', () => process.exit(130))
 
 if (process.argv.includes('--only')) await runOnly(process.argv[process.argv.indexOf('--only') + 1] ?? '')
-else for (const sequences of phases) await Promise.all(sequences.map(runInOrder))
+else for (const sequences of phases) await runPhase(sequences)
 process.exit()
