@@ -208,6 +208,16 @@ describe('a retry after a failed undo', () => {
     })
   })
 
+  test('does not take the settings of a guest that it has created again for an edit', async () => {
+    const create = toyStep(() => toy, 2, { ...toyUndo(() => toy), createsGuest: { vmid: 101, name: 'web' } })
+    toy = openToy([toyStep(() => toy, 1), create, settingStep(3, true)])
+    await toy.go()
+    expect(await decide({ kind: 'undo' })).toEqual(['needs-attention', 1])
+    toy.answers = [() => task]
+    toy.onTask = () => void (toy.value = 2.5)
+    expect(await decide({ kind: 'retry' })).toEqual(['succeeded', 3])
+  })
+
   test.for([
     [1, 'succeeded', 2],
     [-7, 'needs-attention', -7],
