@@ -86,7 +86,7 @@ export function createNodeVerifier({
       const known = await find(cluster.record.id, node)
       if (!known) return untested
       const result = known.hostKey === null ? untested : await testRemoval(await targetOf(known))
-      // Otherwise a node whose SSH port is closed could never be removed.
+      // An untested removal counts too, or a node whose SSH port is closed could never be removed.
       if (result.outcome === 'done') await channel.remove(cluster, node, actor)
       return result
     },
