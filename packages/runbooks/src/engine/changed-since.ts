@@ -36,8 +36,8 @@ export async function findLaterEdits(
 }
 
 /**
- * Whether a step that has written before would overwrite a later edit if it were sent again, as by a retry after a failed
- * undo. A new digest does not show that, because it is read after the edit.
+ * Whether a step that was sent before would overwrite a later edit if it were sent again, as by a retry after a refusal
+ * or a failed undo. A new digest does not show that, because it is read after the edit.
  */
 export async function wouldOverwriteLaterEdit({ run, steps, step, record, ports }: StepContext): Promise<boolean> {
   const undo = undoDefinitionOf(step)
@@ -51,9 +51,8 @@ export async function wouldOverwriteLaterEdit({ run, steps, step, record, ports 
       (await findEditByVerify({ step, record, undo }, ports)).length > 0
     )
   // A guest that the retry has created again has new addresses and volumes, which are no edits.
-  const isUndone = record.undoneBy !== undefined
   const isNewGuest = steps.some(({ id, createsGuest }) => createsGuest && stepRecordOf(run, id).undoneBy)
-  if (!record.changed && (!isUndone || isNewGuest)) return false
+  if (!record.changed && (record.intent === null || isNewGuest)) return false
   return (await settingsChanged({ step, record }, overwrites, { ahead: new Map(), ports })).length > 0
 }
 

@@ -168,18 +168,20 @@ test('the undo of a step that was never verified asks before it overwrites a lat
   expect([(await toy.go()).state, toy.value]).toEqual(['undone', 0])
 })
 
-describe('a retry after a failed undo', () => {
-  const refused = (): WriteResult => ({ kind: 'refused', words: 'locked' })
-  let toy: Toy
-  function settingStep(to: number, listsSettings: boolean) {
-    const { undo, ...rest } = toyUndo(() => toy)
-    const overwrites = {
-      now: async () => ({ n: String(toy.value) }),
-      wrote: { n: String(to) },
-      back: () => ({ n: String(to - 1) }),
-    }
-    return toyStep(() => toy, to, { ...rest, undo: Object.assign({}, undo, listsSettings && { overwrites }) })
+const refused = (): WriteResult => ({ kind: 'refused', words: 'locked' })
+
+function settingStep(toy: () => Toy, to: number, listsSettings: boolean) {
+  const { undo, ...rest } = toyUndo(toy)
+  const overwrites = {
+    now: async () => ({ n: String(toy().value) }),
+    wrote: { n: String(to) },
+    back: () => ({ n: String(to - 1) }),
   }
+  return toyStep(toy, to, { ...rest, undo: Object.assign({}, undo, listsSettings && { overwrites }) })
+}
+
+describe('a retry after a failed undo', () => {
+  let toy: Toy
   async function decide(event: RunEvent) {
     transition(toy.run, event)
     return [(await toy.go()).state, toy.value]
@@ -187,7 +189,7 @@ describe('a retry after a failed undo', () => {
 
   describe.for([true, false])('with a list of settings: %s', (listsSettings) => {
     beforeEach(async () => {
-      toy = openToy([settingStep(1, listsSettings)])
+      toy = openToy([settingStep(() => toy, 1, listsSettings)])
       await toy.go()
       toy.answers = [refused]
       await decide({ kind: 'undo' })
@@ -210,7 +212,7 @@ describe('a retry after a failed undo', () => {
 
   test('does not take the settings of a guest that it has created again for an edit', async () => {
     const create = toyStep(() => toy, 2, { ...toyUndo(() => toy), createsGuest: { vmid: 101, name: 'web' } })
-    toy = openToy([toyStep(() => toy, 1), create, settingStep(3, true)])
+    toy = openToy([toyStep(() => toy, 1), create, settingStep(() => toy, 3, true)])
     await toy.go()
     expect(await decide({ kind: 'undo' })).toEqual(['needs-attention', 1])
     toy.answers = [() => task]
@@ -222,10 +224,22 @@ describe('a retry after a failed undo', () => {
     [1, 'succeeded', 2],
     [-7, 'needs-attention', -7],
   ] as const)('repeats an undone step only if its setting is unchanged: %i', async ([value, ...expected]) => {
-    toy = openToy([toyStep(() => toy, 1), settingStep(2, true)])
+    toy = openToy([toyStep(() => toy, 1), settingStep(() => toy, 2, true)])
     await toy.go()
     expect(await decide({ kind: 'undo' })).toEqual(['needs-attention', 1])
     toy.value = value
     expect(await decide({ kind: 'retry' })).toEqual(expected)
   })
+})
+
+test.for([
+  [1, 'succeeded', 2],
+  [-7, 'needs-attention', -7],
+] as const)('a retry repeats a refused write only if its setting is unchanged: %i', async ([value, ...expected]) => {
+  const toy: Toy = openToy([toyStep(() => toy, 1), settingStep(() => toy, 2, true)])
+  toy.answers = [() => ((toy.value = 1), { kind: 'done' }), refused]
+  expect((await toy.go()).state).toBe('needs-attention')
+  toy.value = value
+  transition(toy.run, { kind: 'retry' })
+  expect([(await toy.go()).state, toy.value]).toEqual(expected)
 })
