@@ -331,16 +331,21 @@ function templateNotes(name: string, readings: FromGuestReadings): string {
   })
 }
 
-function notesStep({ node, name, vmid, to }: Subject, { readings }: Making): Step {
+function notesStep({ node, name, vmid, to, isCopy }: Subject, { readings }: Making): Step {
   const description = templateNotes(name, readings)
-  const isKept = async (pve: PveReader) =>
-    (await pve.guest.config({ kind: 'qemu', node, vmid: vmid() })).values['description']?.trim() === description.trim()
+  const readNotes = async (pve: PveReader) =>
+    (await pve.guest.config({ kind: 'qemu', node, vmid: vmid() })).values['description']?.trim() ?? ''
+  const isWritten = async (pve: PveReader) => (await readNotes(pve)) === description.trim()
+  // The preparation may take hours. A user's edit in that time matters more than the record of the source.
+  const isEdited = async (pve: PveReader) =>
+    !isCopy && ![readings.config['description']?.trim() ?? '', description.trim()].includes(await readNotes(pve))
   return {
     id: 'notes',
     title: say('convert.notes'),
     act: pveshAct('PUT /nodes/{node}/{kind}/{vmid}/config', { path: to, node, parameters: { description } }),
-    isAlreadyDone: isKept,
-    verify: async (pve) => ((await isKept(pve)) ? null : say('template.changed', { option: 'description' })),
+    isAlreadyDone: async (pve) => (await isWritten(pve)) || isEdited(pve),
+    verify: async (pve) => ((await isWritten(pve)) ? null : say('template.changed', { option: 'description' })),
+    remark: async (pve) => ((await isEdited(pve)) ? say('convert.notes-edited') : null),
     undo: 'nothing-to-undo',
   }
 }

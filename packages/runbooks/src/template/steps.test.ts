@@ -63,6 +63,11 @@ testFailureHandling('template-from-guest', copy, [
   ['the guest itself is converted', { ...itself, guest: stopped }, {}],
 ])
 
+testSkipping('template-from-guest', 'notes', combine(copy, itself, { config: { description: 'old' } }), [
+  ['the notes are unchanged', {}, 'runs'],
+  ['the notes are edited', { config: { description: 'new' } }, 'is skipped'],
+])
+
 testSkipping('template-from-guest', 'clone', copy, [
   ['the copy exists', { other: { name: 'base' }, config: { description } }, 'is skipped'],
   ['another guest has the VMID', { other: {} }, 'runs'],

@@ -243,4 +243,5 @@ export const template = {
   'convert.inside-linux': 'Run them as root in the console of {{name}}. The last one shuts it down.',
   'convert.undo': 'A template cannot become a VM again. A full clone of it can be started.',
   'convert.notes': 'Write the source into the notes',
+  'convert.notes-edited': 'The notes were edited in the meantime, so they are kept as they are',
 } as const

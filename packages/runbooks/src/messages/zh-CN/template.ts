@@ -233,4 +233,5 @@ export const template = translationOf<typeof english>()({
   'convert.inside-linux': '在 {{name}} 的控制台中以 root 身份执行。最后一条命令会关机。',
   'convert.undo': '模板无法恢复为虚拟机，但其完整克隆可以启动。',
   'convert.notes': '在备注中写入来源',
+  'convert.notes-edited': '备注在此期间已被修改，因此保持原样',
 })
