@@ -90,6 +90,8 @@ export function attributeStep(place: BackupPlace, what: Attribute, from: string 
     act: act(value),
     change: [{ what, from, to: value }],
     isAlreadyDone: async (pve) => (await now(pve)) === value,
+    // PVE's own error says best that the backup is gone.
+    guard: async (pve) => ([from, null].includes(await now(pve)) ? null : say('put-back.changed', { id: place.volid })),
     capture: now,
     verify: (pve) => verify(pve, value),
     atomic: true,

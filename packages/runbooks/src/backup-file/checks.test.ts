@@ -8,6 +8,10 @@ testChecks('backup-delete', { input: { node: 'alder', volid: archive } }, [
   ['the backup is protected', { files: [backup(19, { protected: true })] }, 'backup-file.protected'],
 ])
 
+testGuard('backup-note', 'update', { input: { node: 'alder', volid: archive, notes: 'new' }, 'backup.notes': 'old' }, [
+  ['the notes are edited', { 'backup.notes': 'other' }, 'put-back.changed'],
+])
+
 const damaged = (day: number) => backup(day, { fault: 'damaged' })
 
 const oldest = backup(17)

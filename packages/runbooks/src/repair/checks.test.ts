@@ -130,6 +130,28 @@ testGuard('node-remove', 'replication-101-0', removal, returns)
 
 testGuard('node-remove', 'remove', removal, returns)
 
+const storageOn = (...nodes: string[]): Situation => ({
+  'node.references': { ...mentions, storages: [{ id: 'tank', nodes }] },
+})
+
+testGuard('node-remove', 'storage-tank', { ...removal, ...storageOn('alder') }, [
+  ['another node begins to use the storage', storageOn('alder', 'beech'), 'remove.list-changed'],
+])
+
+testGuard('node-remove', 'storage-tank', { ...removal, ...storageOn('alder', 'beech', 'cedar') }, [
+  ['another node is taken off the list', storageOn('alder', 'beech'), 'remove.list-changed'],
+  ['PVE lists the nodes in another order', storageOn('cedar', 'alder', 'beech'), null],
+])
+
+const ruleOn = (...nodes: string[]): Situation => ({
+  'node.references': { ...mentions, rules: [{ id: 'near', nodes }] },
+})
+
+testGuard('node-remove', 'rule-near', { ...removal, ...ruleOn('alder:2', 'beech:1') }, [
+  ...returns,
+  ['a priority is changed', ruleOn('alder:2', 'beech:3'), 'remove.list-changed'],
+])
+
 const removalByMinority: Situation = { ...removal, cedar: { online: false }, quorate: true }
 
 testChecks('node-remove', removalByMinority, [['another missing node answers', secondNode('answers'), 'off.answers']])

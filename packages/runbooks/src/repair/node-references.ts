@@ -21,7 +21,14 @@ export function removeNodeReferenceSteps(node: string, references: NodeReference
     }
   }
   const restricting = (list: keyof typeof nodeLists) =>
-    references[`${list}s`].map((entry) => step(list, entry.id, withoutNode(list, entry, node)))
+    references[`${list}s`].map((entry): Step => ({
+      ...step(list, entry.id, withoutNode(list, entry, node)),
+      // The call replaces the whole list, or deletes an entry that another node may use by now.
+      async guard(pve) {
+        const now = (await pve.node.references(node))[`${list}s`].find(({ id }) => id === entry.id)
+        return now && listed(now) !== listed(entry) ? say('remove.list-changed', { id: entry.id, node }) : null
+      },
+    }))
   return [
     ...references.replications.map((id) => step('replication', id, removeReplication(id))),
     ...restricting('storage'),
@@ -32,6 +39,8 @@ export function removeNodeReferenceSteps(node: string, references: NodeReference
     ...restricting('group'),
   ]
 }
+
+const listed = ({ nodes }: NodeList): string => nodes.toSorted().join()
 
 /** The copies remain: nothing can be cleaned up on a node that is off. */
 const removeReplication = (id: string): PveAct =>

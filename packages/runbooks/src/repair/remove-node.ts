@@ -105,7 +105,7 @@ export const nodeRemove = defineRunbook<Input, Readings>({
   steps: ({ node }, { mentions, minority }) => [
     ...removeNodeReferenceSteps(node, { ...mentions, storages: [], backups: [] }).map((step) => ({
       ...step,
-      guard: (pve: PveReader) => nodeBackReason(pve, [node]),
+      guard: async (pve: PveReader) => (await nodeBackReason(pve, [node])) ?? (await step.guard?.(pve)) ?? null,
     })),
     removeStep(node),
     ...(minority ? restoreQuorumSteps(minority) : []),

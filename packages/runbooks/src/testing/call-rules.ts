@@ -30,8 +30,28 @@ const allowed: Partial<Record<RunbookId, readonly string[]>> = {
   'guest-wanted': ['undo force'],
 }
 
+/** Steps that may replace a value from the plan without comparing it first, and why no edit is lost. */
+const needNoGuard: Partial<Record<RunbookId, Record<string, string>>> = {
+  'guest-clone': { configure: 'the run has just created the guest' },
+  'guest-start-elsewhere': { eject: 'it is skipped once the images were replaced' },
+  'guest-wanted': { change: 'only for a guest that the run has just created' },
+  'ha-clear-error': { disable: 'PVE accepts no other state after an error', wanted: 'it follows that step at once' },
+  'node-start-delay': { delay: 'a longer delay is kept' },
+}
+
+/** A run can wait for days between its plan and a write, and others may edit the same setting meanwhile. */
+function expectGuardedEdit(id: RunbookId, step: Step): void {
+  const { act, change = [] } = step
+  if (act?.kind !== 'pve' || !change.some(({ from }) => from !== null)) return
+  const isGuarded = step.guard !== undefined || step.digest !== undefined || 'digest' in act.parameters
+  // PVE refuses to shrink a disk.
+  const isResize = typeof act.path === 'string' && act.path.endsWith('/resize')
+  expect(isGuarded || isResize || step.id in (needNoGuard[id] ?? {}), `step ${step.id} of ${id} has a guard`).toBe(true)
+}
+
 /** What holds for the calls of all runbooks, including those of their undos. */
 export function expectSafeCalls(id: RunbookId, steps: readonly Step[]): void {
+  for (const step of steps) expectGuardedEdit(id, step)
   for (const { act, undo } of steps) {
     const undoAct = typeof undo === 'object' && 'act' in undo ? undo.act(null) : null
     for (const [call, prefix] of [

@@ -32,6 +32,13 @@ const withNewer: Situation = {
 }
 
 testChecks('guest-snapshot-keep', existing, [...guestRows, missing])
+testGuard('guest-snapshot-keep', 'keep', existing, [
+  [
+    'its description is edited',
+    { 'guest.snapshots': [snapshot('before', { description: 'mine' })] },
+    'put-back.changed',
+  ],
+])
 testChecks('guest-snapshot-delete', existing, [...guestRows, frozen, missing])
 
 testChecks('guest-rollback', existing, [

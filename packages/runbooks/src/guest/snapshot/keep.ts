@@ -46,6 +46,10 @@ export const guestSnapshotKeep = defineRunbook<z.infer<typeof Input>, SnapshotRe
         }),
         change: [{ what: 'description', from, to: description }],
         isAlreadyDone: isKept,
+        async guard(pve) {
+          const now = findIn(await pve.guest.snapshots(guest))
+          return now && (now.description?.trim() ?? '') !== from ? say('put-back.changed', { id: name }) : null
+        },
         verify: async (pve) => ((await isKept(pve)) ? null : say('snapshot.not-kept')),
         atomic: true,
         undo: 'nothing-to-undo',
