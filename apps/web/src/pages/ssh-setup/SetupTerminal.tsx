@@ -18,7 +18,7 @@ const placeholder = (
 /** The terminal with the set-up's command typed in. */
 export function SetupTerminal({ setup, label, onStart }: Props) {
   const t = useT()
-  const { plan, phase, open, error } = setup
+  const { plan, phase, open, error, didNotStart } = setup
   if (error && phase !== 'running') return <ErrorNotice error={error} onAgain={() => setup.change(setup.request)} />
   if (phase === 'planning') return placeholder
   if (phase === 'ended' || !plan?.terminal || !isTypable(plan.terminal.command)) return null
@@ -29,7 +29,7 @@ export function SetupTerminal({ setup, label, onStart }: Props) {
       </p>
     )
   const { node, command, downloadCommand } = plan.terminal
-  const hint = t(`channel:then-${plan.action}`)
+  const hint = t(didNotStart && phase === 'ready' ? 'channel:didNotStart' : `channel:then-${plan.action}`)
   return (
     <Suspense fallback={placeholder}>
       <CommandTerminal

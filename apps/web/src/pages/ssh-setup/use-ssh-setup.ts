@@ -23,6 +23,8 @@ export type SshSetupState = {
   plan: SshSetupPlan | undefined
   phase: 'planning' | 'ready' | 'running' | 'testing' | 'ended'
   results: SshSetupResult['nodes']
+  /** The last line that the user sent did not start the script. */
+  didNotStart: boolean
   error: ApiError | null
   open: () => Promise<ConsoleReply>
   onRunning: (isRunning: boolean) => void
@@ -34,6 +36,7 @@ export function useSshSetup(cluster: string, initial: Request = {}): SshSetupSta
   // Once the command runs, a newer plan must not replace its terminal.
   const [started, setStarted] = useState<SshSetupPlan | undefined>()
   const [results, setResults] = useState<SshSetupResult['nodes']>([])
+  const [didNotStart, setDidNotStart] = useState(false)
   /** While one node is tried in its own terminal, the failures of the others must not be forgotten. */
   const others = useRef<SshSetupResult['nodes']>([])
   const opened = useRef('')
@@ -57,6 +60,7 @@ export function useSshSetup(cluster: string, initial: Request = {}): SshSetupSta
   }, [cluster, action, node, targets])
   const finish = useSubmit(async () => {
     const { nodes } = await api.finishSshSetup({ params: { cluster }, body: { console: opened.current } })
+    setDidNotStart(nodes.length === 0)
     if (nodes.length === 0) return setStarted(undefined)
     await invalidate('readChannel', 'planSshSetup', 'readUpdateTasks')
     setResults([...others.current, ...nodes])
@@ -76,6 +80,7 @@ export function useSshSetup(cluster: string, initial: Request = {}): SshSetupSta
       setRequest(next)
       setStarted(undefined)
       setResults([])
+      setDidNotStart(false)
       finish.forget()
       if (query.error) void query.refetch()
     },
@@ -87,6 +92,7 @@ export function useSshSetup(cluster: string, initial: Request = {}): SshSetupSta
         ? { ...result, outcome: 'done' }
         : result,
     ),
+    didNotStart,
     error: finish.error ?? (query.error && toApiError(query.error)),
     open,
     onRunning: (isRunning) => (isRunning ? setStarted(plan) : finish.run()),
