@@ -19,13 +19,15 @@ afterEach(() => {
 const sha256 = (text: string) => createHash('sha256').update(text).digest('hex')
 
 describe('the process that holds a guest’s lock file', () => {
-  const file = '/var/lock/qemu-server/lock-100.conf'
+  // The command sees all processes of this machine, among them those of a real PVE or of another test run.
+  const vmid = 900_000_000 + process.pid
+  const file = `/var/lock/qemu-server/lock-${vmid}.conf`
   const start = (script: string) => {
     const child = spawn('sh', ['-c', script], { detached: true, stdio: 'ignore' })
     started.push(child)
     return child
   }
-  const holders = () => parseLockHolders(node.send({ name: 'lock-holders', kind: 'qemu', vmid: 100 }).out)
+  const holders = () => parseLockHolders(node.send({ name: 'lock-holders', kind: 'qemu', vmid }).out)
   beforeEach(() => {
     node.write(file, '')
     rmSync(`${node.root}/proc`, { recursive: true })
@@ -45,8 +47,9 @@ describe('the process that holds a guest’s lock file', () => {
   })
 
   test('is named even if it inherited the lock from a process that has ended', async () => {
-    start(`exec 9>${node.root}${file}; flock 9; sleep 60 & exec 9>&-; exec sleep 61`)
-    await pollInRealTime(() => holders().length > 0, 'the lock to be taken')
+    const { pid } = start(`exec 9>${node.root}${file}; flock 9; sleep 60 & exec 9>&-; exec sleep 61`)
+    await pollInRealTime(() => readFileSync(`/proc/${pid}/comm`, 'utf8') === 'sleep\n', 'the shell to close the file')
+    await pollInRealTime(() => holders().some(({ command }) => command === 'sleep'), 'its child to start')
     expect(holders()).toEqual([{ pid: expect.any(Number), command: 'sleep' }])
   })
 })
