@@ -165,7 +165,7 @@ export const repair = {
   'remove.group': 'Remove the node from HA group {{id}}',
   'remove.still-named': 'The entry still names the node',
   'remove.list-changed':
-    'The nodes of {{id}} were changed since the plan was made, so it is kept as it is. Edit it so that it no longer names {{node}}, then retry.',
+    'The node list of {{id}} has changed since the plan was made. Take {{node}} off that list, then retry.',
   'remove.undo-list': 'Edit the entry again if the node stays',
   'remove.step': 'Remove {{node}} from corosync.conf',
   'remove.still-member': '{{node}} is still a member',

@@ -129,8 +129,7 @@ export const repair = translationOf<typeof english>()({
   'remove.rule': '从 HA 规则 {{id}} 中去掉该节点',
   'remove.group': '从 HA 组 {{id}} 中去掉该节点',
   'remove.still-named': '该条目仍包含此节点',
-  'remove.list-changed':
-    '制定执行计划后 {{id}} 的节点已被更改，因此保持原样。请编辑它，使其不再包含 {{node}}，然后重试。',
+  'remove.list-changed': '制定执行计划后 {{id}} 的节点列表已被更改。请从该列表中去掉 {{node}}，然后重试。',
   'remove.undo-list': '如果保留该节点，请重新编辑该条目',
   'remove.step': '从 corosync.conf 中删除 {{node}}',
   'remove.still-member': '{{node}} 仍是集群成员',
