@@ -3,7 +3,7 @@ import { describeManualAct } from '../channel/manual-step.ts'
 import { firewallOf } from '../firewall/testing/situation.ts'
 import { disk, otherIdentity, printMounts } from '../testing/samples.ts'
 import { combine, readerFor, type Situation } from '../testing/situation.ts'
-import { formatCall, planIn, plannedSteps } from '../testing/tables.ts'
+import { formatCall, planIn, plannedSteps, testGuard } from '../testing/tables.ts'
 import { withSavedConfigs } from './guests/config-file.ts'
 import { lostDisksAfter } from './summary.ts'
 import {
@@ -219,8 +219,9 @@ test('cards that have swapped their names are found by MAC address', async () =>
   ).toEqual(['POST /nodes/alder/network iface=vmbr1 type=bridge bridge_ports=eno1.20', 'PUT /nodes/alder/network'])
 })
 
+const bonded = twoCards({ ...uplink, bridge_ports: 'bond0' }, { iface: 'bond0', type: 'bond', slaves: 'eno1 eno2' })
+
 test('the installer’s bridge releases its card for a bond, under the rollback timer', async () => {
-  const bonded = twoCards({ ...uplink, bridge_ports: 'bond0' }, { iface: 'bond0', type: 'bond', slaves: 'eno1 eno2' })
   expect(await actsIn('network', singleNode, bonded)).toEqual([
     'PUT /nodes/alder/network/vmbr0 type=bridge cidr=192.0.2.1/24 delete=bridge_ports',
     'POST /nodes/alder/network iface=bond0 type=bond slaves=eno2 eno1',
@@ -231,6 +232,14 @@ test('the installer’s bridge releases its card for a bond, under the rollback 
     'PUT /nodes/alder/config delete=description',
   ])
 })
+
+const withNotes = (description: string): Situation => ({ 'GET /nodes/{node}/config': { description } })
+
+for (const step of ['network-mark', 'network-apply'])
+  testGuard('node-rebuild', step, combine(singleNode, bonded, withNotes('rack 2\n')), [
+    ['the node’s notes are edited', withNotes('rack 3\n'), 'config.changed'],
+    ['only the marker is added to them', withNotes('rack 2\nsteward-network-unconfirmed\n'), null],
+  ])
 
 test('a network that an earlier rebuild has applied still needs its confirmation', async () => {
   const marked = { 'GET /nodes/{node}/config': { description: 'steward-network-unconfirmed\n' } }

@@ -37,7 +37,16 @@ const writeNotes = (node: string, description: string): PveAct =>
 
 type Trial = { node: string; notes: string; isApplied: (pve: PveReader) => Promise<boolean> }
 
-function timerSteps({ node, notes, isApplied }: Trial, joining: UnconnectedPve | null): Step[] {
+/** The notes are written back as they were planned. `keepStep` cannot check that: its failure rolls the network back. */
+const guardNotes =
+  ({ node, notes }: Trial) =>
+  async (pve: PveReader) => {
+    const { description = '' } = await pve.get('/nodes/{node}/config', { node })
+    return description.replace(marker, '').trim() === notes ? null : say('config.changed')
+  }
+
+function timerSteps(trial: Trial, joining: UnconnectedPve | null): Step[] {
+  const { node, notes, isApplied } = trial
   const lines = [
     `cp ${file} ${copy}`,
     shellLine(['systemd-run', '-p', 'KillMode=process', 'sh', '-c', timerScript]),
@@ -49,6 +58,7 @@ function timerSteps({ node, notes, isApplied }: Trial, joining: UnconnectedPve |
       title: say('rebuild.step-mark'),
       act: writeNotes(node, `${notes}\n${marker}`.trim()),
       isAlreadyDone: isApplied,
+      guard: guardNotes(trial),
       verify: async (pve) => ((await isMarked(node, pve)) ? null : say('config.not-so', { keys: 'description' })),
       undo: 'nothing-to-undo',
     },
@@ -90,7 +100,8 @@ function keepStep({ node, notes, isApplied }: Trial): Step {
   }
 }
 
-function applyStep({ node, isApplied }: Trial, { changes, needsTimer }: NetworkPlan): Step {
+function applyStep(trial: Trial, { changes, needsTimer }: NetworkPlan): Step {
+  const { node, isApplied } = trial
   const mayDisconnect = {
     says: say('network.cut-off', { node }),
     back: { says: say('network.way-back-held', { node }), commands: rollBack },
@@ -99,6 +110,7 @@ function applyStep({ node, isApplied }: Trial, { changes, needsTimer }: NetworkP
     id: 'apply',
     title: say('network.apply-step'),
     act: { ...reloadNetwork(node), ...(needsTimer && { mayDisconnect }) },
+    ...(needsTimer && { guard: guardNotes(trial) }),
     provenByTask: true,
     async verify(pve) {
       if (!(await isApplied(pve))) return say('network.not-applied', { node })

@@ -31,7 +31,7 @@ export const about = {
   newFinishUpdate:
     'If an update of Steward leaves work on scripts, tokens or schedules, one problem says so, and “Finish the update” does it',
   newKeptEdits:
-    'More changes stop instead of overwriting an edit made since their plan: retries after a refusal, the notes of backups and snapshots, and the storages and HA rules of a node that is being removed',
+    'More changes stop instead of overwriting an edit made since their plan: retries after a refusal, the notes of backups, snapshots and a node that is being rebuilt, and the storages and HA rules of a node that is being removed',
   newKeptTemplateNotes: 'Converting a VM to a template keeps notes that were edited in the meantime',
   newSafeRetry: '“Keep the change” and retries now stop if they would overwrite a later edit of the same setting',
   newUntestedRemoval: 'Removing SSH access names the nodes on which the removal could not be tested',

@@ -31,7 +31,7 @@ export const about = translationOf<typeof english>()({
   newSshInOneStep: '一键即可在所有节点上设置、更新或删除 SSH 访问，节点无法访问 Steward 时同样可用',
   newFinishUpdate: '如果 Steward 更新后脚本、令牌或计划任务需要调整，会有一个问题提示，并可通过“完成更新”处理',
   newKeptEdits:
-    '更多操作在会覆盖执行计划之后的修改时停止：被拒绝后的重试、备份和快照的备注，以及正在移除的节点的存储和 HA 规则',
+    '更多操作在会覆盖执行计划之后的修改时停止：被拒绝后的重试、备份、快照和正在重建的节点的备注，以及正在移除的节点的存储和 HA 规则',
   newKeptTemplateNotes: '将虚拟机转换为模板时，会保留在此期间修改过的备注',
   newSafeRetry: '“保留更改”和重试若会覆盖同一设置之后的修改，现在会停止',
   newUntestedRemoval: '删除 SSH 访问时，会指出无法验证删除结果的节点',
