@@ -235,9 +235,13 @@ test('the installer’s bridge releases its card for a bond, under the rollback 
 
 const withNotes = (description: string): Situation => ({ 'GET /nodes/{node}/config': { description } })
 
-for (const step of ['network-mark', 'network-apply'])
+for (const [step, refusal] of [
+  ['network-mark', 'config.changed'],
+  ['network-apply', 'config.changed'],
+  ['network-keep', 'rebuild.notes-edited'],
+] as const)
   testGuard('node-rebuild', step, combine(singleNode, bonded, withNotes('rack 2\n')), [
-    ['the node’s notes are edited', withNotes('rack 3\n'), 'config.changed'],
+    ['the node’s notes are edited', withNotes('rack 3\n'), refusal],
     ['only the marker is added to them', withNotes('rack 2\nsteward-network-unconfirmed\n'), null],
   ])
 

@@ -37,13 +37,14 @@ const writeNotes = (node: string, description: string): PveAct =>
 
 type Trial = { node: string; notes: string; isApplied: (pve: PveReader) => Promise<boolean> }
 
-/** The notes are written back as they were planned. `keepStep` cannot check that: its failure rolls the network back. */
-const guardNotes =
-  ({ node, notes }: Trial) =>
-  async (pve: PveReader) => {
-    const { description = '' } = await pve.get('/nodes/{node}/config', { node })
-    return description.replace(marker, '').trim() === notes ? null : say('config.changed')
-  }
+/** The notes are written back as they were planned, which would lose an edit. */
+async function hasPlannedNotes({ node, notes }: Trial, pve: PveReader): Promise<boolean> {
+  const { description = '' } = await pve.get('/nodes/{node}/config', { node })
+  return description.replace(marker, '').trim() === notes
+}
+
+const guardNotes = (trial: Trial) => async (pve: PveReader) =>
+  (await hasPlannedNotes(trial, pve)) ? null : say('config.changed')
 
 function timerSteps(trial: Trial, joining: UnconnectedPve | null): Step[] {
   const { node, notes, isApplied } = trial
@@ -80,7 +81,8 @@ function timerSteps(trial: Trial, joining: UnconnectedPve | null): Step[] {
   ]
 }
 
-function keepStep({ node, notes, isApplied }: Trial): Step {
+function keepStep(trial: Trial): Step {
+  const { node, notes, isApplied } = trial
   const returned = say('rebuild.network-returned', { node })
   const isKept = async (pve: PveReader) => !(await isMarked(node, pve)) && isApplied(pve)
   return {
@@ -95,6 +97,7 @@ function keepStep({ node, notes, isApplied }: Trial): Step {
       over: async (pve) => ((await isApplied(pve)) ? null : { says: returned, doubtful: false }),
     },
     isAlreadyDone: isKept,
+    guard: async (pve) => ((await hasPlannedNotes(trial, pve)) ? null : say('rebuild.notes-edited', { node })),
     verify: async (pve) => ((await isKept(pve)) ? null : say('network.not-kept', { node })),
     undo: 'nothing-to-undo',
   }
