@@ -1,7 +1,6 @@
 import { configDigestOf } from '../../guests/digest.ts'
 import { requireDisksExist, requireUnlocked, requireWritableConfig, takeFlock } from '../../guests/files.ts'
-import { holdFlock, handleGuestExit, handleGuestStart } from '../../guests/power.ts'
-import { isAgentResponsive } from '../../guests/power.ts'
+import { handleGuestExit, handleGuestStart, holdFlock, isAgentResponsive } from '../../guests/power.ts'
 import {
   requireNewestSnapshot,
   requireNotReplicationBase,
@@ -201,7 +200,8 @@ const rollback =
         throw new Error(`unable to rollback to incomplete snapshot (snapstate = ${snapshot.snapstate})`)
       recordRollback(call.world, guest, name)
       setLock(call.world, guest, 'rollback')
-      guest.busy = isRunning(guest)
+      const wasRunning = isRunning(guest)
+      guest.busy = wasRunning
       await worker.sleep(0.4)
       handleGuestExit(call.world, guest)
       await worker.sleep(1)
@@ -221,8 +221,8 @@ const rollback =
       worker.log("netdev net0: using 'host_mtu=1500' for migration compat")
       handleGuestStart(call.world, guest)
       worker.unlock(guest.flock)
-      // The old process's clean-up waits, because the new process is running.
-      holdFlock(call.world, guest, 30)
+      // The clean-up of the old QEMU process waits, because the new one is running.
+      if (kind === 'qemu' && wasRunning) holdFlock(call.world, guest, 30)
     })
   }
 
