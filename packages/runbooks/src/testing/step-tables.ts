@@ -95,6 +95,13 @@ export const testUndo = stepTable(async ({ undo }, situation) =>
     : 'is left alone',
 )
 
+/** What follows a task that could not get its guest's lock file. */
+export const testLockTimeout = stepTable(async (step, situation) => {
+  const words = "can't lock file '/var/lock/qemu-server/lock-101.conf' - got timeout"
+  const retry = await step.retry?.({ outcome: 'failed', words, warnings: 0 }, readerFor(situation), null)
+  return retry ? `is retried after ${retry.afterSec} s` : 'fails'
+})
+
 const flags = new Set([
   'neverRepeat',
   'targetState',

@@ -1,6 +1,6 @@
-import { managed, snapshot, stopped } from '../../testing/samples.ts'
+import { managed, snapshot, stopped, task } from '../../testing/samples.ts'
 import type { Situation } from '../../testing/situation.ts'
-import { testCalls, testFailureHandling, testVerify } from '../../testing/step-tables.ts'
+import { testCalls, testFailureHandling, testLockTimeout, testVerify } from '../../testing/step-tables.ts'
 
 const existing: Situation = { input: { vmid: 101, name: 'before' }, 'guest.snapshots': [snapshot('before')] }
 const post = 'POST /nodes/alder/qemu/101'
@@ -33,6 +33,16 @@ testVerify('guest-snapshot', 'take', { input: { vmid: 101, name: 'before' } }, [
 ])
 
 testFailureHandling('guest-snapshot-delete', existing, [['the name may be used again', {}, { delete: 'targetState' }]])
+
+testLockTimeout('guest-snapshot-delete', 'delete', existing, [
+  ['PVE’s clean-up holds the lock file', {}, 'is retried after 20 s'],
+  ['a task of the guest holds it', { 'node.activeTasks': [task('qmshutdown', { id: '101' })] }, 'fails'],
+  [
+    'only another guest has a task',
+    { 'node.activeTasks': [task('qmshutdown', { id: '102' })] },
+    'is retried after 20 s',
+  ],
+])
 
 testFailureHandling('guest-snapshot-rotate', { input: { vmid: 101, series: 'abcd', label: '2', keepCount: 1 } }, [
   ['the new snapshot has to succeed and stay', {}, {}],
