@@ -38,6 +38,7 @@ export const run = {
   showAll_other: 'Show all {{count}}',
   number: 'R-{{id}}',
   byAt: 'by {{user}}, {{time}}',
+  nextTry: 'Locked, next try in {{time}}',
   steps_one: '{{done}} of {{count}} step',
   steps_other: '{{done}} of {{count}} steps',
   parts: '{{done}} of {{total}}',

@@ -36,6 +36,7 @@ export const run = translationOf<typeof english>()({
   showAll_other: '显示全部 {{count}} 个',
   number: 'R-{{id}}',
   byAt: '{{user}}，{{time}}',
+  nextTry: '已锁定，{{time}}后重试',
   steps_other: '{{done}}/{{count}} 步',
   parts: '{{done}}/{{total}}',
   took: '用时 {{time}}',

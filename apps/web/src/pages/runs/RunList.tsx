@@ -3,7 +3,7 @@ import { Link } from '@tanstack/react-router'
 import { useNow } from '../../api/index.ts'
 import { useClusterId } from '../../cluster/index.ts'
 import { formatDuration, formatDateTime } from '../../format/index.ts'
-import { useLocale } from '../../messages/index.ts'
+import { useLocale, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { runStateAppearance, isRunFinished, runLabel, translateRunMessage, runDisplayState } from '../../runs/index.ts'
 import { UntrustedText, StatusLabel } from '../../ui/index.ts'
@@ -37,11 +37,7 @@ function RunLine({ run }: { run: RunRow }) {
         {translateRunMessage(t, run.title)}
       </Link>
       <span className="text-ink-3 tabular-nums empty:max-lg:hidden max-sm:col-span-full max-sm:row-start-3 sm:max-lg:col-start-2 sm:max-lg:row-start-2">
-        {run.children
-          ? t('run:parts', { done: run.children.ended, total: run.children.total })
-          : isRunFinished(run)
-            ? run.told && <UntrustedText text={translateRunMessage(t, run.told)} max={200} />
-            : t('run:steps', { done: run.stepsDone, count: run.stepsTotal })}
+        <Progress run={run} />
         {run.children !== null && run.children.failed > 0 && (
           <> · {t('run:childrenFailed', { count: run.children.failed })}</>
         )}
@@ -58,6 +54,20 @@ function RunLine({ run }: { run: RunRow }) {
       <span className="text-end text-ink-3 tabular-nums max-sm:col-start-2 max-sm:row-start-1">{runLabel(run.id)}</span>
     </li>
   )
+}
+
+function Progress({ run }: { run: RunRow }) {
+  const t = useT()
+  if (run.children) return t('run:parts', { done: run.children.ended, total: run.children.total })
+  if (isRunFinished(run)) return run.told && <UntrustedText text={translateRunMessage(t, run.told)} max={200} />
+  if (run.againAt !== undefined) return <NextTry at={run.againAt} />
+  return t('run:steps', { done: run.stepsDone, count: run.stepsTotal })
+}
+
+function NextTry({ at }: { at: number }) {
+  const { t, locale } = useLocale()
+  const now = useNow()
+  return t('run:nextTry', { time: formatDuration(at - now, locale, true) })
 }
 
 function ByAt({ run, time }: { run: RunRow; time: string }) {

@@ -98,6 +98,18 @@ test('a child run that was skipped on request has not failed, and a finished run
   expect(screen.queryByRole('button', { name: /Cancel/ })).toBeNull()
 })
 
+test('a child run that waits for a lock says so', async () => {
+  const running = { ...clone(2, 'web-1'), state: 'running', told: null } as const
+  const runs = [
+    { ...running, againAt: Date.now() / 1000 + 3600 },
+    { ...running, id: 3 },
+  ]
+  await show(() => <ChildRuns run={{ ...cancelled, state: 'running', cancelling: false, runs }} />)
+  const [waiting, working] = await screen.findAllByRole('listitem')
+  expect(waiting?.textContent).toMatch(/Locked, next try in \d/)
+  expect(working?.textContent).toContain('1 of 3 steps')
+})
+
 test('clones without their settings are finished or removed together', async () => {
   await show(() => <ChildRuns run={cancelled} />)
   await screen.findByText('Remove deletes web-1 (402), web-2 (403)')
