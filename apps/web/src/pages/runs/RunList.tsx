@@ -60,14 +60,16 @@ function Progress({ run }: { run: RunRow }) {
   const t = useT()
   if (run.children) return t('run:parts', { done: run.children.ended, total: run.children.total })
   if (isRunFinished(run)) return run.told && <UntrustedText text={translateRunMessage(t, run.told)} max={200} />
-  if (run.againAt !== undefined) return <NextTry at={run.againAt} />
-  return t('run:steps', { done: run.stepsDone, count: run.stepsTotal })
+  return <StepProgress run={run} />
 }
 
-function NextTry({ at }: { at: number }) {
+function StepProgress({ run: { againAt = 0, stepsDone, stepsTotal } }: { run: RunRow }) {
   const { t, locale } = useLocale()
   const now = useNow()
-  return t('run:nextTry', { time: formatDuration(at - now, locale, true) })
+  // A run that was resumed after a restart still has the time of its retry.
+  return againAt > now
+    ? t('run:nextTry', { time: formatDuration(againAt - now, locale, true) })
+    : t('run:steps', { done: stepsDone, count: stepsTotal })
 }
 
 function ByAt({ run, time }: { run: RunRow; time: string }) {

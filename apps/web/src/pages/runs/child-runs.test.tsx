@@ -98,16 +98,18 @@ test('a child run that was skipped on request has not failed, and a finished run
   expect(screen.queryByRole('button', { name: /Cancel/ })).toBeNull()
 })
 
-test('a child run that waits for a lock says so', async () => {
+test('a child run that waits for a lock says so until its retry is due', async () => {
   const running = { ...clone(2, 'web-1'), state: 'running', told: null } as const
   const runs = [
     { ...running, againAt: Date.now() / 1000 + 3600 },
     { ...running, id: 3 },
+    { ...running, id: 4, againAt: 1 },
   ]
   await show(() => <ChildRuns run={{ ...cancelled, state: 'running', cancelling: false, runs }} />)
-  const [waiting, working] = await screen.findAllByRole('listitem')
+  const [waiting, working, retried] = await screen.findAllByRole('listitem')
   expect(waiting?.textContent).toMatch(/Locked, next try in \d/)
   expect(working?.textContent).toContain('1 of 3 steps')
+  expect(retried?.textContent).toContain('1 of 3 steps')
 })
 
 test('clones without their settings are finished or removed together', async () => {
