@@ -54,7 +54,7 @@ export const channel = {
   runOn: 'Run on {{count}} nodes',
   'then-install': 'Steward then sends the script, compares the host keys and tests each node',
   'then-remove': 'Steward then sends the script, and checks that its key no longer works',
-  didNotStart: 'The script did not start, perhaps because keys were added to the command. Run it again.',
+  didNotStart: 'The script did not start, perhaps because the command was edited. Run it again.',
   testing: 'Testing each node',
   nodes: 'Nodes',
   via: 'reached from {{name}}',

@@ -47,7 +47,7 @@ export const channel = translationOf<typeof english>()({
   runOn: '在 {{count}} 个节点上运行',
   'then-install': '随后 Steward 会发送脚本、比对主机密钥并测试每个节点',
   'then-remove': '随后 Steward 会发送脚本，并确认其密钥已失效',
-  didNotStart: '脚本未启动，可能是命令中混入了其他按键。请再次运行。',
+  didNotStart: '脚本未启动，可能是命令被修改了。请再次运行。',
   testing: '正在测试各节点',
   nodes: '节点',
   via: '经由 {{name}}',
