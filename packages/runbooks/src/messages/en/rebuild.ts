@@ -156,7 +156,7 @@ export const rebuild = {
   'jobs-resume.impact': 'Check the guests first: new backups prune older ones, and replication overwrites replicas',
   'rebuild.note-listed': 'PVE still has its configuration. Remove the guest, or give it a new disk.',
   'rebuild.notes-edited':
-    'The notes of {{node}} were edited, so its network was not confirmed and may be rolled back. Abort, and start the rebuild again.',
+    'The notes of {{node}} were edited, so its network was not confirmed and may be rolled back. Plan the rest again.',
   'rebuild.network-returned': 'Not confirmed: {{node}} has returned to its previous network settings',
   'rebuild.space':
     'The restored disks can take {{size}} on {{storage}}, which has {{free}} free. If their data does not fit, its other guests stop too. Leave guests out, or restore them to another storage.',

@@ -139,7 +139,7 @@ export const rebuild = {
   'jobs-resume.none': '这些作业已启用或已被删除',
   'jobs-resume.impact': '请先检查客户机：新备份会清理旧备份，复制会覆盖副本',
   'rebuild.note-listed': 'PVE 中仍有其配置。请删除此客户机，或为其添加新磁盘。',
-  'rebuild.notes-edited': '{{node}} 的备注已被修改，因此其网络未被确认，可能会回滚。请中止，然后重新开始重建。',
+  'rebuild.notes-edited': '{{node}} 的备注已被修改，因此其网络未被确认，可能会回滚。请重新计划剩余部分。',
   'rebuild.network-returned': '未确认：{{node}} 已回到之前的网络设置',
   'rebuild.space':
     '恢复将在 {{storage}} 上创建 {{size}} 的磁盘，而该存储只有 {{free}} 可用。如果数据放不下，其上的其他客户机也会停止。请排除部分客户机，或将其恢复到其他存储。',
