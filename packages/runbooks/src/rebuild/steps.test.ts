@@ -245,6 +245,33 @@ for (const [step, refusal] of [
     ['only the marker is added to them', withNotes('rack 2\nsteward-network-unconfirmed\n'), null],
   ])
 
+const withFormerNotes = combine(
+  singleNode,
+  formerly({ answers: { 'GET /nodes/{node}/config': { description: 'rack 1\n' } } }),
+)
+
+testGuard(
+  'node-rebuild',
+  'system-node',
+  combine(withFormerNotes, withNotes('new disk\nsteward-network-unconfirmed\n')),
+  [
+    ['only the marker of an earlier rebuild is removed', withNotes('new disk\n'), null],
+    ['the node’s notes are edited', withNotes('new fan\n'), 'system.changed'],
+  ],
+)
+
+test.each([
+  ['', ['rack 1']],
+  ['new disk\n', ['rack 1\n\nnew disk']],
+  ['rack 12\n', ['rack 1\n\nrack 12']],
+  ['rack 1\n\nnew disk\n', []],
+  ['-----BEGIN PRIVATE KEY-----\n', []],
+])('the former notes are added once to those of the new installation: %j', async (notes, written) => {
+  expect(await actsIn('system-node', withFormerNotes, withNotes(notes))).toEqual(
+    written.map((text) => `PUT /nodes/alder/config description=${text}`),
+  )
+})
+
 test('a network that an earlier rebuild has applied still needs its confirmation', async () => {
   const marked = { 'GET /nodes/{node}/config': { description: 'steward-network-unconfirmed\n' } }
   expect(await actsIn('network-keep', singleNode, marked)).toEqual(['PUT /nodes/alder/config delete=description'])

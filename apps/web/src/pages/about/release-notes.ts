@@ -1,5 +1,5 @@
 const entries = [
-  { version: '0.16.2', keys: ['newKeptEdits', 'newKeptTemplateNotes', 'newNextTry'] },
+  { version: '0.16.2', keys: ['newKeptEdits', 'newKeptTemplateNotes', 'newKeptNodeNotes', 'newNextTry'] },
   { version: '0.16.1', keys: ['newSafeRetry', 'newUntestedRemoval'] },
   {
     version: '0.16.0',

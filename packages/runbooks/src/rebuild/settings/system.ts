@@ -19,6 +19,12 @@ const withTagLists = (options: object): Record<string, unknown> =>
     ),
   )
 
+/** Notes that contain a private key are left out of stored settings, but must not look empty. */
+const withHiddenNotes = (reply: { description?: unknown }, settings: StoredSettings): StoredSettings =>
+  typeof reply.description === 'string' && reply.description.trim()
+    ? { description: maskedValue, ...settings }
+    : settings
+
 const groups = {
   zone: {
     read: async (pve: Reader, node: string) => ({ timezone: (await pve.get('/nodes/{node}/time', { node })).timezone }),
@@ -27,13 +33,18 @@ const groups = {
   },
   // Certificates need their ACME account first.
   node: {
-    read: async (pve: Reader, node: string) =>
-      withoutMarker(storableSettingsOf(await pve.get('/nodes/{node}/config', { node }), /^digest$|^acme/)),
+    read: async (pve: Reader, node: string) => {
+      const config = await pve.get('/nodes/{node}/config', { node })
+      return withoutMarker(withHiddenNotes(config, storableSettingsOf(config, /^digest$|^acme/)))
+    },
     write: (parameters: StoredSettings, node: string) =>
       pveshAct('PUT /nodes/{node}/config', { path: { node }, parameters }),
   },
   datacenter: {
-    read: async (pve: Reader) => datacenterLinesOf(withTagLists(await pve.get('/cluster/options'))),
+    read: async (pve: Reader) => {
+      const options = withTagLists(await pve.get('/cluster/options'))
+      return withHiddenNotes(options, datacenterLinesOf(options))
+    },
     write: (parameters: StoredSettings) => pveshAct('PUT /cluster/options', { parameters }),
   },
 }
@@ -65,13 +76,23 @@ async function readRepositoryPlan({
   }
 }
 
+/** Notes that were written on the new installation are in no saved copy, so they must not be replaced. */
+function withNotesOf({ description: present }: StoredSettings, saved: StoredSettings): StoredSettings {
+  const { description: former } = saved
+  if (!present || !former) return saved
+  const isHidden = [present, former].includes(maskedValue)
+  const isRestored = `\n${present}\n`.includes(`\n${former}\n`)
+  return { ...saved, description: isHidden || isRestored ? present : `${former}\n\n${present}` }
+}
+
 export async function readSystemPlan(context: Context): Promise<Part<SystemPlan>> {
   const { node, former, installation, isMember } = context
   const edits: Edit[] = []
   for (const group of isMember ? (['zone'] as const) : (['zone', 'node', 'datacenter'] as const)) {
     const { read } = groups[group]
     const from: StoredSettings = await read(installation, node)
-    const changed = Object.entries((await read(former, node).catch(nullIfRefused)) ?? {})
+    const saved = (await read(former, node).catch(nullIfRefused)) ?? {}
+    const changed = Object.entries(withNotesOf(from, saved))
       .filter(([key, value]) => value !== from[key] && value !== maskedValue)
       .toSorted(([a], [b]) => a.localeCompare(b))
     if (changed.length > 0) edits.push({ group, from, to: Object.fromEntries(changed) })

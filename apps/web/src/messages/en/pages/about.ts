@@ -33,6 +33,7 @@ export const about = {
   newKeptEdits:
     'More changes stop instead of overwriting an edit made since their plan: retries after a refusal, the notes of backups, snapshots and a node that is being rebuilt, and the storages and HA rules of a node that is being removed',
   newKeptTemplateNotes: 'Converting a VM to a template keeps notes that were edited in the meantime',
+  newKeptNodeNotes: 'A rebuild keeps notes that were written on the new installation, below the former ones',
   newNextTry: 'A list of changes shows which of them wait for a lock, and when they retry',
   newSafeRetry: '“Keep the change” and retries now stop if they would overwrite a later edit of the same setting',
   newUntestedRemoval: 'Removing SSH access names the nodes on which the removal could not be tested',

@@ -33,6 +33,7 @@ export const about = translationOf<typeof english>()({
   newKeptEdits:
     '更多操作在会覆盖执行计划之后的修改时停止：被拒绝后的重试、备份、快照和正在重建的节点的备注，以及正在移除的节点的存储和 HA 规则',
   newKeptTemplateNotes: '将虚拟机转换为模板时，会保留在此期间修改过的备注',
+  newKeptNodeNotes: '重建节点时会保留新安装上已写的备注，并将其放在原有备注之后',
   newNextTry: '操作列表会显示哪些操作正在等待锁，以及何时重试',
   newSafeRetry: '“保留更改”和重试若会覆盖同一设置之后的修改，现在会停止',
   newUntestedRemoval: '删除 SSH 访问时，会指出无法验证删除结果的节点',
