@@ -272,6 +272,17 @@ test.each([
   )
 })
 
+test.each([
+  ['old', 'new', ['PUT /cluster/options description=old\n\nnew']],
+  ['old', '-----BEGIN PRIVATE KEY-----', []],
+  ['-----BEGIN PRIVATE KEY-----', 'new', []],
+  ['-----BEGIN PRIVATE KEY-----', '', []],
+])('the datacenter’s notes are joined unless one has a private key: %j, %j', async (former, present, calls) => {
+  const saved = formerly({ answers: { 'GET /cluster/options': { description: former } } })
+  const now = { 'GET /cluster/options': { description: present } }
+  expect(await actsIn('system-datacenter', singleNode, saved, now)).toEqual(calls)
+})
+
 test('a network that an earlier rebuild has applied still needs its confirmation', async () => {
   const marked = { 'GET /nodes/{node}/config': { description: 'steward-network-unconfirmed\n' } }
   expect(await actsIn('network-keep', singleNode, marked)).toEqual(['PUT /nodes/alder/config delete=description'])
