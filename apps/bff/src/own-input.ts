@@ -30,6 +30,7 @@ export const ownInput =
     failingTargets: isHome ? notifications.notifier.failing() : emptyInternalInput.failingTargets,
     newerVersions: isHome ? releases.newer() : emptyInternalInput.newerVersions,
     lockedDevices: isHome ? devices.locked() : emptyInternalInput.lockedDevices,
+    resolvers: pages.resolvers,
     tilePages: isHome ? pages.ruleInput() : emptyInternalInput.tilePages,
     ownData: isHome ? ownData.ruleInput() : emptyInternalInput.ownData,
     settingsCopy: settingsCopyInput(findCluster(cluster), ownData.externalCopies(), clock),

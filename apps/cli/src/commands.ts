@@ -124,6 +124,10 @@ function addDiagnose(command: Command) {
       '--token-file <file>',
       'a file with one line: user@realm!name=secret (PVEAuditor is enough for most rules; journals need Sys.Syslog)',
     )
+    .option(
+      '--guest <vmid or name>',
+      'say why this guest does not boot, has no network, is slow or stuck (exit status 1 with a cause)',
+    )
     .option('--profile <name>', 'home or production: rules and thresholds (home)')
     .option('--evidence', 'also print the values, API calls and times behind each problem')
     .option('--json', 'print JSON instead of text')

@@ -60,6 +60,8 @@ export const routes = {
   readBackupHistory: { method: 'GET', path: '/api/clusters/:cluster/backups' },
   readTaskExplanation: { method: 'GET', path: '/api/clusters/:cluster/task-explanation' },
   readStuck: { method: 'GET', path: '/api/clusters/:cluster/guests/:vmid/stuck' },
+  readGuestDiagnosis: { method: 'GET', path: '/api/clusters/:cluster/guests/:vmid/diagnosis' },
+  startGuestDiagnosis: { method: 'POST', path: '/api/clusters/:cluster/guests/:vmid/diagnosis' },
   readSummary: { method: 'GET', path: '/api/clusters/:cluster/summary' },
   listClusterLines: { method: 'GET', path: '/api/clusters' },
   readLoad: { method: 'GET', path: '/api/clusters/:cluster/history' },

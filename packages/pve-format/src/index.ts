@@ -107,7 +107,7 @@ export { hasThinPoolFailed, usableCapacityOf, usableExt4Bytes, usageRatio, avail
 export { isValidUploadName, normalizeUploadName, type UploadContent } from './upload-name.ts'
 export { isPublicKeyLine } from './public-key.ts'
 export { parseUpid, printUpid, type Upid } from './upid.ts'
-export { findBootDifference, type BootDifference } from './guest/boot-difference.ts'
+export { findBootDifference, findTemplateOf, type BootDifference } from './guest/boot-difference.ts'
 export { baseTemplateVmid, isCloudInitVolume, ownerOfVolume, parseVolume, printVolume, type Volume } from './volume.ts'
 export { decodeSshKeys } from './ssh-keys.ts'
 export {
@@ -142,3 +142,5 @@ export {
 export { isEmptyVmConfig } from './guest/empty-vm.ts'
 export { parseCardAddresses, pciAddressInName } from './node/card-addresses.ts'
 export { parsePermissionError } from './permission-error.ts'
+export type { GuestInspection } from './guest/inspection.ts'
+export { parseNetworkReport, type NetworkReport, type NodeLink } from './node/links.ts'

@@ -72,3 +72,4 @@ type EnrichedReplies = {
 export type ForwardedReply<Path extends string> = Path extends keyof EnrichedReplies
   ? EnrichedReplies[Path]
   : ReadReply<Extract<Path extends `${infer Start}{kind}${infer End}` ? `${Start}qemu${End}` : Path, ReadPath>>
+export type NodeDns = CallReply<'nodeDns'>

@@ -122,11 +122,18 @@ export function createWebClient(settings: WebClientOptions = {}): WebClient {
     // IP addresses are not looked up, so they are checked here.
     if (isIP(host) !== 0 && !isOpen(url.hostname, host))
       throw new ExternalError('private', host, `${host} is a private address`)
+    let isResolving = false
     const options: RequestOptions = {
       method,
       signal,
       agent: false,
-      lookup: lookupFor(url.hostname),
+      lookup(name, lookupOptions, done) {
+        isResolving = true
+        lookupFor(url.hostname)(name, lookupOptions, (...result) => {
+          isResolving = false
+          done(...result)
+        })
+      },
       ...(anyCertificate && { rejectUnauthorized: false }),
       headers: { 'user-agent': 'Steward', accept: '*/*', ...headers },
     }
@@ -134,7 +141,14 @@ export function createWebClient(settings: WebClientOptions = {}): WebClient {
     return new Promise((done, fail) => {
       const request = proxy ? requestHttp(proxy, { ...options, path: url.href }) : send(url, options)
       request.on('response', done)
-      request.on('error', (error) => fail(toOutside(error, host)))
+      request.on('error', (error) =>
+        // A DNS server that is off can take longer to fail than the whole request may.
+        fail(
+          isResolving
+            ? new ExternalError('unreachable', host, `getaddrinfo EAI_AGAIN ${host}`)
+            : toOutside(error, host),
+        ),
+      )
       // A 101 (Switching Protocols) reply triggers neither `response` nor `error`.
       request.on('close', () => fail(new ExternalError('unreachable', host, 'closed without a response')))
       request.end(body)
@@ -307,6 +321,8 @@ const certificate = /CERT|SELF_SIGNED|UNABLE_TO|ALTNAME|SSL/
 
 function toOutside(error: unknown, host: string): ExternalError {
   if (error instanceof ExternalError) return error
+  // A name with several addresses fails with one error for each, and no message of its own.
+  if (error instanceof AggregateError) return toOutside(error.errors[0], host)
   const reason = error instanceof Error ? error.message : String(error)
   const code = error instanceof Error && 'code' in error ? String(error.code) : ''
   if (error instanceof Error && (error.name === 'AbortError' || error.name === 'TimeoutError'))

@@ -1,23 +1,45 @@
 import { writeFileSync } from 'node:fs'
 import { PveError } from '@steward/pve-client'
 import { unixSeconds, systemClock } from '@steward/bff/clock'
+import { diagnoseGuestOnce } from '@steward/bff/diagnose-guest-once'
 import { diagnoseOnce, type OneOffDiagnosis } from '@steward/bff/diagnose-once'
 import type { ReadingsSource } from '@steward/bff/cluster-poller'
 import { readClusterOnce } from '@steward/bff/read-once'
 import { exportAnonymizedWorld } from '@steward/bff/write-world'
 import { connectToCluster, explainPveError } from './connect.ts'
+import { formatGuestReport } from './guest-report.ts'
 import { DiagnoseError, parseDiagnoseOptions, type DiagnoseFlags, type DiagnoseOptions } from './options.ts'
 import { toPrintableText } from '@steward/bff/printable-text'
 import { formatJsonReport, formatTextReport } from './report.ts'
 
 const couldNotCheck = 3
 
-async function judge(options: DiagnoseOptions): Promise<OneOffDiagnosis> {
+function findGuest(source: ReadingsSource, wanted: string): string {
+  const { guests } = source.clusterState()
+  if (guests.has(wanted)) return wanted
+  const ids = [...guests.values()]
+    .filter(({ name }) => name?.toLowerCase() === wanted.toLowerCase())
+    .map(({ id }) => id)
+  if (ids.length > 1) throw new DiagnoseError(`Several guests have this name. Give --guest one of ${ids.join(', ')}.`)
+  if (ids[0] === undefined) throw new DiagnoseError(`The token sees no guest "${toPrintableText(wanted)}".`)
+  return ids[0]
+}
+
+async function check(options: DiagnoseOptions): Promise<{ report: string; exitStatus: number }> {
   const { api, transport } = await connectToCluster(options)
   try {
     const source = await readClusterOnce({ api, transport, clock: systemClock, guests: options.guests })
     if (options.world !== null) writeCopy(source, options.world)
-    return diagnoseOnce(source, options.profile, unixSeconds(systemClock))
+    if (options.guest !== null) {
+      const found = await diagnoseGuestOnce(source, api, findGuest(source, options.guest), systemClock)
+      const report = options.json ? JSON.stringify(found, null, 2) : formatGuestReport(found, options)
+      return { report, exitStatus: found.causes.length > 0 ? 1 : 0 }
+    }
+    const found = diagnoseOnce(source, options.profile, unixSeconds(systemClock))
+    return {
+      report: await (options.json ? formatJsonReport : formatTextReport)(found, options),
+      exitStatus: exitOf(found),
+    }
   } finally {
     await transport.close()
   }
@@ -42,11 +64,9 @@ const exitOf = ({ roots }: OneOffDiagnosis) =>
 async function run(flags: DiagnoseFlags): Promise<number> {
   const options = parseDiagnoseOptions(flags)
   try {
-    const judgement = await judge(options)
-    process.stdout.write(
-      `${await (options.json ? formatJsonReport(judgement, options) : formatTextReport(judgement, options))}\n`,
-    )
-    return exitOf(judgement)
+    const { report, exitStatus } = await check(options)
+    process.stdout.write(`${report}\n`)
+    return exitStatus
   } catch (error) {
     const [first] = options.endpoints
     throw error instanceof PveError && first ? await explainPveError(error, first) : error

@@ -13,6 +13,8 @@ export type DiagnoseOptions = {
   evidence: boolean
   /** The maximum number of guests whose configuration is read. */
   guests: number
+  /** The VMID or name of the one guest to diagnose. */
+  guest: string | null
   /** Where to write a copy of the cluster that the demo can simulate. */
   world: string | null
 }
@@ -20,7 +22,7 @@ export type DiagnoseOptions = {
 /** The options as they were typed; `commands.ts` defines them. */
 export type DiagnoseFlags = Partial<
   Record<'url' | 'fingerprint', string[]> &
-    Record<'tokenFile' | 'profile' | 'lang' | 'guests' | 'world', string> &
+    Record<'tokenFile' | 'profile' | 'lang' | 'guests' | 'guest' | 'world', string> &
     Record<'quick' | 'evidence' | 'json', boolean>
 >
 
@@ -43,6 +45,7 @@ export function parseDiagnoseOptions(values: DiagnoseFlags): DiagnoseOptions {
     locale,
     json: values.json ?? false,
     evidence: values.evidence ?? false,
+    guest: values.guest ?? null,
     world: values.world ?? null,
     guests: values.quick ? 0 : count(values.guests ?? '500'),
   }

@@ -46,3 +46,5 @@ export const editHardware = page(['Edit hardware', '编辑硬件'], 'guests/{{vm
 export const editOptions = page(['Edit options', '编辑选项'], 'guests/{{vmid}}/options')
 export const showSnapshots = page(['Show snapshots', '查看快照'], 'guests/{{vmid}}/snapshots')
 export const showGuestTasks = page(['Show log', '查看日志'], 'guests/{{vmid}}/activity')
+export const openConsole = page(['Console', '控制台'], 'guests/{{vmid}}/console')
+export const diagnoseGuest = page(['Diagnose', '诊断'], 'guests/{{vmid}}/diagnose')

@@ -67,6 +67,11 @@ export const LastBackup = z
   )
 export type LastBackup = z.infer<typeof LastBackup>
 
+export const PageFailure = z
+  .enum(['name-not-found', 'no-route', 'refused', 'tls', 'timeout', 'other'])
+  .describe('Why a request got no response.')
+export type PageFailure = z.infer<typeof PageFailure>
+
 export const PageCheck = z
   .object({
     state: z
@@ -76,6 +81,7 @@ export const PageCheck = z
           'The last three mean that it is not checked.',
       ),
     status: z.int().nullable().describe('The HTTP status; null without a response.'),
+    failure: PageFailure.exactOptional().describe('For a page that is down without a response.'),
     since: z.number().nullable(),
   })
   .describe('The result of requesting a web page every minute. It is not requested while its guest does not run.')

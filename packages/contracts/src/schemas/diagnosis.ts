@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { bootScreens, diagnosisTimeframes } from '../guest-diagnosis.ts'
 import { cluster, guestParams, emptyResponse, type Routes } from './fields.ts'
 
 /** Problems, and the rules that find them. */
@@ -21,6 +22,37 @@ export const diagnosis = {
     access: 'token',
     params: guestParams,
     response: (r) => r.StuckReply,
+  },
+  readGuestDiagnosis: {
+    summary: 'Explain why a guest does not boot, has no network, is slow or does not serve its page',
+    access: 'token',
+    params: guestParams,
+    query: z.object({
+      id: z.uuid().optional().describe('Returns this diagnosis as it now stands, instead of making a new one.'),
+      at: z.coerce
+        .number()
+        .int()
+        .positive()
+        .optional()
+        .describe('Diagnoses slowness at this past time (Unix seconds).'),
+      timeframe: z.enum(diagnosisTimeframes).optional().describe('The span of the chart.'),
+      screen: z.enum(bootScreens).optional().describe("What the VM's screen shows."),
+    }),
+    response: (r) => r.GuestDiagnosis,
+  },
+  startGuestDiagnosis: {
+    summary: 'Start a diagnosis that also looks inside the guest; read it by its ID until it is complete',
+    access: 'token',
+    params: guestParams,
+    body: z.object({
+      internetTarget: z
+        .string()
+        .regex(/^[A-Za-z0-9][A-Za-z0-9.-]{0,252}:[1-9]\d{0,4}$/, 'must be a host and a port, such as example.org:443')
+        .refine((target) => Number(target.split(':')[1]) <= 65_535, 'the port must be from 1 to 65535')
+        .optional()
+        .describe('`HOST:PORT`, to which the guest opens one connection. Without it, the internet is not tested.'),
+    }),
+    response: (r) => r.GuestDiagnosis,
   },
   listRules: {
     summary: 'List all rules with their results and settings',

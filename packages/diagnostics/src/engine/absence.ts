@@ -4,7 +4,7 @@ import { onlineNodesOf } from '../helpers/nodes.ts'
 import { isStartTask } from '../helpers/task-kinds.ts'
 import { isPersistentProblem } from './confirmation.ts'
 import type { Absence, AnyRule } from './define-rule.ts'
-import { memoizeByObject } from './memoize.ts'
+import { memoizeByObject } from '@steward/verdicts/memoize'
 import { isMissingInput, type RuleInput, type RuleInputs } from './rule-input.ts'
 
 const byId = memoizeByObject(({ value }: RuleInput['guests']) => new Map(value.map((guest) => [guest.id, guest])))

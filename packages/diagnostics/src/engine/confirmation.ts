@@ -31,6 +31,7 @@ const kinds: Readonly<Record<InputName, 'lasting' | 'passing' | 'context'>> = {
   haResources: 'lasting',
   installations: 'lasting',
   newestBackups: 'lasting',
+  nodeDns: 'lasting',
   nodeHosts: 'lasting',
   nodeCertificates: 'lasting',
   nodeDisks: 'lasting',
@@ -79,6 +80,7 @@ const kinds: Readonly<Record<InputName, 'lasting' | 'passing' | 'context'>> = {
   schedules: 'passing',
   stoppingNodes: 'passing',
   strangers: 'passing',
+  resolvers: 'lasting',
   tilePages: 'passing',
 }
 

@@ -20,6 +20,7 @@ import type {
   HaResource,
   LostDisks,
   NodeDisk,
+  NodeDns,
   NodeNetwork,
   NodeTime,
   NotBackedUp,
@@ -280,6 +281,7 @@ export type RuleInput = {
   nodeZfs: KeyedReadings<readonly ZfsPoolStatus[]>
   nodeThinPools: KeyedReadings<readonly ThinPool[]>
   nodeNetwork: KeyedReadings<NodeNetwork>
+  nodeDns: KeyedReadings<NodeDns>
   nodeHosts: KeyedReadings<{ data: string }>
   nodeCertificates: KeyedReadings<readonly Certificate[]>
   nodePackages: KeyedReadings<readonly Package[]>
@@ -300,6 +302,8 @@ export type RuleInput = {
     updateTasks: readonly string[]
     sshNodes: Readonly<Record<'install' | 'remove' | 'outdated', readonly string[]>>
   }>
+  /** The DNS servers of Steward's own host, which resolve the names of web pages. */
+  resolvers: InputReading<readonly string[]>
   /** URLs on boards that are no guest's own page. `isOff`: a guest of the tile does not run. */
   tilePages: InputReading<readonly { tile: string; name: string; url: string; check: PageCheck; isOff: boolean }[]>
   /** `reinstalledAt` is set until the node is rebuilt. `failure`: of saving its settings. */
@@ -379,6 +383,7 @@ export type InternalRuleInput = Pick<
   | 'failingTargets'
   | 'newerVersions'
   | 'unfinishedSetup'
+  | 'resolvers'
   | 'tilePages'
   | 'installations'
   | 'lockedDevices'

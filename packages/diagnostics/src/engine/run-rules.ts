@@ -11,7 +11,7 @@ import {
   type ProblemSubject,
   type Evidence,
 } from './define-rule.ts'
-import { memoizeByObject } from './memoize.ts'
+import { memoizeByObject } from '@steward/verdicts/memoize'
 import { isMissingInput, type MissingInput, type InputName, type RuleInputs } from './rule-input.ts'
 import { templateInputs } from './templates.ts'
 

@@ -1,4 +1,4 @@
-import { memoizeByObjectPair } from './memoize.ts'
+import { memoizeByObjectPair } from '@steward/verdicts/memoize'
 import { isMissingInput, type RuleInput, type RuleInputs } from './rule-input.ts'
 
 const asClones = memoizeByObjectPair((guests: RuleInput['guests'], configs: RuleInput['guestConfigs']) => {

@@ -1,4 +1,4 @@
-import { memoizeByObject } from '../engine/memoize.ts'
+import { memoizeByObject } from '@steward/verdicts/memoize'
 import type { GuestConfig } from '../engine/rule-input.ts'
 import { bootOrderOf, dataDisksOf } from './guest-config.ts'
 

@@ -16,10 +16,3 @@ export function nodeInterfacesForGuest(
   if (!part || part.value.interfaces.length === 0 || (part.value.changes ?? '') !== '') return null
   return { part, find: (name) => part.value.interfaces.find((row) => row.iface === name) }
 }
-
-/**
- * Whether a bridge has one of PVE's standard names. Other names may be SDN networks, which the node's interface list
- * omits.
- */
-export const isStandardBridgeName = (bridge: string | null): bridge is string =>
-  bridge !== null && /^vmbr\d+$/.test(bridge)

@@ -1,6 +1,6 @@
 import type { RuleInput, GuestConfig } from '../engine/rule-input.ts'
 import { parseProperty, type Disk, type GuestNetworkCard } from '@steward/pve-format'
-import { memoizeByObject } from '../engine/memoize.ts'
+import { memoizeByObject } from '@steward/verdicts/memoize'
 import { disksOf, networkCardsOf } from './guest-config.ts'
 import { vmsWithConfig, type GuestWithConfig } from './inspected-guests.ts'
 

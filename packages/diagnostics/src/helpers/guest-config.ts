@@ -10,7 +10,7 @@ import {
   parseNetworks,
   parseProperty,
 } from '@steward/pve-format'
-import { memoizeByObject } from '../engine/memoize.ts'
+import { memoizeByObject } from '@steward/verdicts/memoize'
 import type { GuestConfig } from '../engine/rule-input.ts'
 
 /** The disks of a guest's configuration. Like the other parsed values here, they are cached and shared by all rules. */

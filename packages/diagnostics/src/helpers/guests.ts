@@ -1,7 +1,7 @@
 import type { GuestWithoutMetrics } from '@steward/contracts'
 import { guestVerdict, type GuestDownReason } from '@steward/verdicts'
 import type { ProblemSubject } from '../engine/define-rule.ts'
-import { memoizeByObject } from '../engine/memoize.ts'
+import { memoizeByObject } from '@steward/verdicts/memoize'
 import type { RuleInput } from '../engine/rule-input.ts'
 
 const byDownReason = memoizeByObject(({ value }: RuleInput['guests']) =>

@@ -2,7 +2,7 @@ import { isSettingEnabled } from '@steward/pve-format'
 import type { GuestWithoutMetrics, NodeWithoutMetrics, StorageRow } from '@steward/contracts'
 import type { Evidence, RuleMatch, MessageParams, Severity } from '../engine/define-rule.ts'
 import { evidenceFrom } from '../engine/evidence.ts'
-import { memoizeByObject, memoizeByObjectPair } from '../engine/memoize.ts'
+import { memoizeByObject, memoizeByObjectPair } from '@steward/verdicts/memoize'
 import type { RuleInput, GuestConfig, InputReading } from '../engine/rule-input.ts'
 
 /** A guest whose configuration has been read. */

@@ -1,7 +1,7 @@
 import type { Knowledge, KnownStorage } from '@steward/causes'
 import type { StorageRow } from '@steward/contracts'
 import { storageVerdict } from '@steward/verdicts'
-import { memoizeByObject } from '../engine/memoize.ts'
+import { memoizeByObject } from '@steward/verdicts/memoize'
 import {
   type GuestConfig,
   isMissingInput,

@@ -1,5 +1,5 @@
 import type { GuestWithoutMetrics, TaskRow } from '@steward/contracts'
-import { memoizeByObject } from '../engine/memoize.ts'
+import { memoizeByObject } from '@steward/verdicts/memoize'
 import type { RuleInput } from '../engine/rule-input.ts'
 import { taskMayLockGuest } from './task-kinds.ts'
 

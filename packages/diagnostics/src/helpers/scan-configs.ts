@@ -1,4 +1,4 @@
-import { trimArrayCapacity, memoizeByObject } from '../engine/memoize.ts'
+import { trimArrayCapacity, memoizeByObject } from '@steward/verdicts/memoize'
 import type { RuleInput, GuestConfig } from '../engine/rule-input.ts'
 import { guestsWithConfig, type GuestWithConfig } from './inspected-guests.ts'
 

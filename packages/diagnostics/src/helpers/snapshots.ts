@@ -1,5 +1,5 @@
 import type { GuestWithoutMetrics } from '@steward/contracts'
-import { memoizeByObjectPair } from '../engine/memoize.ts'
+import { memoizeByObjectPair } from '@steward/verdicts/memoize'
 import type { RuleInput, InputReading, Snapshot } from '../engine/rule-input.ts'
 
 type Listed = { guest: GuestWithoutMetrics; part: InputReading<readonly Snapshot[]>; snapshots: readonly Snapshot[] }

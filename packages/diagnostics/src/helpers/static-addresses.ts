@@ -1,7 +1,7 @@
 import type { RuleInput } from '../engine/rule-input.ts'
 import { customSnippetsOf, cloudInitDriveOf, ipConfigsOf } from './cloud-init.ts'
 import { type GuestNetworkCard, normalizeAddress } from '@steward/pve-format'
-import { memoizeByObject } from '../engine/memoize.ts'
+import { memoizeByObject } from '@steward/verdicts/memoize'
 import { networkCardsOf } from './guest-config.ts'
 import type { GuestWithConfig } from './inspected-guests.ts'
 import { scanContainers, scanVms, nullIfEmpty, type ConfigScanMatch } from './scan-configs.ts'

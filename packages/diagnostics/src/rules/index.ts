@@ -68,6 +68,7 @@ import { expectedVotesLowered } from './quorum/expected-votes-lowered.ts'
 import { firewallRuleInvalid } from './network/firewall-rule-invalid.ts'
 import { firewallRulesInactive } from './network/firewall-rules-inactive.ts'
 import { formerBackupsUnprotected } from './backup/former-backups-unprotected.ts'
+import { guestDependencyDown } from './network/guest-dependency-down.ts'
 import { guestAddressShared } from './network/guest-address-shared.ts'
 import { guestAgentOff } from './guest/guest-agent-off.ts'
 import { guestAgentSilent } from './guest/guest-agent-silent.ts'
@@ -296,6 +297,7 @@ export const rules: readonly AnyRule[] = [
   firewallRulesInactive,
   formerBackupsUnprotected,
   guestAddressShared,
+  guestDependencyDown,
   guestAgentOff,
   guestAgentSilent,
   guestBackupOld,

@@ -1,5 +1,8 @@
 import { parseProperty } from '../property.ts'
+import { baseTemplateVmid } from '../volume.ts'
 import type { ConfigValues } from './config.ts'
+import { parseDisks } from './disks.ts'
+import { isSettingEnabled } from './guest-settings.ts'
 
 /** The settings that decide whether a system finds its disk, most common cause first, with PVE's defaults. */
 const decisive = [
@@ -25,4 +28,20 @@ function kindOf(config: ConfigValues, option: string, otherwise: string): string
   const text = config[option] ?? otherwise
   if (option === 'machine') return (parseProperty(text).first ?? text).includes('q35') ? 'q35' : 'pc'
   return text.startsWith('virtio-scsi') ? 'virtio-scsi' : text
+}
+
+/**
+ * The template of a clone. Only some linked clones name it in their volumes, but every clone keeps its `meta` line, with
+ * the second in which the template was created.
+ */
+export function findTemplateOf<Guest extends { vmid: number; values: ConfigValues }>(
+  clone: ConfigValues,
+  guests: readonly Guest[],
+): Guest | undefined {
+  const templates = guests.filter(({ values }) => isSettingEnabled(values, 'template'))
+  const bases = new Set(parseDisks(clone).map(({ volume }) => baseTemplateVmid(volume)))
+  const related = templates.filter(
+    ({ values }) => clone['meta']?.includes('ctime=') && values['meta'] === clone['meta'],
+  )
+  return templates.find(({ vmid }) => bases.has(vmid)) ?? (related.length === 1 ? related[0] : undefined)
 }

@@ -20,7 +20,7 @@ export function checkEffect(effect: Effect, context: SafetyContext): EffectResul
     case 'risks-vote':
       return checkVoteRisk(effect, context)
     case 'stops-guest':
-      return checkGuestStop(effect)
+      return checkGuestStop(effect, context)
     case 'starts-guest':
       return checkGuestStart(effect, context)
     case 'takes-snapshot':

@@ -12,12 +12,15 @@ import { say } from '../say.ts'
 import type { EffectGuest, StartsGuest, StopsGuest } from '../effect.ts'
 import { quorateCheck } from '../shared/quorum.ts'
 import type { SafetyContext, EffectResult, SafetyCheck } from './result.ts'
+import { dependentChecks } from './forecast/network.ts'
 import { machineVersionChecks } from './stored-disks.ts'
 
 const haChecks = (guest: EffectGuest): SafetyCheck[] =>
   haStateChecks({ guest }).map((check) => ({ ...check, rules: ['ha-service-error'] }))
 
-export const checkGuestStop = ({ guest }: StopsGuest): EffectResult => ({ checks: guest ? haChecks(guest) : [] })
+export const checkGuestStop = ({ guest }: StopsGuest, { pve }: SafetyContext): EffectResult => ({
+  checks: guest ? [...haChecks(guest), ...dependentChecks(guest.vmid, pve)] : [],
+})
 
 export async function checkGuestStart(effect: StartsGuest, context: SafetyContext): Promise<EffectResult> {
   const { pve } = context

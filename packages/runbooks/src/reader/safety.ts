@@ -1,5 +1,6 @@
-import type { EffectKind, FindingArea, FindingSubject, PlannedGuest } from '@steward/contracts'
+import type { EffectKind, FindingArea, FindingSubject, LocalizedText, PlannedGuest } from '@steward/contracts'
 import type { ConfigValues } from '@steward/pve-format'
+import type { GuestService, NetworkFault } from '@steward/verdicts/dependencies'
 import type { VotesNow } from './cluster.ts'
 import type { GuestNow, GuestLocation } from './guest.ts'
 import type { FailoverFacts } from './failover.ts'
@@ -77,6 +78,12 @@ export type SafetyReader = {
   problemsOf(objects: readonly TouchedObject[]): Promise<readonly ProblemNow[]>
   /** The problems that the rules would newly report about a guest. Sends no request. */
   forecast(guest: PlannedGuest): readonly Pick<ProblemNow, 'rule' | 'params'>[]
+  /** The faults that its network would newly have. Sends no request. */
+  networkForecast(
+    guest: PlannedGuest,
+  ): readonly { id: NetworkFault['id']; title: LocalizedText; detail: LocalizedText }[]
+  /** What a running guest provides to others, with the names of those that the user may see. Sends no request. */
+  dependents(vmid: number): readonly { service: GuestService; name: string; names: readonly string[] }[]
   /** The current configuration; in a batch, the one that was last read. */
   config(guest: GuestLocation): Promise<ConfigValues | null>
   /** The guests that the user may see, with their configurations as they were last read. */

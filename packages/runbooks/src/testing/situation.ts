@@ -74,6 +74,8 @@ const synchronous = new Set([
   'storage.kind',
   'safety.knownConfigs',
   'safety.forecast',
+  'safety.networkForecast',
+  'safety.dependents',
   'guestUpdate.webPage',
   'guestUpdate.isUpdating',
 ])
@@ -215,6 +217,8 @@ function nodeAnswers(situation: Situation): Answers {
     'safety.cephDaemons': [],
     'safety.entryNodes': ['alder'],
     'safety.forecast': () => [],
+    'safety.networkForecast': () => [],
+    'safety.dependents': () => [],
     'safety.problemsOf': [],
     'safety.problems': { open: [], unchecked: [] },
   }

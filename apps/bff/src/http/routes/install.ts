@@ -49,6 +49,7 @@ import { connectionHandlers } from './connections.ts'
 import { updateTaskHandlers } from './update-tasks.ts'
 import { consoleHandlers, installConsoleRoute } from './consoles.ts'
 import { draftHandlers } from './drafts.ts'
+import { guestDiagnosisHandlers } from './guest-diagnosis.ts'
 import { findingHandlers } from './findings.ts'
 import { guestUpdateHandlers } from './guest-updates.ts'
 import { historyHandlers } from './history.ts'
@@ -74,6 +75,7 @@ import { templateHandlers } from './templates.ts'
 import { installUploadRoute, uploadHandlers } from './uploads.ts'
 import { versionHandlers } from './versions.ts'
 import { worldFileHandlers } from './world-file.ts'
+import type { PageMonitor } from '../../pve/web-pages/monitor.ts'
 import type { Revocation } from '../../users/access/revocation.ts'
 
 type Parts = {
@@ -98,6 +100,7 @@ type Parts = {
   sshSetup: SshSetupService
   updateTasks: UpdateTaskService
   runs: Runs
+  pages: PageMonitor
   history: HistoryStore
   backupHistory: BackupHistoryStore
   versionReads: VersionQueries
@@ -136,6 +139,7 @@ export async function installRoutes(app: FastifyInstance, parts: Parts): Promise
     ...savedSettingsHandlers(parts),
     ...reinstalledHandlers({ ...parts, openSession }),
     ...findingHandlers(parts),
+    ...guestDiagnosisHandlers(parts),
     ...webPageHandlers(parts),
     ...worldFileHandlers(parts),
     ...channelHandlers({ ...parts, ownAddress, ownAddresses: notifications.ownAddresses }),

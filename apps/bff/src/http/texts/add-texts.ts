@@ -11,9 +11,7 @@ import type {
 import type { TextKind, TextPlaces } from '@steward/contracts/schemas'
 import { withCause, withJobName, type Locale } from '@steward/messages'
 import { toPrintableText } from '../../pve/diagnosis/printable-text.ts'
-import { translatorFor, type Params, type Translate } from './catalogues.ts'
-
-type Language = { locale: Locale; translate: Translate }
+import { stuckText, translatorFor, type Language } from '../../pve/diagnosis/catalogues.ts'
 
 async function problemText(
   { rule, params }: Pick<FindingRow, 'rule' | 'params'>,
@@ -49,13 +47,6 @@ async function errorText({ code, message, reason, says = {} }: ErrorBody, langua
   if (reason) return reasonText(reason, language)
   // The message is more specific than the sentence of its code, but only exists in English.
   return language.locale === 'en' ? toPrintableText(message, 1000) : language.translate('errors', code)
-}
-
-function stuckText(key: string, params: Params, { locale, translate }: Language): Promise<string> {
-  const seconds = Number(params['seconds'] ?? 0)
-  const [second, minute] = locale === 'en' ? ['s', 'min'] : ['秒', '分钟']
-  const age = seconds < 120 ? `${Math.round(seconds)} ${second}` : `${Math.round(seconds / 60)} ${minute}`
-  return translate('stuck', key, { age, ...params })
 }
 
 const writers: Record<TextKind, (value: never, language: Language) => Promise<string>> = {

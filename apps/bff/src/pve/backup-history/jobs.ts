@@ -6,6 +6,7 @@ import {
   parseVmidList,
   type BackupJob,
 } from '@steward/pve-format'
+import { fleecingStorageOf } from '@steward/runbooks'
 import type { JobVerdict } from '@steward/verdicts'
 import type { RoundResults } from '../readers/round-results.ts'
 
@@ -48,6 +49,8 @@ export function toBackupJobRow(
     guests: selected.map(({ vmid }) => vmid),
     delivered: selected.filter(({ id }) => verdict?.targets.get(id)?.state === 'delivered').length,
     keep: rulesOf(job['prune-backups']),
+    bwlimit: Number(job['bwlimit']) || null,
+    fleecingStorage: fleecingStorageOf(job['fleecing']),
     storageKeep: settings ? (rulesOf(settings['prune-backups']) ?? {}) : null,
   }
 }

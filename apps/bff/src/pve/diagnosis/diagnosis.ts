@@ -9,6 +9,7 @@ import {
   type AnyRule,
   type DetectedProblem,
   type ObservedSince,
+  type RuleInputs,
   type RuleOutcome,
   type RuleRunSettings,
   type InternalRuleInput,
@@ -61,6 +62,8 @@ export type Diagnosis = {
   nextTurnAt(): number
   /** A rule's newest result, including the subjects that the settings ignore. */
   outcomeForPlans(rule: AnyRule): RuleOutcome | undefined
+  /** The newest readings, unfiltered; null before the first. */
+  inputs(): RuleInputs | null
   /** The problems that a planned change of a guest would add. */
   forecast(guest: PlannedGuest): DetectedProblem[]
   /** What the newest readings say about the place of a failure. */
@@ -226,6 +229,7 @@ export function createDiagnosis({ cluster, clock, log, remembered, own }: Deps):
       nextTurnAt = 0
     },
     outcomeForPlans: runner.outcomeForPlans,
+    inputs: runner.inputs,
     forecast: runner.forecast,
     knowledge: runner.knowledge,
     stoppingNodes: () => own?.().stoppingNodes.value.map(({ node }) => node) ?? [],

@@ -34,7 +34,7 @@ export type StuckView = {
   diagnosis: Pick<Diagnosis, 'lockSince'>
   status(): { quorum: QuorumStatus }
 }
-type Ask = {
+export type StuckRequest = {
   clusterView: StuckView
   api: Pick<PveApi, 'call'>
   permissions: PermissionMap
@@ -56,7 +56,7 @@ export async function readStuckDiagnosis({
   vmid,
   clock,
   lockHolders,
-}: Ask): Promise<StuckReply> {
+}: StuckRequest): Promise<StuckReply> {
   const clusterState = clusterView.poller.clusterState()
   const row = clusterState.guests.get(vmid)
   const guest = row ? clusterView.view.access.row.guests(row) : null
@@ -144,7 +144,7 @@ export async function readStuckDiagnosis({
 async function tried<T>(
   call: string,
   read: () => Promise<T>,
-  clock: Ask['clock'],
+  clock: StuckRequest['clock'],
 ): Promise<InputReading<T> | MissingInput> {
   try {
     return { value: await read(), readAt: unixSeconds(clock), call }
@@ -167,9 +167,9 @@ const toActive = (task: PveTask): ActiveTask => ({
   lastLine: null,
 })
 
-type RequestOptions = { options: { answerMs: number }; clock: Ask['clock'] }
+type RequestOptions = { options: { answerMs: number }; clock: StuckRequest['clock'] }
 async function readCurrent(
-  api: Ask['api'],
+  api: StuckRequest['api'],
   guest: GuestRow,
   { options, clock }: RequestOptions,
 ): Promise<GuestCurrentStatus> {
@@ -183,7 +183,7 @@ async function readCurrent(
   return { ...interpretGuestStatus(data, clock.monotonic() - askedAt), lock: data.lock ?? null }
 }
 
-async function ping(api: Ask['api'], place: { node: string; vmid: number }, options: { answerMs: number }) {
+async function ping(api: StuckRequest['api'], place: { node: string; vmid: number }, options: { answerMs: number }) {
   try {
     await api.call('agentPing', place, options)
     return { answers: true, message: null }

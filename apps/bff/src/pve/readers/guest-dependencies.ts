@@ -1,29 +1,27 @@
 import type { GuestDependencies } from '@steward/cluster-state'
-import { dataDisksOf, disksOf, isStandardBridgeName, networkCardsOf } from '@steward/diagnostics'
+import { nodeSettingsOf } from '@steward/diagnostics'
+import { addressedCardsOf, cardDependencies, resourcesOf } from '@steward/verdicts/dependencies'
 import { clusterWideKey, type ReadingStore } from './reading-store.ts'
 
-/** What a guest needs from its node; null until its configuration has been read. */
+/** The dependencies that a guest's row shows as its obstacle; null until its configuration has been read. */
 export function dependenciesOf(
   { id, node }: { id: string; node: string },
   inputs: ReadingStore,
 ): GuestDependencies | null {
-  const config = inputs.guestConfigs.read.get(id)?.value
+  const config = inputs.guestConfigs.read.get(id)?.value.values
   if (!config) return null
-  const storages = disksOf(config).flatMap(({ role, storage }) => (role === 'unused' ? [] : (storage ?? [])))
+  const namesOf = (...kinds: string[]) =>
+    resourcesOf(config).flatMap((item) => (kinds.includes(item.kind) ? item.id : []))
+  const storages = namesOf('storage', 'media')
   const gone = inputs.goneStorages.read.get(clusterWideKey)?.value ?? []
   const settings = inputs.storageConfig.read.get(clusterWideKey)?.value ?? []
-  const network = inputs.nodeNetwork.read.get(node)?.value
-  // With pending changes, PVE lists the future interfaces instead of those that exist.
-  const interfaces = network && !network.changes ? network.interfaces : []
+  const network = nodeSettingsOf(inputs.nodeNetwork.read.get(node)?.value)
   return {
     storages,
-    diskStorages: dataDisksOf(config).flatMap(({ storage }) => storage ?? []),
+    diskStorages: namesOf('storage'),
     knownStorages: storages.filter((name) => gone.includes(name) || settings.some(({ storage }) => storage === name)),
-    lacksBridge:
-      // PVE hides bridges from an account without permission for them.
-      interfaces.some(({ iface }) => isStandardBridgeName(iface)) &&
-      networkCardsOf(config).some(
-        ({ bridge }) => isStandardBridgeName(bridge) && !interfaces.some(({ iface }) => iface === bridge),
-      ),
+    lacksBridge: addressedCardsOf(config)
+      .flatMap((card) => cardDependencies(card, network))
+      .some(({ kind, state }) => kind === 'bridge' && state === 'failed'),
   }
 }

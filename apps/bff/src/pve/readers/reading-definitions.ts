@@ -84,6 +84,7 @@ export const readingDefinitions = {
   nodeSubscription: { per: 'node', everySec: 12 * hour, call: 'nodeSubscription', follows: 'nodeRepositories' },
   nodeCertificates: { per: 'node', everySec: 6 * hour, call: 'nodeCertificates' },
   nodeHosts: { per: 'node', everySec: 6 * hour, last: true, early: true, call: 'nodeHosts' },
+  nodeDns: { per: 'node', everySec: 6 * hour, last: true, early: true, call: 'nodeDns' },
   nodePackages: { per: 'node', everySec: 6 * hour, slow: true, call: 'nodeAptVersions' },
   // SMART values need the disks themselves to answer, and wake those that sleep.
   nodeDisks: { per: 'node', everySec: 6 * hour, slow: true },

@@ -29,7 +29,7 @@ export class SaveRefused extends Error {
 
 /** Not the list of processes, whose arguments may hold passwords, nor the subscription key. */
 const usefulOutput =
-  /^(ip |findmnt|df |lsblk|ls -l \/dev\/disk|pvs|lvs|vgs|zpool|zfs list|proxmox-boot-tool|lspci|pveversion|pvesm status)/
+  /^(ip |ethtool |findmnt|df |lsblk|ls -l \/dev\/disk|pvs|lvs|vgs|zpool|zfs list|proxmox-boot-tool|lspci|pveversion|pvesm status)/
 
 /** The report asks every storage, and would block one of the node's three workers. Stalled metrics are the first sign. */
 export function findHangingStorage(

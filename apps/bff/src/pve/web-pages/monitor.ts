@@ -1,11 +1,14 @@
+import { getServers } from 'node:dns'
 import { isDeepStrictEqual } from 'node:util'
 import type { PageCheck, UrlTestReply } from '@steward/contracts'
-import type { InternalRuleInput } from '@steward/diagnostics'
+import type { InternalRuleInput, SymptomFacts } from '@steward/diagnostics'
+import { normalizeAddress } from '@steward/pve-format'
 import type { PageCheckStore } from '../../data/store/tables/page-checks.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
+import { onLinkSourceOf, resolveHost } from '../../runtime/local-network.ts'
 import type { Cluster } from '../clusters/cluster.ts'
 import { createPageChecker } from './checker.ts'
-import { requestPage, toUrlTestReply, type PageResponse } from './request.ts'
+import { isAnswer, requestPage, toUrlTestReply, type PageResponse } from './request.ts'
 import { guestPageTarget, tilePageTargets, type GuestLookup, type WatchedTile } from './targets.ts'
 
 /** The tiles of an unsaved board are checked for this long after its last preview. */
@@ -16,6 +19,9 @@ export type PageMonitor = {
   checkDue(): Promise<void>
   /** null if the guest has no confirmed page. */
   checkGuestNow(cluster: string, vmid: string): Promise<PageResponse | null>
+  /** For a diagnosis, in which a failure neither begins nor delays an outage. undefined: no request may be sent. */
+  probeGuest(cluster: string, vmid: string): Promise<SymptomFacts['page']>
+  resolvers: InternalRuleInput['resolvers']
   resultOf: (id: string) => PageCheck
   tryUrl: (url: string, isOpened: boolean) => Promise<UrlTestReply>
   isOnBoard(cluster: string, vmid: string): boolean
@@ -52,6 +58,12 @@ export async function createPageMonitor(deps: Deps): Promise<PageMonitor> {
       guestPageTarget({ cluster: cluster.record.id, page, guest: cluster.guest(page.vmid) }, tiles, unixSeconds(clock)),
     )
 
+  function targetOfGuest(id: string, vmid: string) {
+    const cluster = clusterOf(id)
+    const page = cluster?.webPages.find(vmid)
+    return cluster && page ? guestTargetsOf(cluster, [page])[0] : undefined
+  }
+
   return {
     async checkDue() {
       const unsaved = clock.monotonic() - previewed.atMs < previewMs ? previewed.tiles : []
@@ -59,11 +71,21 @@ export async function createPageMonitor(deps: Deps): Promise<PageMonitor> {
       await checker.checkDue([...clusters().flatMap((cluster) => guestTargetsOf(cluster)), ...ofTiles.values()])
     },
     async checkGuestNow(id, vmid) {
-      const cluster = clusterOf(id)
-      const page = cluster?.webPages.find(vmid)
-      const [target] = cluster && page ? guestTargetsOf(cluster, [page]) : []
+      const target = targetOfGuest(id, vmid)
       return target ? checker.checkNow(target) : null
     },
+    async probeGuest(id, vmid) {
+      const { url, access } = targetOfGuest(id, vmid) ?? {}
+      if (!url || !access || guestOf(id, vmid)?.webPage !== url) return undefined
+      const { status, isRefused, failure = null } = await requestPage(url, access, proxy)
+      if (isRefused) return undefined
+      const host = URL.parse(url)?.hostname ?? ''
+      // The names of a simulated network are in no DNS.
+      const isUnresolved = failure === 'name-not-found' || (proxy !== null && normalizeAddress(host) === null)
+      const address = isUnresolved ? null : await resolveHost(host)
+      return { url, opens: isAnswer(status), status, failure, address, source: address && onLinkSourceOf(address) }
+    },
+    resolvers: { value: proxy ? [] : getServers(), readAt: unixSeconds(clock), call: '/etc/resolv.conf' },
     resultOf: (id) => checker.resultOf(id),
     tryUrl: async (url, isOpened) => toUrlTestReply(await requestPage(url, isOpened ? 'any' : 'none', proxy)),
     isOnBoard: (id, vmid) =>

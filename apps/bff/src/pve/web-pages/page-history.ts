@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util'
 import type { PageCheck } from '@steward/contracts'
 import { isAnswer, type PageResponse } from './request.ts'
 
@@ -23,13 +24,22 @@ export const emptyPageHistory: PageHistory = {
 /** `isExcused`: the guest is booting or being changed, so that a failure does not count. */
 export function recordResponse(
   history: PageHistory,
-  { status, isRefused }: Pick<PageResponse, 'status' | 'isRefused'>,
+  { status, isRefused, failure }: Omit<PageResponse, 'message'>,
   { now, isExcused }: { now: number; isExcused: boolean },
 ): PageHistory {
   const { check } = history
   const wasReached = history.wasReached || status !== null
+  const checkFor = (state: PageCheck['state'], since: number): PageCheck => {
+    const next = {
+      state,
+      status,
+      since: check.state === state ? check.since : since,
+      ...(state === 'down' && failure && { failure }),
+    }
+    return isDeepStrictEqual(next, check) ? check : next
+  }
   const become = (state: PageCheck['state'], since = now): PageHistory => ({
-    check: check.state !== state ? { state, status, since } : check.status === status ? check : { ...check, status },
+    check: checkFor(state, since),
     wasReached,
     failures: 0,
     failingSince: null,

@@ -1,4 +1,4 @@
-import type { UrlTestReply } from '@steward/contracts'
+import type { PageFailure, UrlTestReply } from '@steward/contracts'
 import { normalizeAddress } from '@steward/pve-format'
 import { ExternalError } from '@steward/runbooks'
 import { createWebClient, isPrivateAddressRefusal } from '../../runtime/web-client.ts'
@@ -9,11 +9,19 @@ const timeoutMs = 8000
 export type PrivateAccess = 'any' | 'none' | readonly string[]
 
 /** `status` is null without a response. `isRefused`: nothing was sent, because the address is not allowed. */
-export type PageResponse = { status: number | null; isRefused: boolean; message: string }
+export type PageResponse = { status: number | null; isRefused: boolean; message: string; failure?: PageFailure }
 
 /** Whether a status means that the service works: it may ask for a sign-in first. */
 export const isAnswer = (status: number | null): boolean =>
   status !== null && (status < 400 || status === 401 || status === 403)
+
+function failureOf({ trouble, message }: ExternalError): PageFailure {
+  if (/ENOTFOUND|EAI_/.test(message)) return 'name-not-found'
+  if (/E(HOST|NET)UNREACH/.test(message)) return 'no-route'
+  if (message.includes('ECONNREFUSED')) return 'refused'
+  if (trouble === 'certificate' || /EPROTO|secure TLS/.test(message)) return 'tls'
+  return trouble === 'slow' || message.includes('ETIMEDOUT') ? 'timeout' : 'other'
+}
 
 /** Requests a page without following redirects, and discards everything but the status. */
 export async function requestPage(url: string, access: PrivateAccess, proxy: string | null): Promise<PageResponse> {
@@ -30,7 +38,12 @@ export async function requestPage(url: string, access: PrivateAccess, proxy: str
     return { status, isRefused: false, message: String(status) }
   } catch (error) {
     if (!(error instanceof ExternalError)) throw error
-    return { status: null, isRefused: isPrivateAddressRefusal(error), message: error.message }
+    return {
+      status: null,
+      isRefused: isPrivateAddressRefusal(error),
+      message: error.message,
+      failure: failureOf(error),
+    }
   }
 }
 

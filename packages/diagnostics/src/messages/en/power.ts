@@ -47,6 +47,12 @@ export const power = {
   'guest-down-unexpectedly.detail_service':
     '{{name}} on {{node}} has a web page or a tile on a household board, and no task stopped it',
   'guest-down-unexpectedly.cost': 'The guest is unavailable',
+  'guest-dependency-down.title': 'DNS server, router or NAS down',
+  'guest-dependency-down.says': 'DNS server {{name}} is down, so web pages are not found',
+  'guest-dependency-down.says_gateway': 'Router {{name}} is down, so web pages do not answer',
+  'guest-dependency-down.says_nas': 'NAS {{name}} is down, so web pages fail',
+  'guest-dependency-down.detail': 'The guests of those pages still run. Rebooting them does not help.',
+  'guest-dependency-down.cost': 'The services that depend on this guest are unavailable',
   'guest-page-down.title': 'Web page down',
   'guest-page-down.says': '{{name}} runs, but its web page answers {{status}}',
   'guest-page-down.says_silent': '{{name}} runs, but its web page does not answer',

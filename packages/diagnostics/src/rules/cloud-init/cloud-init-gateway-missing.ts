@@ -1,5 +1,5 @@
 import { editCloudInit, editOptions } from '@steward/causes/repairs'
-import { parseCidr } from '@steward/pve-format'
+import { addressFaultsOf } from '@steward/verdicts/dependencies'
 import { defineRule } from '../../engine/define-rule.ts'
 import { vmsWithGeneratedNetwork } from '../../helpers/cloud-init.ts'
 import { guestMatch } from '../../helpers/inspected-guests.ts'
@@ -16,16 +16,9 @@ export const cloudInitGatewayMissing = defineRule({
   repairs: [editCloudInit, editOptions],
   check: (facts) =>
     vmsWithGeneratedNetwork(facts).flatMap((item) => {
-      const fixed = item.ipConfigs.filter(({ ip }) => parseCidr(ip) !== null)
-      const hasWayOut = item.ipConfigs.some(
-        ({ ip, gw, ip6, gw6 }) => gw || gw6 || ip === 'dhcp' || ip6 === 'dhcp' || ip6 === 'auto',
+      const keys = addressFaultsOf(item.config.values).flatMap(({ id, card }) =>
+        id === 'gateway-missing' ? card.addressKey : [],
       )
-      if (fixed.length === 0 || hasWayOut) return []
-      return [
-        guestMatch(
-          item,
-          fixed.map(({ key }) => key),
-        ),
-      ]
+      return keys.length === 0 ? [] : [guestMatch(item, keys)]
     }),
 })

@@ -1,5 +1,5 @@
 import { editCloudInit, editOptions } from '@steward/causes/repairs'
-import { isInNetwork, parseCidr, parseIpv4 } from '@steward/pve-format'
+import { addressFaultsOf } from '@steward/verdicts/dependencies'
 import { defineRule } from '../../engine/define-rule.ts'
 import { vmsWithGeneratedNetwork } from '../../helpers/cloud-init.ts'
 import { guestMatch } from '../../helpers/inspected-guests.ts'
@@ -20,15 +20,10 @@ export const cloudInitGatewayOutside = defineRule({
   repairs: [editCloudInit, editOptions],
   check: (facts) =>
     vmsWithGeneratedNetwork(facts).flatMap((item) => {
-      const wrong = item.ipConfigs.flatMap(({ key, ip, gw }) => {
-        const network = parseCidr(ip)
-        const gateway = parseIpv4(gw)
-        if (!network || gateway === null || isInNetwork(gateway, network)) return []
-        return [{ key, prefix: network.prefix }]
-      })
+      const wrong = addressFaultsOf(item.config.values).filter(({ id }) => id === 'gateway-outside-subnet')
       if (wrong.length === 0) return []
-      const keys = wrong.map(({ key }) => key)
-      const severity = wrong.every(({ prefix }) => prefix === 32) ? 'notice' : 'warning'
+      const keys = wrong.map(({ card }) => card.addressKey)
+      const severity = wrong.every(({ cidr }) => /\/(32|128)$/.test(cidr)) ? 'notice' : 'warning'
       return [guestMatch(item, keys, { params: { keys: joinSorted(keys) }, severity })]
     }),
 })

@@ -2,7 +2,7 @@ import { editInterface } from '@steward/causes/repairs'
 import { parsePortList } from '@steward/pve-format'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
-import { isPortMissing } from '../../helpers/network-ports.ts'
+import { isPortMissing } from '@steward/verdicts/dependencies'
 import { nodeSubject, readingsOfOnlineNodes } from '../../helpers/nodes.ts'
 import { joinSorted } from '../../helpers/numbers.ts'
 

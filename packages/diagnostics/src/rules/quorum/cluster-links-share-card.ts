@@ -2,7 +2,7 @@ import { repairQuorum } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import type { PveConfigNode, NetworkInterface } from '../../engine/rule-input.ts'
-import { physicalCardsOf } from '../../helpers/network-ports.ts'
+import { physicalCardsOf } from '@steward/verdicts/dependencies'
 import { nodeSubject, readingsOfOnlineNodes } from '../../helpers/nodes.ts'
 import { joinSorted } from '../../helpers/numbers.ts'
 

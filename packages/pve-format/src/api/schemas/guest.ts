@@ -46,6 +46,7 @@ const qemu = {
       max_mem: optionalKey(numeric),
       free_mem: optionalKey(numeric),
       total_mem: optionalKey(numeric),
+      mem_swapped_in: optionalKey(numeric),
       last_update: optionalKey(numeric),
     }),
   ),
@@ -53,6 +54,9 @@ const qemu = {
     z.record(
       z.string(),
       z.looseObject({
+        rd_bytes: optionalKey(numeric),
+        wr_bytes: optionalKey(numeric),
+        rd_operations: optionalKey(numeric),
         failed_rd_operations: optionalKey(numeric),
         failed_wr_operations: optionalKey(numeric),
         account_failed: optionalKey(flag),

@@ -28,6 +28,7 @@ export type PolledReading =
   | 'newestBackups'
   | 'nodeCertificates'
   | 'nodeFirewalls'
+  | 'nodeDns'
   | 'nodeHosts'
   | 'nodeLayout'
   | 'nodeNetwork'

@@ -215,7 +215,7 @@ export const callEffects = {
   'POST /nodes/{node}/hosts': withoutEffects('services keep their addresses until they restart', changesNode).outdates(
     'nodeHosts',
   ),
-  'PUT /nodes/{node}/dns': withoutEffects('open connections stay', needsNodeAreas('network')).outdates(),
+  'PUT /nodes/{node}/dns': withoutEffects('open connections stay', needsNodeAreas('network')).outdates('nodeDns'),
   'PUT /nodes/{node}/time': withoutEffects('sets the zone, and not the clock', needsNodeAreas('time')).outdates(
     'nodeTime',
   ),

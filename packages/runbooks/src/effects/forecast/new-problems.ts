@@ -4,7 +4,8 @@ import { inform, warn } from '../../define-runbook.ts'
 import type { PveReader } from '../../pve-reader.ts'
 import { say, type RunMessageKey } from '../../say.ts'
 import type { Step } from '../../step.ts'
-import { plannedGuests } from './planned-guests.ts'
+import { changesNetwork, networkChecks } from './network.ts'
+import { migratedGuests, plannedGuests } from './planned-guests.ts'
 import { reusedAddressChecks } from './reused-addresses.ts'
 
 /** Checks of runbooks that already say what a rule would. */
@@ -56,7 +57,9 @@ export async function newProblemChecks(
       advisory: true,
       problem: { id: null, rule, params },
     }))
-  return [...reusedAddressChecks(guests, others, pve), ...ofRules]
+  const checks = [...reusedAddressChecks(guests, others, pve), ...ofRules]
+  const withNewNetwork = [...guests.filter(changesNetwork), ...migratedGuests(acts, () => pve.safety.knownConfigs())]
+  return [...checks, ...networkChecks(withNewNetwork, [...others, ...checks], pve)]
 }
 
 /** A linked clone on LVM-thin does not depend on its template, and its volumes do not name it. */

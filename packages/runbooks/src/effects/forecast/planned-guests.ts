@@ -44,6 +44,19 @@ export async function plannedGuests(acts: readonly (Act | null)[], sources: Conf
   return [...guests.values()].flatMap((guest) => (guest && guest.before !== guest.after ? [guest] : []))
 }
 
+/** The guests that these calls move, each on its new node. */
+export const migratedGuests = (
+  acts: readonly (Act | null)[],
+  known: () => readonly { vmid: number; values: ConfigValues }[],
+): PlannedGuest[] =>
+  acts.flatMap((act) => {
+    const call = guestCallOf(act)
+    if (call?.action !== 'migrate') return []
+    const { vmid, kind, parameters } = call
+    const values = known().find((guest) => guest.vmid === vmid)?.values
+    return values ? [{ vmid, kind, node: parameters['target'] ?? call.node, before: values, after: values }] : []
+  })
+
 async function restoredGuest(call: GuestCall, sources: ConfigSources): Promise<PlannedGuest | null> {
   const { action, parameters, ...location } = call
   const { snapname = '', ostemplate = '', archive: volid = ostemplate, force, storage, ...settings } = parameters

@@ -90,5 +90,13 @@ export const safety = {
   'safety.zfs-newer_other':
     '{{disk}} has {{count}} newer ZFS snapshots of another tool, up to {{snapshot}}, which prevent the rollback. Remove them on the node first.',
   'safety.rollback-others': 'Disk {{volid}} is now used by {{guests}}. The rollback would discard its newer data too.',
+  'safety.network-fault': 'Network afterwards: {{title}}. {{detail}}',
+  'safety.hidden-dependents': 'Another guest depends on {{name}}',
+  'safety.takes-dns_one': 'Without {{name}}, {{count}} guest loses DNS: {{names}}',
+  'safety.takes-dns': 'Without {{name}}, {{count}} guests lose DNS: {{names}}',
+  'safety.takes-gateway_one': 'Without {{name}}, {{count}} guest loses its gateway: {{names}}',
+  'safety.takes-gateway': 'Without {{name}}, {{count}} guests lose their gateway: {{names}}',
+  'safety.takes-nas_one': 'Without {{name}}, {{count}} guest loses its share: {{names}}',
+  'safety.takes-nas': 'Without {{name}}, {{count}} guests lose their shares: {{names}}',
   'safety.address-reused': '{{name}} ({{vmid}}) also has the address {{address}}. Change one of them before both run.',
 } as const

@@ -78,5 +78,10 @@ export const safety = translationOf<typeof english>()({
   'safety.zfs-newer_other':
     '{{disk}} 上有 {{count}} 个其他工具创建的较新 ZFS 快照（最新为 {{snapshot}}），会阻止回滚。请先在节点上删除。',
   'safety.rollback-others': '磁盘 {{volid}} 现在由 {{guests}} 使用，回滚会一并丢弃其较新的数据。',
+  'safety.network-fault': '变更后的网络：{{title}}。{{detail}}',
+  'safety.hidden-dependents': '另有客户机依赖 {{name}}',
+  'safety.takes-dns': '没有 {{name}}，{{count}} 个客户机将失去 DNS：{{names}}',
+  'safety.takes-gateway': '没有 {{name}}，{{count}} 个客户机将失去网关：{{names}}',
+  'safety.takes-nas': '没有 {{name}}，{{count}} 个客户机将失去共享：{{names}}',
   'safety.address-reused': '{{name}}（{{vmid}}）的地址也是 {{address}}。两者同时运行前，请先修改其中一个。',
 })

@@ -25,7 +25,10 @@ export type ReaderView = StuckView & {
     Partial<Pick<ClusterPoller, 'configsNow' | 'unreadConfigs' | 'listsNow' | 'readNow'>>
   /** The diagnosis; empty where no rules run. */
   diagnosis: Partial<
-    Pick<Diagnosis, 'outcomeForPlans' | 'forecast' | 'findings' | 'stoppingNodes' | 'knowledge' | 'diskHistories'>
+    Pick<
+      Diagnosis,
+      'outcomeForPlans' | 'forecast' | 'inputs' | 'findings' | 'stoppingNodes' | 'knowledge' | 'diskHistories'
+    >
   >
   refresh?: () => void
 }

@@ -3,6 +3,7 @@ import type { ClusterReader, SafetyReader, SnapshotProperties } from '@steward/r
 import { clusterWideKey } from '../../../pve/readers/reading-store.ts'
 import { probeStorage } from '../../../pve/readers/storages/probe.ts'
 import { cephReads } from './ceph.ts'
+import { dependencyReads } from './dependencies.ts'
 import { readConfig } from './guest/guest-config.ts'
 import { forecastOf, problemsOf, readProblems } from './problems.ts'
 import { nullIfCallFails, type ReaderContext, type ReaderView } from './reader-context.ts'
@@ -22,6 +23,7 @@ export function safetyReader(
   const problemView = () => (ownerAccess ? { ...clusterView(), view: { access: ownerAccess } } : clusterView())
   return {
     ...cephReads(context),
+    ...dependencyReads(problemView),
     problems: (target, checked) => readProblems(problemView(), { target, checked, mayRead: !isInLargeBatch }),
     async storageError(place) {
       // A storage whose state is in doubt may hang.

@@ -168,6 +168,8 @@ export const findings = {
   'part-nodeThinPools': 'LVM thin pools',
   'part-nodeNetwork': 'Node networks',
   'part-nodeLayout': 'Disk layout',
+  'part-nodeDns': 'DNS settings',
+  'part-resolvers': 'Steward’s DNS servers',
   'part-nodeHosts': 'Hosts files',
   'part-nodeCertificates': 'Certificates',
   'part-nodePackages': 'Package versions',

@@ -163,6 +163,8 @@ export const findings = translationOf<typeof english>()({
   'part-nodeThinPools': 'LVM 精简池',
   'part-nodeNetwork': '节点网络',
   'part-nodeLayout': '磁盘布局',
+  'part-nodeDns': 'DNS 设置',
+  'part-resolvers': 'Steward 的 DNS 服务器',
   'part-nodeHosts': 'hosts 文件',
   'part-nodeCertificates': '证书',
   'part-nodePackages': '软件包版本',

@@ -1,7 +1,7 @@
 import { growDisk } from '@steward/causes/repairs'
 import { defineRule } from '../../../engine/define-rule.ts'
 import { evidenceFrom } from '../../../engine/evidence.ts'
-import { memoizeByObject } from '../../../engine/memoize.ts'
+import { memoizeByObject } from '@steward/verdicts/memoize'
 import { isMissingInput, type GuestAgentStatus, type RuleInput, type InputReading } from '../../../engine/rule-input.ts'
 import { enlargeFileSystem } from '../../../helpers/enlarge-file-system.ts'
 import { guestParams, guestSubject } from '../../../helpers/guests.ts'

@@ -1,5 +1,4 @@
-import { parsePortList } from '@steward/pve-format'
-import type { NetworkInterface } from '../engine/rule-input.ts'
+import { parsePortList, type NetworkInterface } from '@steward/pve-format'
 
 /** Resolves a bridge, bond or VLAN to the physical network cards underneath it. */
 export function physicalCardsOf(
@@ -34,4 +33,18 @@ export function isPortMissing(port: string, interfaces: readonly NetworkInterfac
   if (!found) return card.test(port)
   if (found.exists === 0) return !found.active
   return card.test(port) && (found.type === 'eth' || found.type === 'unknown') && !found.exists && !found.active
+}
+
+/** Other names may be SDN networks, which the node's interface list omits. */
+export const isStandardBridgeName = (bridge: string | null): bridge is string =>
+  bridge !== null && /^vmbr\d+$/.test(bridge)
+
+/** Whether a bridge passes a VLAN to its ports. One that is not VLAN aware passes all, and VLAN 1 is the untagged one. */
+export function carriesVlan(bridge: NetworkInterface, tag: number): boolean {
+  const { bridge_vlan_aware: isAware, bridge_vids: vids, bridge_ports: ports } = bridge
+  if (!isAware || !vids || tag === 1 || parsePortList(ports).length === 0) return true
+  return vids.split(/[\s,;]+/).some((range) => {
+    const [first = 0, last = first] = range.split('-').map(Number)
+    return first <= tag && tag <= last
+  })
 }

@@ -1,6 +1,6 @@
 import { localizeListSeparators, localizeParams, type Locale } from '@steward/messages'
 import { formatString } from '@steward/messages/format'
-import { toPrintableText } from '../../pve/diagnosis/printable-text.ts'
+import { toPrintableText } from './printable-text.ts'
 
 const loaders = {
   errors: {
@@ -26,8 +26,8 @@ const loaders = {
 }
 type Catalogue = keyof typeof loaders
 
-export type Params = Readonly<Record<string, string | number>>
-export type Translate = (catalogue: Catalogue, key: string, params?: Params) => Promise<string>
+type Params = Readonly<Record<string, string | number>>
+type Translate = (catalogue: Catalogue, key: string, params?: Params) => Promise<string>
 
 /** Translates to one language. Each catalogue is loaded when it is first needed, because it stays in memory. */
 export function translatorFor(locale: Locale): Translate {
@@ -46,3 +46,12 @@ const printableParams = (params: Params, locale: Locale): Params =>
       typeof value === 'string' ? localizeListSeparators(toPrintableText(value), locale) : value,
     ]),
   )
+
+export type Language = { locale: Locale; translate: Translate }
+
+export function stuckText(key: string, params: Params, { locale, translate }: Language): Promise<string> {
+  const seconds = Number(params['seconds'] ?? 0)
+  const [second, minute] = locale === 'en' ? ['s', 'min'] : ['秒', '分钟']
+  const age = seconds < 120 ? `${Math.round(seconds)} ${second}` : `${Math.round(seconds / 60)} ${minute}`
+  return translate('stuck', key, { age, ...params })
+}

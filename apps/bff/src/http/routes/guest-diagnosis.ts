@@ -1,0 +1,79 @@
+import { queryLockHolders } from '../../changes/channel/lock-holders.ts'
+import type { SshAccessService } from '../../changes/channel/service.ts'
+import { inspectGuest } from '../../changes/guest-inspection/inspect.ts'
+import { hasPrivilegeAt, packagePrivileges } from '../../pve/permissions/visibility.ts'
+import { diagnosisRequestOf } from '../../pve/symptoms/cluster-request.ts'
+import type { DiagnosisRequest } from '../../pve/symptoms/context.ts'
+import { startDiagnosis, type RunningDiagnosis } from '../../pve/symptoms/diagnose-guest.ts'
+import type { PageMonitor } from '../../pve/web-pages/monitor.ts'
+import { AppError } from '../../runtime/app-error.ts'
+import type { Clock } from '../../runtime/clock.ts'
+import { mayUseSsh, type Actor } from '../../users/access/actor.ts'
+import { actorOf, type RequestAuth } from './auth.ts'
+import type { Handlers } from './register-handlers.ts'
+
+type Deps = { requestAuth: RequestAuth; clock: Clock; channel: SshAccessService; pages: PageMonitor }
+
+const keptMs = 10 * 60_000
+/** Each holds its charts in memory. */
+const maxKept = 30
+
+const permissionsOf = ({ cluster, user }: Actor) => cluster.userAccess.get(user)?.permissions ?? {}
+
+/** A diagnosis holds what its user could see when it was made, so it ends with a change of their permissions. */
+const ownerOf = (actor: Actor, vmid: string): string =>
+  JSON.stringify([
+    actor.cluster.record.id,
+    actor.user,
+    vmid,
+    actor.clusterView.view.access.key,
+    ...packagePrivileges.map((name) => hasPrivilegeAt(permissionsOf(actor), `/vms/${vmid}`, name)),
+  ])
+
+export function guestDiagnosisHandlers({
+  requestAuth,
+  clock,
+  channel,
+  pages,
+}: Deps): Pick<Handlers, 'readGuestDiagnosis' | 'startGuestDiagnosis'> {
+  const kept = new Map<string, { owner: string; diagnosis: RunningDiagnosis }>()
+
+  async function start(actor: Actor, vmid: string, more: Partial<DiagnosisRequest>): Promise<RunningDiagnosis> {
+    const { cluster, user, auth } = actor
+    const diagnosis = await startDiagnosis({
+      ...diagnosisRequestOf({ ...actor, pages, clock }, vmid),
+      api: cluster.api(auth),
+      permissions: permissionsOf(actor),
+      ...(mayUseSsh(user) && { lockHolders: (guest) => queryLockHolders(channel, cluster.record.id, guest) }),
+      ...more,
+    })
+    const { id } = diagnosis
+    kept.set(id, { owner: ownerOf(actor, vmid), diagnosis })
+    for (const oldest of [...kept.keys()].slice(0, -maxKept)) kept.delete(oldest)
+    setTimeout(() => kept.delete(id), keptMs).unref()
+    return diagnosis
+  }
+
+  return {
+    async readGuestDiagnosis({ params, query }, { request }) {
+      const actor = await actorOf(requestAuth, request, params.cluster)
+      if (query.id === undefined) {
+        const diagnosis = await start(actor, params.vmid, { at: query.at })
+        await diagnosis.finished
+        return diagnosis.read(query)
+      }
+      const found = kept.get(query.id)
+      if (found?.owner !== ownerOf(actor, params.vmid))
+        throw new AppError('not-found', 'This diagnosis has expired. Start a new one.')
+      return found.diagnosis.read(query)
+    },
+    async startGuestDiagnosis({ params, body: { internetTarget } }, { request }) {
+      const actor = await actorOf(requestAuth, request, params.cluster)
+      const asUser = { api: actor.cluster.api(actor.auth), user: actor.user, permissions: permissionsOf(actor) }
+      const diagnosis = await start(actor, params.vmid, {
+        inspect: (guest) => inspectGuest({ ...asUser, channel, clock, guest, internetTarget, cluster: params.cluster }),
+      })
+      return diagnosis.read()
+    },
+  }
+}

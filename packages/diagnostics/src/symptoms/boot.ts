@@ -1,0 +1,262 @@
+import {
+  attachDiskAsSata,
+  bootFromDisk,
+  disableSecureBoot,
+  editCloudInit,
+  editHardware,
+  openConsole,
+  page,
+  setFirmware,
+  setScsiController,
+  startGuest,
+} from '@steward/causes/repairs'
+import {
+  bootDevices,
+  findBootDifference,
+  formatDisplaySize,
+  isAgentEnabled,
+  isDataDisk,
+  isPveTrue,
+  parseDisks,
+  parseProperty,
+  systemDisk,
+} from '@steward/pve-format'
+import { dependenciesOf } from '@steward/verdicts/dependencies'
+import { cpuTypeOf, genericCpuRepairs, isBaselineCpu } from './cpu-type.ts'
+import { hasJustStarted, isWindows, uptimeOf, type SymptomFacts } from './facts.ts'
+import {
+  cause,
+  failed,
+  failedOr,
+  notChecked,
+  notInUse,
+  ok,
+  repairProvider,
+  repairsFor,
+  settingLines,
+  withoutConsequences,
+  type Cause,
+  type Checks,
+  type Outcome,
+} from './result.ts'
+import { mib, nameOf, text } from './text.ts'
+
+/** How far a VM has come, from what it has read: nothing, a partition table, a boot loader, or a kernel. */
+type Stage = 'nothing' | 'partitions' | 'loader' | 'kernel'
+
+/** PVE does not say whether a system has booted, but each one writes to its disk. Boot loaders write a few sectors. */
+const bootedBytes = 256 * 1024
+/** A firmware that asks for a network boot sends less. */
+const networkBootBytesPerSec = 100
+
+function trafficOf(
+  { status, guest }: SymptomFacts,
+  keys = parseDisks(guest.config)
+    .filter(isDataDisk)
+    .map(({ key }) => key),
+) {
+  const sum = (name: 'rd_bytes' | 'wr_bytes' | 'rd_operations') =>
+    keys.reduce((total, key) => total + (status?.blockstat?.[key]?.[name] ?? 0), 0)
+  return { read: sum('rd_bytes'), written: sum('wr_bytes'), reads: sum('rd_operations') }
+}
+
+function stageOf(facts: SymptomFacts, key: string): Stage {
+  const { read, reads } = trafficOf(facts, [key])
+  if (read === 0) return 'nothing'
+  // SeaBIOS keeps retrying, and reads one sector each time.
+  if (read < 256 * 1024 || read / reads <= 512) return 'partitions'
+  return read < 8 * mib ? 'loader' : 'kernel'
+}
+
+/** undefined if the signs do not show it. */
+export function hasBooted(facts: SymptomFacts): boolean | undefined {
+  const { guest, status, screen, page: response } = facts
+  if (guest.state !== 'ok') return undefined
+  if (guest.kind === 'lxc' || facts.agentAnswers || response?.opens || screen === 'login') return true
+  if (screen && screen !== 'other') return false
+  if (!status?.blockstat) return undefined
+  const { written, read } = trafficOf(facts)
+  if (written > bootedBytes) return true
+  // A passed-through controller has no counters, and a system may run from memory.
+  const mayRunElsewhere =
+    Object.keys(guest.config).some((key) => /^(hostpci|usb)\d/.test(key)) ||
+    (status.netout ?? 0) > 64 * 1024 + uptimeOf(facts) * networkBootBytesPerSec ||
+    (status.diskread ?? 0) - read > 8 * mib ||
+    // A migration or a resume starts the counters again, but the balloon driver keeps reporting.
+    (status.ballooninfo?.total_mem !== undefined && (read < 8 * mib || !isAgentEnabled(guest.config['agent'])))
+  return mayRunElsewhere || hasJustStarted(facts) ? undefined : false
+}
+
+function checkStorage({ guest, topology }: SymptomFacts): Outcome {
+  const all = dependenciesOf(guest, topology)
+  const causes = all.flatMap(({ kind, id, key, state, provider }) => {
+    if (state !== 'failed' || key === null || provider?.vmid === guest.vmid) return []
+    const evidence = settingLines(guest, key)
+    if (kind === 'nas' && provider)
+      return cause(
+        'nas-guest-down',
+        'certain',
+        { other: nameOf(provider), key },
+        { evidence, repairs: repairProvider(provider, topology) },
+      )
+    const repairs = repairsFor(guest, [page(['Show storages', '查看存储'], 'storage')])
+    return kind === 'storage' || kind === 'directory'
+      ? cause('storage-unavailable', 'certain', { storage: id, key }, { evidence, repairs })
+      : []
+  })
+  const first = causes.find(({ id }) => id === 'nas-guest-down') ?? causes[0]
+  const storages = all.filter(({ kind }) => kind === 'storage')
+  const names = text([...new Set(storages.map(({ id }) => id))].join(', '))
+  const otherwise = storages.every(({ state }) => state === 'ok')
+    ? ok(text('available', '可用'), names)
+    : notChecked(names)
+  return failedOr(first ? [first] : [], storages.length > 0 ? otherwise : notInUse(text('none', '无')))
+}
+
+function checkBootOrder(facts: SymptomFacts, isBooted: boolean | undefined): Outcome {
+  const { guest } = facts
+  const [disk, order] = [systemDisk(guest.config), bootDevices(guest.config)]
+  const fine = ok(text(order.join(', ') || '-'))
+  if (isBooted) return fine
+  const strength = isBooted === false ? 'certain' : 'setting'
+  const evidence = settingLines(guest, 'boot', 'bootdisk', 'unused0')
+  if (disk === null)
+    return failedOr(
+      [cause('boot-disk-missing', strength, {}, { evidence, repairs: repairsFor(guest, [editHardware]) })],
+      fine,
+    )
+  const more = { evidence, repairs: bootFromDisk(guest.vmid, disk) }
+  const isLoaded = ['loader', 'kernel'].includes(stageOf(facts, disk))
+  if (!order.includes(disk) && !isLoaded)
+    return failedOr([cause('boot-order', strength, { disk, order: order.join(', ') || '-' }, more)], fine)
+  const device = order.slice(0, order.indexOf(disk)).find((key) => stageOf(facts, key) === 'kernel')
+  return device && !isLoaded
+    ? failedOr([cause('boot-from-other-device', 'setting', { device, disk }, more)], fine)
+    : fine
+}
+
+function templateCause(facts: SymptomFacts): Cause | null {
+  const { guest, template } = facts
+  const difference = template && findBootDifference(guest.config, template.config)
+  if (!template || !difference) return null
+  const { option, own, wanted } = difference
+  const controller = (['virtio-scsi-single', 'virtio-scsi-pci', 'lsi', 'megasas', 'pvscsi'] as const).find(
+    (type) => type === wanted,
+  )
+  const [setting, repairs] =
+    option === 'bios'
+      ? [text('firmware', '固件'), setFirmware(guest.vmid, wanted === 'ovmf' ? 'ovmf' : 'seabios')]
+      : option === 'scsihw'
+        ? [text('disk controller', '磁盘控制器'), controller ? setScsiController(guest.vmid, controller) : []]
+        : [text('machine type', '机器类型'), repairsFor(guest, [editHardware])]
+  return cause('boot-unlike-template', 'likely', { setting, own, wanted, template: template.name }, { repairs })
+}
+
+function controllerCause(facts: SymptomFacts, disk: string, stage: Stage): Cause | null {
+  const { vmid, config } = facts.guest
+  const controller = disk.startsWith('scsi') ? (config['scsihw'] ?? 'lsi') : disk.replace(/\d+$/, '')
+  const isVirtio = controller.startsWith('virtio')
+  const isSeen = facts.screen === 'no-root-device'
+  // OVMF has no driver for LSI, cloud kernels have few besides VirtIO, and Windows comes without VirtIO.
+  const isSuspect =
+    stage === 'kernel' ? isVirtio === isWindows(facts) : stage === 'nothing' && disk.startsWith('scsi') && !isVirtio
+  if (!isSeen && !isSuspect) return null
+  const repairs = isVirtio
+    ? attachDiskAsSata(vmid, disk)
+    : disk.startsWith('scsi')
+      ? setScsiController(vmid, 'virtio-scsi-single')
+      : repairsFor(facts.guest, [editHardware])
+  return cause('boot-controller', isSeen && isSuspect ? 'certain' : 'likely', { disk, controller }, { repairs })
+}
+
+function bootFailureCause(facts: SymptomFacts, disk: string): Cause | null {
+  const { guest, screen, systemDiskUsedBytes: used } = facts
+  const stage = stageOf(facts, disk)
+  const isUefi = guest.config['bios'] === 'ovmf'
+  const hasKeys = isUefi && isPveTrue(parseProperty(guest.config['efidisk0'] ?? '').options['pre-enrolled-keys'])
+  const type = cpuTypeOf(facts)
+  const secureBoot = cause('boot-secure-boot', 'likely', {}, { repairs: disableSecureBoot(guest.vmid) })
+  const oldCpu = cause(
+    'boot-cpu-type',
+    'likely',
+    { type },
+    { repairs: type === 'host' ? [] : genericCpuRepairs(facts, false) },
+  )
+  if (screen === 'access-denied' && isUefi) return { ...secureBoot, strength: 'certain' }
+  if (screen === 'cpu-unsupported') return { ...oldCpu, strength: 'certain' }
+  if (screen === 'no-root-device') return controllerCause(facts, disk, 'kernel')
+  const findsNothing =
+    screen === 'no-bootable-device' || screen === 'uefi-shell' || stage === 'nothing' || stage === 'partitions'
+  if (findsNothing && used !== undefined && used < 8 * mib) {
+    const other = parseDisks(guest.config).find((item) => isDataDisk(item) && item.key !== disk)
+    const repairs = other ? bootFromDisk(guest.vmid, other.key) : repairsFor(guest, [editHardware])
+    return cause('boot-disk-empty', 'certain', { disk, used: formatDisplaySize(used) }, { repairs })
+  }
+  if (hasKeys && stage === 'loader' && screen !== 'uefi-shell') return secureBoot
+  if (/32$|^(486|pentium|athlon|coreduo)/.test(type) && !findsNothing) return oldCpu
+  const known = templateCause(facts) ?? controllerCause(facts, disk, stage)
+  if (known) return known
+  if (!findsNothing) return hasKeys ? secureBoot : stage === 'kernel' && isBaselineCpu(type) ? oldCpu : null
+  const [firmware, other] = isUefi ? (['OVMF (UEFI)', 'SeaBIOS'] as const) : (['SeaBIOS', 'OVMF (UEFI)'] as const)
+  const restore = repairsFor(guest, [page(['Show backups', '查看备份'], 'guests/{{vmid}}/backups')])
+  const change = setFirmware(guest.vmid, isUefi ? 'seabios' : 'ovmf')
+  // A clone with its template's firmware is more likely damaged.
+  return cause(
+    'boot-firmware',
+    'likely',
+    { firmware, other, disk },
+    { repairs: facts.template ? [...restore, ...change] : [...change, ...restore] },
+  )
+}
+
+function checkSystem(facts: SymptomFacts, isBooted: boolean | undefined): Outcome {
+  const { guest, row } = facts
+  if (guest.isStopped) {
+    const more = { evidence: ['status: stopped'], repairs: repairsFor(guest, [startGuest]) }
+    return failed(text('stopped', '已停止'), cause('guest-stopped', row.offOnPurpose ? 'setting' : 'certain', {}, more))
+  }
+  if (isBooted) return ok(guest.kind === 'lxc' ? text('running', '运行中') : text('has booted', '已引导'))
+  if (isBooted === undefined) return notChecked(hasJustStarted(facts) ? text('still starting', '仍在启动') : undefined)
+  const disk = systemDisk(guest.config)
+  const found = disk === null ? null : bootFailureCause(facts, disk)
+  const [read, written] = [trafficOf(facts).read, trafficOf(facts).written].map(formatDisplaySize)
+  const minutes = Math.round(uptimeOf(facts) / 60)
+  const evidence = settingLines(guest, 'bios', 'efidisk0', 'scsihw', 'cpu', disk ?? '')
+  return {
+    ...failed(text('has not booted', '未完成引导'), ...(found ? [{ ...found, evidence }] : [])),
+    note: text(
+      `${read} read and ${written} written in ${minutes} min`,
+      `${minutes} 分钟内读取 ${read}，写入 ${written}`,
+    ),
+  }
+}
+
+function checkCloudInit({ guest, inside }: SymptomFacts): Outcome {
+  if (!parseDisks(guest.config).some(({ role }) => role === 'cloudinit')) return notInUse(text('not used', '未使用'))
+  if (!inside?.cloudInit) return notChecked()
+  const { state, errors } = inside.cloudInit
+  if (state === 'running') return notChecked(text('still running', '仍在运行'))
+  if (state === 'done') return ok(text('done', '已完成'))
+  const more = {
+    evidence: [`cloud-init: ${state}`, ...errors],
+    repairs: repairsFor(guest, [openConsole, editCloudInit]),
+  }
+  const found =
+    state === 'failed'
+      ? cause('cloud-init-failed', 'aside', { message: errors[0] ?? '-' }, more)
+      : cause('cloud-init-inactive', 'setting', {}, more)
+  return failed(found.title, found)
+}
+
+export function checkBoot(facts: SymptomFacts): Checks {
+  const isBooted = hasBooted(facts)
+  const isVm = facts.guest.kind === 'qemu'
+  return withoutConsequences([
+    ['storage', checkStorage(facts)],
+    ...(isVm && facts.status && !facts.guest.isStopped
+      ? [['boot-order', checkBootOrder(facts, isBooted)] as const]
+      : []),
+    ['system', checkSystem(facts, isBooted)],
+    ...(isVm ? [['cloud-init', checkCloudInit(facts)] as const] : []),
+  ])
+}

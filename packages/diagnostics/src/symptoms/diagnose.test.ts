@@ -1,0 +1,132 @@
+import { expect, test } from 'vitest'
+import { now } from '../testing/inputs.ts'
+import { card, factsOf, mac, mib, neighborWith, off, other, type Situation } from '../testing/symptoms.ts'
+import { diagnoseSymptoms } from './diagnose.ts'
+import { forecastNetworkFaults } from './forecast.ts'
+
+const diagnose = (situation: Situation) => diagnoseSymptoms(factsOf(situation))
+const idsOf = (situation: Situation) => diagnose(situation).causes.map(({ id }) => id)
+const symptomOf = (situation: Situation, name: string) =>
+  diagnose(situation).symptoms.find(({ symptom }) => symptom === name)
+const unwritten = { blockstat: { scsi0: { rd_bytes: 512, rd_operations: 1 } } }
+
+test.each<[string, Situation]>([
+  ['a healthy container', { inside: {}, page: { opens: true, status: 200 } }],
+  ['a healthy VM', { vm: {}, inside: {} }],
+  ['a second card without a gateway', { ct: { net1: 'name=eth1,bridge=vmbr1,ip=10.9.0.1/24' } }],
+  [
+    'IPv6 only',
+    { ct: { net0: card('ip6=fd00::5/64') }, interfaces: [{ name: 'eth0', hwaddr: mac, inet6: 'fd00::5/64' }] },
+  ],
+  ['an unusual gateway that answers', { ct: { net0: card('ip=10.0.0.50/32,gw=10.8.0.1') }, inside: {} }],
+  ['a stopped guest with the address of a DNS server that answers', { others: [other(53, off)], inside: {} }],
+  ['a stopped copy of the DNS server', { others: [other(53, { ...off, vmid: 999 }), other(53)] }],
+  ['a second DNS server', { ct: { nameserver: '10.0.0.53 10.0.0.1' }, others: [other(53, off)] }],
+  ['Tailscale in the container', { ct: { nameserver: '100.100.100.100', dev0: '/dev/net/tun' } }],
+  [
+    'no lease right after the start',
+    { ct: { net0: card('ip=dhcp') }, interfaces: [{ name: 'eth0' }], status: { uptime: 9 } },
+  ],
+  ['a VM that has just started', { vm: {}, status: { ...unwritten, uptime: 20 } }],
+  ['a VM that runs from memory', { vm: {}, status: { ...unwritten, netout: 1e8 } }],
+  ['a VM after a migration', { vm: {}, status: { ...unwritten, ballooninfo: { total_mem: 1e9 } } }],
+  ['a VM that shows a login prompt', { vm: {}, status: unwritten, screen: 'login' }],
+  [
+    'memory full of cache',
+    { vm: {}, status: { mem: 510 * mib }, inside: { memory: { totalBytes: 5e8, availableBytes: 4e8 } } },
+  ],
+  ['pressure of an idle disk', { vm: {}, load: { pressureiofull: 99 } }],
+  ['a busy neighbor for which it does not wait', { neighbors: [neighborWith({ diskwrite: 2e8 })] }],
+  ['a spike', { status: { pressurememoryfull: 50 } }],
+  ['waiting that has just ended', { load: { pressurememoryfull: 50 }, status: { pressurememoryfull: 0 } }],
+  [
+    'yesterday’s report',
+    {
+      inside: {},
+      report: { readAt: now - 80_000, links: [{ name: 'eno1', hasCarrier: false, master: null, speedMbit: null }] },
+    },
+  ],
+])('%s is no cause', (_, situation) => {
+  expect(idsOf(situation)).toEqual([])
+})
+
+test('what follows from the first broken link is no further cause', () => {
+  const cutOff = {
+    ct: { net0: card('ip=dhcp,link_down=1') },
+    interfaces: [{ name: 'eth0' }],
+    page: { failure: 'no-route' },
+  } as const
+  expect(idsOf(cutOff)).toEqual(['card-disconnected'])
+  expect(symptomOf(cutOff, 'page')?.state).toBe('same-cause')
+  expect(
+    symptomOf(cutOff, 'network')
+      ?.checks.map(({ state }) => state)
+      .join(),
+  ).toBe('failed,not-checked,not-checked,affected,not-checked,not-checked')
+})
+
+test('a setting that may be on purpose comes after a measured cause, and claims no symptom', () => {
+  const { causes } = diagnose({ ct: { net0: card('ip=10.0.0.50/24'), cpulimit: '1' }, page: { status: 500 } })
+  expect(causes.map(({ headline, mayBeIntended }) => [headline.en, mayBeIntended])).toEqual([
+    ['The page of web does not open: the web server answers 500', false],
+    ['web: no gateway is set', true],
+    ['web may be slow: a CPU limit of 1', true],
+  ])
+})
+
+test('the screen confirms or replaces a likely cause', () => {
+  const vm = { bios: 'ovmf', efidisk0: 'local:e,pre-enrolled-keys=1' }
+  expect(diagnose({ vm, status: unwritten }).causes).toMatchObject([{ id: 'boot-firmware', certainty: 'likely' }])
+  expect(diagnose({ vm, status: unwritten, screen: 'access-denied' }).causes).toMatchObject([
+    { id: 'boot-secure-boot', certainty: 'certain' },
+  ])
+})
+
+test('a past time gets its own cause and episode, and none from today’s settings', () => {
+  const situation = { ct: { cpulimit: '1' }, load: { pressurememoryfull: 38 } }
+  const { causes, chart } = diagnose({ ...situation, at: now - 120 })
+  expect(causes.map(({ headline }) => headline.en)).toEqual(['web was slow: too little memory'])
+  expect(chart?.episode).toEqual({ from: now - 240, to: null })
+  expect(idsOf({ ...situation, at: now - 900 })).toEqual([])
+  expect(symptomOf({ at: now - 90_000 }, 'slow')?.state).toBe('not-checked')
+})
+
+test('a hidden guest is not named, measured or offered for repair', () => {
+  const neighbor = { ...neighborWith({ diskwrite: 2e8 }, { isHidden: true }), points: [] }
+  const found = diagnose({
+    others: [other(53, { ...off, isHidden: true })],
+    load: { pressureiofull: 40 },
+    neighbors: [neighbor],
+  })
+  expect(found.causes).toMatchObject([
+    { id: 'dns-guest-down', repairs: [] },
+    { id: 'neighbor-disk-load', repairs: [] },
+  ])
+  expect(JSON.stringify(found)).not.toMatch(/guest53|guest60|\b(253|260)\b|191 MiB/)
+})
+
+test('text from a guest stays text', () => {
+  const failedServices = [{ name: '{{message}}\u001B[2J', exitStatus: 1, signal: null, log: ['a\nb'] }]
+  expect(diagnose({ inside: { failedServices } }).causes).toMatchObject([
+    { headline: { en: 'web: {{message}} [2J has failed' }, evidence: ['a b'] },
+  ])
+})
+
+test('a plan gets the faults that a change or a migration adds', () => {
+  const { guest, topology } = factsOf({ ct: { net0: card('ip=10.0.0.50/24'), nameserver: '' } })
+  const nodes = new Map(topology.nodes).set('birch', {
+    state: 'ok',
+    interfaces: null,
+    links: null,
+    nameservers: ['127.0.0.1'],
+  })
+  const forecast = (change: object) =>
+    forecastNetworkFaults(
+      { ...guest, before: guest.config, after: guest.config, ...change },
+      { ...topology, nodes },
+    ).map(({ id }) => id)
+  expect(forecast({})).toEqual([])
+  expect(forecast({ before: null })).toEqual(['gateway-missing'])
+  expect(forecast({ after: { ...guest.config, net0: card('ip=10.0.0.50/24,tag=30') } })).toEqual(['subnet-elsewhere'])
+  expect(forecast({ node: 'birch' })).toEqual(['dns-unusable'])
+})

@@ -1,0 +1,130 @@
+import type { GuestCause, GuestDiagnosis, LocalizedText, Symptom, SymptomResult } from '@steward/contracts'
+import { checkBoot, hasBooted } from './boot.ts'
+import type { Metrics, SymptomFacts } from './facts.ts'
+import { checkNetwork } from './network/index.ts'
+import { checkPage } from './page.ts'
+import { isExplanation, type Cause, type Checks, type Strength } from './result.ts'
+import { skippedChecksOf } from './skipped.ts'
+import { chartOf } from './slow/chart.ts'
+import { checkSlowness } from './slow/index.ts'
+import { fill, printable, text } from './text.ts'
+import { checkLabels, impactTexts, type CheckId, type Impact } from './texts/index.ts'
+
+type Placed = Cause & { symptom: Symptom; check: CheckId }
+/** `follows`: an earlier symptom explains this one. */
+type Path = { symptom: Symptom; checks: Checks; follows?: boolean }
+
+const ranks: Record<Strength, number> = { certain: 0, likely: 0, aside: 1, setting: 2, hint: 3 }
+
+const causesOf = ({ symptom, checks, follows }: Path): Placed[] =>
+  follows ? [] : checks.flatMap(([check, { causes }]) => causes.map((found) => ({ ...found, symptom, check })))
+
+function pathsOf(facts: SymptomFacts): Path[] {
+  const { at, guest, page } = facts
+  const isLive = at === undefined && guest.state === 'ok'
+  const isDown = at === undefined && hasBooted(facts) === false
+  const boot: Path = { symptom: 'boot', checks: at === undefined ? checkBoot(facts) : [] }
+  const network: Path = { symptom: 'network', checks: isLive ? checkNetwork(facts) : [], follows: isDown }
+  const isSilent =
+    page?.status === null && page.failure !== 'name-not-found' && page.failure !== 'refused' && page.failure !== 'tls'
+  // Within its subnet, a guest answers without a gateway.
+  const isCutOff = causesOf(network).some(
+    (found) =>
+      isExplanation(found) &&
+      (['network', 'unstable'].includes(found.impact) ||
+        found.check === 'uplink' ||
+        (found.check === 'gateway' && (!page?.source || page.failure === 'no-route'))),
+  )
+  return [
+    boot,
+    network,
+    {
+      symptom: 'page',
+      checks: isLive ? checkPage(facts) : [],
+      follows: page !== undefined && (isDown || (isSilent && isCutOff)),
+    },
+    { symptom: 'slow', checks: at !== undefined || (isLive && !isDown) ? checkSlowness(facts) : [] },
+  ]
+}
+
+/** A headline only claims a symptom that was seen, or that must follow. */
+function headlineOf(found: Cause, { guest, at }: SymptomFacts): LocalizedText {
+  const impact: Impact =
+    found.strength === 'hint'
+      ? 'may-be-slow'
+      : !isExplanation(found)
+        ? 'other'
+        : at === undefined
+          ? found.impact
+          : 'was-slow'
+  const parts = { subject: fill(impactTexts[impact], { name: guest.name }), title: found.title }
+  return found.strength === 'likely'
+    ? fill(['{{subject}}. Likely cause: {{title}}', '{{subject}}，可能原因：{{title}}'], parts)
+    : fill(['{{subject}}: {{title}}', '{{subject}}：{{title}}'], parts)
+}
+
+const toGuestCause = (found: Placed, facts: SymptomFacts): GuestCause => ({
+  id: found.id,
+  symptom: found.symptom,
+  check: found.check,
+  certainty: found.strength === 'certain' ? 'certain' : 'likely',
+  mayBeIntended: ranks[found.strength] >= ranks.setting || found.check === 'limits' || found.id === 'card-disconnected',
+  headline: headlineOf(found, facts),
+  detail: found.detail,
+  evidence: found.evidence.map(printable),
+  remedy: found.remedy,
+  repairs: [...found.repairs],
+})
+
+/** Without these, a symptom has not been checked, whatever else is in order. */
+const decisiveChecks: readonly CheckId[] = ['system', 'address', 'page', 'cpu']
+
+function resultOf({ symptom, checks, follows }: Path, causes: readonly Placed[], isComplete: boolean): SymptomResult {
+  const first = causes.find((found) => found.symptom === symptom)
+  const broken = checks.find(([, { state }]) => state === 'failed')
+  const decisive = checks.find(([id]) => decisiveChecks.includes(id))?.[1].state ?? 'not-checked'
+  const stateOf = (): SymptomResult['state'] => {
+    if (first) return first.strength === 'certain' ? 'cause' : 'likely-cause'
+    if (!isComplete) return 'checking'
+    if (follows || broken?.[1].causes.length) return causes.length > 0 ? 'same-cause' : 'not-checked'
+    return broken ? 'unexplained' : decisive === 'ok' || decisive === 'failed' ? 'nothing-found' : decisive
+  }
+  const state = stateOf()
+  const failedCheck = first?.check ?? (state === 'unexplained' ? broken?.[0] : undefined)
+  return {
+    symptom,
+    state,
+    summary:
+      state === 'unexplained' && broken
+        ? fill(['{{label}}: {{result}}', '{{label}}：{{result}}'], {
+            label: text(...checkLabels[broken[0]]),
+            result: broken[1].result,
+          })
+        : null,
+    checks: checks.map(([id, { state: own, result, note = null }]) => {
+      const label = text(...checkLabels[id])
+      if (own === 'not-checked' && !isComplete)
+        return { id, label, note, state: 'checking', result: text('checking', '检查中') }
+      return { id, label, note, result, state: own === 'failed' && id !== failedCheck ? 'affected' : own }
+    }),
+  }
+}
+
+/** Why a guest does not boot, has no network, does not serve its page, or is slow. `charted` may cover another span. */
+export function diagnoseSymptoms(
+  facts: SymptomFacts,
+  { isComplete = true, charted = facts.metrics }: { isComplete?: boolean; charted?: Metrics | undefined } = {},
+): Pick<GuestDiagnosis, 'causes' | 'notChecked' | 'symptoms' | 'chart'> {
+  const paths = pathsOf(facts)
+  const causes = paths
+    .flatMap(causesOf)
+    .toSorted((a, b) => ranks[a.strength] - ranks[b.strength])
+    .filter((found, index, all) => index === all.findIndex(({ title }) => title.en === found.title.en))
+  const slowness = causes.find((found) => found.symptom === 'slow' && isExplanation(found))
+  return {
+    causes: causes.map((found) => toGuestCause(found, facts)),
+    notChecked: isComplete ? skippedChecksOf(facts) : [],
+    symptoms: paths.map((path) => resultOf(path, causes, isComplete)),
+    chart: charted?.guest.length ? chartOf(facts, charted, slowness) : null,
+  }
+}

@@ -1,0 +1,6 @@
+export { hasBooted } from './boot.ts'
+export { diagnoseSymptoms } from './diagnose.ts'
+export type * from './facts.ts'
+export { needsNodeReport } from './network/index.ts'
+export { forecastNetworkFaults } from './forecast.ts'
+export { waitsForNeighbors } from './slow/load.ts'

@@ -1,0 +1,35 @@
+import { editHardware } from '@steward/causes/repairs'
+import { addressedCardsOf, mainCardOf } from '@steward/verdicts/dependencies'
+import type { SymptomFacts } from '../facts.ts'
+import { cause, failedOr, notChecked, repairsFor, withoutConsequences, type Checks } from '../result.ts'
+import { checkBridge, checkCard, checkUplink } from './link.ts'
+import { observeNetwork } from './observations.ts'
+import { checkAddress, checkDns, checkGateway, checkInternet } from './routing.ts'
+
+/** Follows the path from the guest's card to the internet. */
+export function checkNetwork(facts: SymptomFacts): Checks {
+  const { guest } = facts
+  const card = mainCardOf(addressedCardsOf(guest.config))
+  if (!card) {
+    const mayHaveOwnCard = Object.keys(guest.config).some((key) => /^(hostpci|usb|lxc\.net)/.test(key))
+    const missing = cause('card-missing', 'setting', {}, { repairs: repairsFor(guest, [editHardware]) })
+    return [['card', failedOr(mayHaveOwnCard ? [] : [missing], notChecked())]]
+  }
+  const seen = observeNetwork(facts, card)
+  return withoutConsequences([
+    ['card', checkCard(seen)],
+    ['bridge', checkBridge(seen)],
+    ['uplink', checkUplink(seen)],
+    ['address', checkAddress(seen)],
+    ['gateway', checkGateway(seen)],
+    ['dns', checkDns(seen)],
+    ...(facts.inside?.internet ? [['internet', checkInternet(seen)] as const] : []),
+  ])
+}
+
+/** Whether the node's report could add anything. It costs the node several CPU seconds. */
+export function needsNodeReport(facts: SymptomFacts): boolean {
+  const card = mainCardOf(addressedCardsOf(facts.guest.config))
+  if (!card || card.isDisconnected || facts.guest.state !== 'ok') return false
+  return !observeNetwork(facts, card).isReached
+}

@@ -1,0 +1,178 @@
+import { chooseBridge, editNetwork, replugCard, setCardModel, setVlanTag } from '@steward/causes/repairs'
+import { isPveTrue } from '@steward/pve-format'
+import {
+  addressedCardsOf,
+  cardDependencies,
+  isPortMissing,
+  isSameAddress,
+  isSameSegment,
+  physicalCardsOf,
+  type Card,
+  type TopologyGuest,
+} from '@steward/verdicts/dependencies'
+import { hasJustStarted, isWindows, uptimeOf, type SymptomFacts } from '../facts.ts'
+import {
+  cause,
+  failedOr,
+  notChecked,
+  notInUse,
+  ok,
+  repairsFor,
+  settingLines,
+  type Cause,
+  type Outcome,
+} from '../result.ts'
+import { formatSpeed, text } from '../text.ts'
+import { firewallCauses } from './firewall.ts'
+import { settingCauses, type NetworkFacts } from './observations.ts'
+import { segmentName } from './setting-faults.ts'
+
+/** An older report may show what has been repaired since, and miss what has broken. */
+const freshReportSec = 120
+export const hasFreshReport = ({ report, now }: SymptomFacts): boolean =>
+  report !== undefined && now - report.readAt <= freshReportSec
+
+const interfacesOf = ({ guest, topology }: SymptomFacts) => topology.nodes.get(guest.node)?.interfaces ?? []
+const bridgeOf = (facts: NetworkFacts) => interfacesOf(facts).find(({ iface }) => iface === facts.card.bridge)
+
+/** The other guests on the card's bridge and VLAN, whether they run or not. */
+export const guestsOnSegment = ({ guest, card, topology }: NetworkFacts): TopologyGuest[] =>
+  topology.guests.filter(
+    ({ vmid, node, config }) =>
+      vmid !== guest.vmid &&
+      node === guest.node &&
+      addressedCardsOf(config).some((other) => isSameSegment(other, card)),
+  )
+
+export function uplinkSpeedOf(facts: SymptomFacts, { bridge }: Card): number | null {
+  const ports = physicalCardsOf(bridge ?? '', interfacesOf(facts))
+  const links = facts.report?.links.filter(({ name, hasCarrier }) => hasCarrier && ports.includes(name)) ?? []
+  return Math.max(0, ...links.map(({ speedMbit }) => speedMbit ?? 0)) || null
+}
+
+function driverCauses(facts: NetworkFacts): Cause[] {
+  const { guest, card, devices, device, status, passesPackets } = facts
+  if (guest.kind === 'lxc' || card.isDisconnected || passesPackets || device || hasJustStarted(facts)) return []
+  const sendsNothing = status?.netout === 0
+  const isMissing = devices
+    ? sendsNothing || devices.length === 0
+    : sendsNothing && isWindows(facts) && card.model === 'virtio'
+  if (!isMissing) return []
+  const repairs = setCardModel(guest.vmid, card.key, card.model === 'virtio' ? 'e1000' : 'virtio')
+  const values = { card: card.key, model: card.model ?? '' }
+  return [
+    cause('card-without-driver', devices ? 'certain' : 'likely', values, {
+      evidence: settingLines(guest, card.key),
+      repairs,
+    }),
+  ]
+}
+
+export function checkCard(facts: NetworkFacts): Outcome {
+  const isCutOff = addressedCardsOf(facts.guest.config).every(({ isDisconnected }) => isDisconnected)
+  const disconnected = settingCauses(
+    facts,
+    ['card-disconnected'],
+    isCutOff || facts.passesPackets === false ? false : undefined,
+  )
+  return failedOr(
+    [...disconnected, ...driverCauses(facts), ...firewallCauses(facts)],
+    ok(text('connected', '已连接'), text(facts.card.key)),
+  )
+}
+
+/** With the firewall, a bridge of its own lies between the card and PVE's (pve-common: src/PVE/Network.pm, tap_plug). */
+function detachedPortCauses(facts: NetworkFacts): Cause[] {
+  const { guest, report, now } = facts
+  if (!report || report.readAt < now - uptimeOf(facts)) return []
+  return addressedCardsOf(guest.config).flatMap(({ key, bridge, isDisconnected, options }) => {
+    const isMain = key === facts.card.key
+    if (isDisconnected || bridge === null || (isMain && facts.passesPackets)) return []
+    const names = [`${guest.kind === 'lxc' ? 'veth' : 'tap'}${guest.vmid}i${key.slice(3)}`]
+    if (isPveTrue(options['firewall'])) names.push(`fwpr${guest.vmid}p${key.slice(3)}`)
+    const port = report.links.find(({ name, master }) => names.includes(name) && master === null)?.name
+    if (!port || (!hasFreshReport(facts) && facts.passesPackets !== false)) return []
+    const strength = !isMain ? 'aside' : hasFreshReport(facts) ? 'certain' : 'likely'
+    return cause(
+      'port-detached',
+      strength,
+      { port, bridge },
+      { evidence: [`${port}: no master`], repairs: replugCard(guest.vmid, key) },
+    )
+  })
+}
+
+export function checkBridge(facts: NetworkFacts): Outcome {
+  const { guest, card, report, passesPackets, isReached } = facts
+  const values = { node: guest.node, bridge: card.bridge ?? '', tag: card.tag ?? '' }
+  const causes = [
+    ...settingCauses(facts, ['bridge-missing', 'vlan-not-on-bridge', 'subnet-elsewhere'], passesPackets),
+    ...detachedPortCauses(facts),
+  ]
+  // ARP still passes, so a gateway that answers does not refute this.
+  if (report?.dockerDropsForwarding && !isReached && !facts.dnsAnswers) {
+    const isSeen = facts.dnsAnswers === false || passesPackets === false
+    causes.push(
+      cause('docker-on-node', isSeen ? 'likely' : 'setting', values, { evidence: ['docker0', ':FORWARD DROP'] }),
+    )
+  }
+  const bridge = bridgeOf(facts)
+  const isAlone = causes.length === 0 && !passesPackets && guestsOnSegment(facts).length === 0
+  const uplink = cardDependencies(card, facts.topology.nodes.get(guest.node)).find(({ kind }) => kind === 'uplink')
+  const evidence = settingLines(guest, card.key)
+  if (isAlone && bridge?.type === 'bridge' && !bridge.bridge_ports && !bridge.cidr && !bridge.cidr6) {
+    const repairs = repairsFor(guest, [chooseBridge], { nic: card.key })
+    causes.push(
+      cause('bridge-isolated', passesPackets === false ? 'certain' : 'setting', values, { evidence, repairs }),
+    )
+  } else if (isAlone && card.tag !== null && uplink?.state !== 'failed' && facts.device?.isUp !== false) {
+    if (facts.gatewayAnswers === false || (facts.lacksAddress && card.ip[0].method === 'automatic'))
+      causes.push(
+        cause('vlan-not-carried', 'likely', values, { evidence, repairs: setVlanTag(guest.vmid, card.key, null) }),
+      )
+  }
+  const name = text(segmentName(card))
+  return failedOr(causes, passesPackets || (bridge && hasFreshReport(facts)) ? ok(name) : notChecked(name))
+}
+
+export function checkUplink(facts: NetworkFacts): Outcome {
+  const { guest, card, report, topology, passesPackets, inside } = facts
+  const bridge = bridgeOf(facts)
+  if (bridge?.type !== 'bridge') return notChecked()
+  const uplink = cardDependencies(card, topology.nodes.get(guest.node)).find(({ kind }) => kind === 'uplink')
+  const values = { node: guest.node, bridge: bridge.iface, ports: uplink?.id ?? '' }
+  const more = {
+    evidence: [`${bridge.iface} bridge_ports: ${bridge.bridge_ports ?? ''}`],
+    repairs: repairsFor(guest, [editNetwork]),
+  }
+  if (!uplink) {
+    const internet = inside?.internet?.result
+    const lacksNat =
+      report?.hasNat === false && internet !== 'connected' && isSameAddress(card.ip[0].gateway, bridge.cidr ?? null)
+    const causes = lacksNat ? [cause('no-way-out', internet ? 'likely' : 'setting', values, more)] : []
+    return failedOr(causes, notInUse(text('none', '无')))
+  }
+  const ports = physicalCardsOf(bridge.iface, interfacesOf(facts))
+  const hang = facts.problems?.find(
+    ({ rule, params }) => rule === 'network-card-hangs' && ports.some((port) => Object.values(params).includes(port)),
+  )
+  const causes: Cause[] = []
+  const isFresh = hasFreshReport(facts)
+  if (ports.every((port) => isPortMissing(port, interfacesOf(facts))))
+    causes.push(cause('uplink-missing', passesPackets ? 'aside' : 'certain', values, more))
+  else if (uplink.state === 'failed' && (isFresh || !passesPackets))
+    causes.push(
+      cause('uplink-down', isFresh ? 'certain' : 'likely', values, { evidence: [`${uplink.id}: NO-CARRIER`] }),
+    )
+  else if (passesPackets === false && hang)
+    causes.push(cause('uplink-hangs', 'likely', values, { ...more, repairs: hang.repairs ?? [] }))
+  else if (!passesPackets && ports.every((port) => port.startsWith('wl')))
+    causes.push(cause('uplink-wireless', 'likely', values, more))
+  const speed = uplinkSpeedOf(facts, card)
+  const note = text(`${uplink.id} on ${guest.node}`, `${guest.node} 的 ${uplink.id}`)
+  const hasLink = uplink.state === 'ok' && (isFresh || passesPackets)
+  return failedOr(
+    causes,
+    hasLink ? ok(speed ? text(formatSpeed(speed)) : text('link up', '链路正常'), note) : notChecked(note),
+  )
+}

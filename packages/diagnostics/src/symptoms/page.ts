@@ -1,0 +1,228 @@
+import { growDisk, openConsole, openGuest, rebootGuest, showBlockingRule } from '@steward/causes/repairs'
+import type { PageFailure, Repair } from '@steward/contracts'
+import { isPrivateAddress, normalizeAddress, type GuestInspection } from '@steward/pve-format'
+import { failedResolverOf, guestsAt, isLoopback, isSameAddress } from '@steward/verdicts/dependencies'
+import { endpointAt, evaluateConnection } from '@steward/verdicts/firewall'
+import { cpuTypeOf, genericCpuRepairs } from './cpu-type.ts'
+import { hasJustStarted, type SymptomFacts } from './facts.ts'
+import { deciderLine } from './network/firewall.ts'
+import { devicesOf, isOwnPage } from './network/observations.ts'
+import {
+  cause,
+  failed,
+  failedOr,
+  notChecked,
+  notInUse,
+  ok,
+  repairProvider,
+  repairsFor,
+  withoutConsequences,
+  type Cause,
+  type Checks,
+  type Outcome,
+  type Strength,
+} from './result.ts'
+import { moreMemory } from './slow/memory.ts'
+import { mib, nameOf, percentOf, text, type Translations } from './text.ts'
+
+type Page = NonNullable<SymptomFacts['page']> & { host: string; port: number; evidence: string[] }
+
+const failureTexts: Record<PageFailure, Translations> = {
+  'name-not-found': ['name not found', '无法解析名称'],
+  'no-route': ['no route', '无路由'],
+  refused: ['refused', '连接被拒绝'],
+  tls: ['TLS error', 'TLS 错误'],
+  timeout: ['no answer', '无响应'],
+  other: ['no answer', '无响应'],
+}
+
+function checkName(facts: SymptomFacts, { host, address, failure, status, evidence }: Page): Outcome {
+  if (normalizeAddress(host)) return notInUse(text(host))
+  if (failure !== 'name-not-found')
+    return address || status !== null
+      ? ok(address ? text(address) : text('found', '已解析'), text(host))
+      : notChecked(text(host))
+  const { id = '', provider } = failedResolverOf(facts.resolvers ?? [], facts.guest, facts.topology) ?? {}
+  const result = text(...failureTexts[failure])
+  if (!provider) return failed(result, cause('page-name-not-found', 'certain', { host }, { evidence }))
+  const more = { evidence, repairs: repairProvider(provider, facts.topology), impact: 'page' } as const
+  return failed(result, cause('dns-guest-down', 'certain', { other: nameOf(provider), address: id }, more))
+}
+
+function checkRoute(facts: SymptomFacts, { host, address, status, failure, evidence }: Page): Outcome {
+  if (status !== null || failure === 'refused' || failure === 'tls') return ok(text('reachable', '可达'))
+  const { guest, topology } = facts
+  const actual = devicesOf(facts)?.flatMap(({ addresses }) => addresses) ?? []
+  const others = address ? guestsAt(address, topology).filter(({ vmid }) => vmid !== guest.vmid) : []
+  const result = text('unreachable', '不可达')
+  if (address && !isOwnPage(facts) && others[0] && others.every(({ state }) => state === 'failed')) {
+    const more = { evidence, repairs: repairProvider(others[0], topology) }
+    return failed(result, cause('page-proxy-down', 'certain', { other: nameOf(others[0]), address }, more))
+  }
+  if (
+    address &&
+    actual[0] &&
+    others.length === 0 &&
+    isPrivateAddress(address) &&
+    !actual.some((own) => isSameAddress(own, address))
+  ) {
+    const more = { evidence, repairs: repairsFor(guest, [openGuest]) }
+    return failed(result, cause('page-address-changed', 'likely', { address, actual: actual[0] }, more))
+  }
+  // A firewall that rejects can also answer "no route".
+  if (failure !== 'no-route' || facts.inside?.gateways?.some(({ answers }) => answers)) return notChecked()
+  return failed(result, cause('page-no-route', 'certain', { host }, { evidence }))
+}
+
+function checkFirewall({ firewall, guest }: SymptomFacts, { address, source, port, status }: Page): Outcome {
+  const allowed = ok(text(`port ${port} allowed`, `允许端口 ${port}`))
+  if (status !== null) return allowed
+  if (!firewall || !address) return notChecked()
+  const ends = { from: endpointAt(firewall, source), to: endpointAt(firewall, address) }
+  if (ends.to.scope === null) return notChecked()
+  const { answer, by } = evaluateConnection(firewall, { ...ends, protocol: 'tcp', port })
+  if (answer !== 'no') return answer === 'yes' ? allowed : notChecked()
+  const more = { evidence: [deciderLine(by)], repairs: repairsFor(guest, [showBlockingRule], { port }) }
+  return failed(text(`port ${port} blocked`, `端口 ${port} 被阻止`), cause('page-firewall', 'certain', { port }, more))
+}
+
+/** A fault inside explains a page that is reached and fails. Otherwise it is only worth knowing. */
+const strengthInside = ({ page }: SymptomFacts): Strength => (page?.opens === false ? 'likely' : 'aside')
+
+function checkSpace(facts: SymptomFacts): Outcome {
+  const { guest, inside, status } = facts
+  const ofContainer =
+    guest.kind === 'lxc' && status?.disk && status.maxdisk
+      ? [{ mount: '/', used: status.disk, max: status.maxdisk }]
+      : []
+  const all =
+    inside?.fileSystems ??
+    (facts.fileSystems ?? ofContainer).map(({ mount, used, max }) => ({
+      mount,
+      totalBytes: max,
+      freeBytes: max - used,
+      freeInodes: null,
+    }))
+  const relevant = all.filter(({ mount, totalBytes }) => totalBytes > 0 && !mount.startsWith('/boot'))
+  if (relevant.length === 0) return notChecked()
+  const causes = relevant.flatMap(({ mount, totalBytes, freeBytes, freeInodes }) => {
+    // PVE's figure for a container counts the blocks that ext4 keeps for itself as free.
+    const isFull = freeBytes < Math.min(totalBytes * (inside?.fileSystems ? 0.01 : 0.04), 32 * mib)
+    if (!isFull && freeInodes !== 0) return []
+    const more = {
+      evidence: [`${mount}: ${totalBytes - freeBytes} / ${totalBytes} B`],
+      repairs: repairsFor(guest, [growDisk, openConsole]),
+    }
+    return cause(isFull ? 'file-system-full' : 'inodes-exhausted', strengthInside(facts), { mount }, more)
+  })
+  const used = Math.max(...relevant.map(({ freeBytes, totalBytes }) => percentOf(1 - freeBytes / totalBytes)))
+  return failedOr(causes, ok(text(`${used} % used`, `已用 ${used} %`)))
+}
+
+/** These fail on many healthy guests, or have a check of their own. */
+const systemService =
+  /^(systemd-|cloud-|apt-|dnf-|e2scrub|fwupd|motd-news|logrotate|man-db|openipmi|smart|auditd|apparmor|kdump|ifupdown|networking|NetworkManager|console-|keyboard-|user@|grub-)|getty|\.(mount|socket)$/
+
+function serviceCause(
+  facts: SymptomFacts,
+  { name, exitStatus, signal, log }: NonNullable<GuestInspection['failedServices']>[number],
+): Cause {
+  const [strength, type] = [strengthInside(facts), cpuTypeOf(facts)]
+  const withRepairs = (repairs: Repair[]) => ({
+    evidence: log,
+    repairs: [...repairs, ...repairsFor(facts.guest, [openConsole])],
+  })
+  if (
+    signal === 4 ||
+    exitStatus === 132 ||
+    log.some((line) => /requires a CPU with|CPU does not support|Illegal instruction/.test(line))
+  )
+    return cause(
+      'service-needs-cpu-feature',
+      strength,
+      { service: name, type },
+      withRepairs(type === 'host' ? [] : genericCpuRepairs(facts, true)),
+    )
+  if (log.some((line) => /oom.kill/i.test(line)))
+    return cause('service-out-of-memory', strength, { service: name }, withRepairs(moreMemory(facts.guest)))
+  const message = log.at(-1) ?? (signal ? `signal ${signal}` : `exit status ${exitStatus ?? '?'}`)
+  // A service that was killed from outside starts again; one with an error of its own would only repeat it.
+  return cause(
+    'service-failed',
+    strength,
+    { service: name, message },
+    withRepairs(signal === 9 ? repairsFor(facts.guest, [rebootGuest]) : []),
+  )
+}
+
+function checkService(facts: SymptomFacts, page: Page | undefined): Outcome {
+  const { guest, inside } = facts
+  const services = (inside?.failedServices ?? []).filter(({ name }) => !systemService.test(name)).slice(0, 3)
+  const causes = services.map((service) => serviceCause(facts, service))
+  const healthy = inside?.failedServices ? ok(text('none has failed', '没有失败的服务')) : notChecked()
+  if (!page || page.status !== null || !inside?.listeners || !isOwnPage(facts)) return failedOr(causes, healthy)
+  const { port, failure } = page
+  const sockets = inside.listeners.filter((socket) => socket.port === port)
+  const evidence = [
+    ...page.evidence,
+    ...inside.listeners.slice(0, 8).map((socket) => `LISTEN ${socket.address} ${socket.port}`),
+  ]
+  const more = { evidence, repairs: repairsFor(guest, [openConsole]) }
+  if (
+    sockets[0] &&
+    !sockets.some(({ address }) => ['0.0.0.0', '::', page.address].some((any) => isSameAddress(any, address)))
+  )
+    return failedOr([cause('page-loopback-only', 'certain', { port, address: sockets[0].address }, more)], healthy)
+  if (sockets.length > 0)
+    return failure === 'tls' ? healthy : failedOr([cause('page-unanswered', 'likely', { port }, more)], healthy)
+  if (causes.length > 0 || hasJustStarted(facts)) return failedOr(causes, notChecked())
+  const ports = [
+    ...new Set(inside.listeners.filter(({ address }) => !isLoopback(address)).map((socket) => socket.port)),
+  ]
+  const values = { port, ports: ports.slice(0, 10).join(', ') || text('none', '无') }
+  return failedOr(
+    [
+      cause('page-port-closed', 'certain', values, {
+        evidence,
+        repairs: repairsFor(guest, [rebootGuest, openConsole]),
+      }),
+    ],
+    healthy,
+  )
+}
+
+function checkResponse(facts: SymptomFacts, { opens, status, failure, port, evidence }: Page): Outcome {
+  if (opens) return ok(text('opens', '可以打开'), text(`HTTP ${status}`))
+  if (hasJustStarted(facts)) return notChecked(text('still starting', '仍在启动'))
+  const more = { evidence, repairs: repairsFor(facts.guest, [openConsole]) }
+  if (status !== null) return failed(text(`HTTP ${status}`), cause('page-http-error', 'certain', { status }, more))
+  const result = text(...failureTexts[failure ?? 'other'])
+  if (failure !== 'refused' && failure !== 'tls') return failed(result)
+  return failed(result, cause(failure === 'tls' ? 'page-tls' : 'page-refused', 'certain', { port }, more))
+}
+
+/** Follows the path from the page's name to its response. Without a page, it still looks for faults inside. */
+export function checkPage(facts: SymptomFacts): Checks {
+  const url = facts.page && URL.parse(facts.page.url)
+  if (!facts.page || !url)
+    return [
+      ['space', checkSpace(facts)],
+      ['service', checkService(facts, undefined)],
+      ['page', facts.row.webPage === null ? notInUse(text('none confirmed', '未确认网页')) : notChecked()],
+    ]
+  const page: Page = {
+    ...facts.page,
+    host: url.hostname,
+    port: Number(url.port || (url.protocol === 'https:' ? 443 : 80)),
+    evidence: [`GET ${url.href}: ${facts.page.status ?? facts.page.failure}`],
+  }
+  const firewall = checkFirewall(facts, page)
+  return withoutConsequences([
+    ['name', checkName(facts, page)],
+    ['route', firewall.state === 'failed' ? notChecked() : checkRoute(facts, page)],
+    ['firewall', firewall],
+    ['space', checkSpace(facts)],
+    ['service', checkService(facts, page)],
+    ['page', checkResponse(facts, page)],
+  ])
+}

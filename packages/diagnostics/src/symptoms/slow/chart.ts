@@ -1,0 +1,119 @@
+import type { LocalizedText, SlownessChart } from '@steward/contracts'
+import type { RrdPoint } from '@steward/pve-format'
+import type { Metrics, SymptomFacts } from '../facts.ts'
+import type { Cause } from '../result.ts'
+import { text } from '../text.ts'
+import type { CheckId } from '../texts/index.ts'
+import { hasDiskCounters } from './disk.ts'
+import {
+  coresUsedOf,
+  diskRateOf,
+  measure,
+  pointAt,
+  pressureOf,
+  pressures,
+  recentPoints,
+  waitsFor,
+  type Load,
+  type Resource,
+} from './load.ts'
+
+type Series = SlownessChart['series'][number]
+type Found = Pick<Cause, 'id' | 'source'> & { check: CheckId }
+
+const resources = ['memory', 'disk', 'cpu'] as const
+const names = { memory: ['memory', '内存'], disk: ['disk', '磁盘'], cpu: ['CPU', ' CPU'] } as const
+const hundredfold = (share: number | undefined) => (share === undefined ? undefined : share * 100)
+
+/** Without a cause, the chart shows the resource for which the guest has waited most. */
+function resourceOf(found: Found | undefined, points: readonly RrdPoint[]): Resource {
+  const peakOf = (resource: Resource) =>
+    Math.max(0, ...points.map((point) => pressureOf(point, resource) ?? 0)) / pressures[resource].from
+  const [worst = 'cpu'] = resources
+    .filter((resource) => peakOf(resource) >= 1)
+    .toSorted((a, b) => peakOf(b) - peakOf(a))
+  return resources.find((resource) => found?.check === resource || found?.id === `${resource}-limit`) ?? worst
+}
+
+function episodeOf({ at, now, metrics }: SymptomFacts, resource: Resource): SlownessChart['episode'] {
+  const points = (metrics?.guest ?? []).filter(({ cpu }) => cpu !== undefined)
+  const middle = at === undefined ? recentPoints(points, now).at(-1) : pointAt(metrics?.guest ?? [], at)
+  if (!middle || !waitsFor(middle, resource)) return null
+  const calmBefore = points.findLastIndex((point) => point.time < middle.time && !waitsFor(point, resource))
+  const calmAfter = points.find((point) => point.time > middle.time && !waitsFor(point, resource))
+  return { from: points[calmBefore + 1]?.time ?? middle.time, to: calmAfter?.time ?? null }
+}
+
+function usageOf(facts: SymptomFacts, resource: Resource): SlownessChart['usage'] {
+  const { guest, load, nodeLoad, neighbors, topology } = measure(facts)
+  const threads = nodeLoad['maxcpu']
+  if (resource === 'memory' || !threads) return null
+  const guests = [{ guest, load }, ...neighbors]
+    .filter((other) => !other.guest.isHidden)
+    .map((other) => {
+      const cores = coresUsedOf(other.load)
+      const value =
+        resource === 'cpu'
+          ? hundredfold(cores && cores / threads)
+          : hasDiskCounters(other.guest, topology)
+            ? diskRateOf(other.load)
+            : null
+      return { vmid: other.guest.vmid, name: other.guest.name, value: value ?? null }
+    })
+    .toSorted((a, b) => (b.value ?? 0) - (a.value ?? 0))
+    .slice(0, 5)
+  return resource === 'cpu'
+    ? { label: text(`CPU on ${guest.node}`, `${guest.node} 的 CPU`), unit: 'percent', guests }
+    : { label: text(`Disk IO on ${guest.node}`, `${guest.node} 的磁盘 IO`), unit: 'bytes-per-second', guests }
+}
+
+export function chartOf(facts: SymptomFacts, metrics: Metrics, found: Found | undefined): SlownessChart {
+  const { guest, topology } = facts
+  const resource = resourceOf(found, metrics.guest)
+  const times = metrics.guest.map(({ time }) => time)
+  const series = (
+    label: LocalizedText,
+    unit: Series['unit'],
+    points: readonly RrdPoint[],
+    valueOf: (load: Load) => number | undefined,
+  ): Series => {
+    const byTime = new Map(points.map((point) => [point.time, valueOf(point)?.toPrecision(4)]))
+    return {
+      label,
+      unit,
+      values: times.map((time) => (byTime.get(time) === undefined ? null : Number(byTime.get(time)))),
+    }
+  }
+  const [en, zh] = names[resource]
+  const waiting = metrics.guest.some((point) => pressureOf(point, resource) !== undefined)
+    ? series(text(`${guest.name} waits for ${en}`, `${guest.name} 等待${zh}`), 'percent', metrics.guest, (load) =>
+        pressureOf(load, resource),
+      )
+    : series(text(`IO delay of ${guest.node}`, `${guest.node} 的 IO 延迟`), 'percent', metrics.node, ({ iowait }) =>
+        hundredfold(iowait),
+      )
+  const { guest: owner, points } = metrics.neighbors.find(
+    (other) => other.guest.vmid === found?.source && other.points.length > 0,
+  ) ?? { guest, points: metrics.guest }
+  const use = {
+    memory: () => series(text('memory used', '已用内存'), 'bytes', points, ({ mem }) => mem),
+    disk: () =>
+      series(
+        text(`disk IO of ${owner.name}`, `${owner.name} 的磁盘 IO`),
+        'bytes-per-second',
+        hasDiskCounters(owner, topology) ? points : [],
+        diskRateOf,
+      ),
+    cpu: () =>
+      series(text(`CPU use of ${owner.name}`, `${owner.name} 的 CPU 使用率`), 'percent', points, ({ cpu }) =>
+        hundredfold(cpu),
+      ),
+  }[resource]()
+  return {
+    timeframe: metrics.timeframe,
+    times,
+    series: [waiting, use],
+    episode: found ? episodeOf(facts, resource) : null,
+    usage: usageOf(facts, resource),
+  }
+}

@@ -1,0 +1,144 @@
+import { limitBackupJob, limitDisk, moveDisk, openConsole, page, showDisks } from '@steward/causes/repairs'
+import type { LocalizedText } from '@steward/contracts'
+import { isDataDisk, isZfsStorage, parseDisks, type Disk, type StorageConfig } from '@steward/pve-format'
+import type { Topology, TopologyGuest } from '@steward/verdicts/dependencies'
+import { cause, diagnoseOther, failed, notChecked, ok, repairsFor, type Cause, type Outcome } from '../result.ts'
+import { formatRate, mib, nameOf, text } from '../text.ts'
+import {
+  diskRateOf,
+  driveLoadOf,
+  loadLines,
+  notMeasured,
+  pointAt,
+  pressureOf,
+  stepOf,
+  waitsFor,
+  type SlowFacts,
+} from './load.ts'
+
+/** Slow for a hard disk or a share, and so for anything. With pressure as a second sign, an SSD's limit applies. */
+const [slowMs, slowSsdMs] = [100, 20]
+const busyBytesPerSec = 10 * mib
+const copyingTask = /^(vzdump|(qm|vz)(restore|clone|move|migrate)|qmigrate|move_volume|imgcopy)$/
+const diskProblem = /^(disk-(errors-logged|health-failed|sectors-growing)|zfs-pool-(degraded|filling))$/
+
+const disksOf = ({ config }: TopologyGuest): Disk[] => parseDisks(config ?? {}).filter(isDataDisk)
+export const storagesOf = (guest: TopologyGuest, { storages }: Topology): StorageConfig[] =>
+  storages.filter(({ storage }) => disksOf(guest).some((disk) => disk.storage === storage))
+
+/** ZFS bypasses the counters of a container's cgroup. */
+export const hasDiskCounters = (guest: TopologyGuest, topology: Topology): boolean =>
+  guest.kind === 'qemu' || !storagesOf(guest, topology).some(({ type }) => isZfsStorage(type))
+
+function taskCause(
+  { guest, tasks = [], at, metrics, backupJobs = [] }: SlowFacts,
+  waiting: LocalizedText,
+): Cause | null {
+  const step = stepOf(metrics?.guest ?? [])
+  const task = tasks.find(
+    ({ type, startedAt, endedAt }) =>
+      copyingTask.test(type) && (at === undefined ? endedAt === null : startedAt <= at && (endedAt ?? at) >= at - step),
+  )
+  if (!task) return null
+  const show = repairsFor(guest, [page(['Show tasks', '查看任务'], 'activity')])
+  if (task.type !== 'vzdump')
+    return cause('task-running', 'likely', { task: task.type, waiting }, { evidence: [task.id], repairs: show })
+  const [job, second] = backupJobs
+  return cause(
+    'backup-running',
+    'likely',
+    { waiting },
+    { evidence: [task.id], repairs: job && !second ? [...limitBackupJob(job), ...show] : show },
+  )
+}
+
+function neighborCause({ guest, load, neighbors, topology, metrics }: SlowFacts, waiting: LocalizedText): Cause | null {
+  const isLocal = (owner: TopologyGuest) => storagesOf(owner, topology).some(({ server }) => !server)
+  const [top] = neighbors
+    .map((other) => ({
+      ...other,
+      rate: diskRateOf(other.load) ?? 0,
+      shared: disksOf(other.guest).filter(({ storage }) => disksOf(guest).some((own) => own.storage === storage)),
+    }))
+    // Two local storages are often on the same disk.
+    .filter((other) => other.shared.length > 0 || (isLocal(guest) && isLocal(other.guest)))
+    .filter(({ rate }) => rate >= Math.max(busyBytesPerSec, 2 * (diskRateOf(load) ?? 0)))
+    .toSorted((a, b) => b.rate - a.rate)
+  if (!top) return null
+  const { guest: other, rate, shared, points } = top
+  const calm = (metrics?.guest ?? []).filter(
+    (point) => pressureOf(point, 'disk') !== undefined && !waitsFor(point, 'disk'),
+  )
+  const alsoBusy = calm.filter(({ time }) => (diskRateOf(pointAt(points, time) ?? {}) ?? 0) > rate / 2)
+  const risesTogether = points.length > 0 && alsoBusy.length * 2 < calm.length
+  if (!risesTogether && shared.length === 0) return null
+  const [disk] = (shared.length > 0 ? shared : disksOf(other)).toSorted((a, b) => (b.size ?? 0) - (a.size ?? 0))
+  const limit =
+    other.kind === 'qemu' && disk && !other.isHidden
+      ? limitDisk(other.vmid, other.name, disk.key, Math.ceil((rate / mib) * 0.035) * 10)
+      : []
+  const values = { other: nameOf(other), waiting, rate: other.isHidden ? text('high', '较高') : formatRate(rate) }
+  const strength = risesTogether && shared.length > 0 ? 'certain' : 'likely'
+  return cause('neighbor-disk-load', strength, values, {
+    repairs: [...limit, ...diagnoseOther(other)],
+    source: other.vmid,
+  })
+}
+
+function storageCause(
+  { guest, topology, scanningPools, problems, at }: SlowFacts,
+  waiting: LocalizedText,
+): Cause | null {
+  if (at !== undefined) return null
+  const storages = storagesOf(guest, topology)
+  const pools = storages.flatMap(({ type, pool }) => (isZfsStorage(type) ? String(pool).replace(/\/.*/, '') : []))
+  const repairs = repairsFor(guest, [showDisks])
+  const pool = scanningPools?.find((name) => pools.includes(name))
+  if (pool) return cause('pool-scanning', 'likely', { pool, waiting }, { repairs })
+  const problem = problems?.find(
+    ({ rule, params }) =>
+      diskProblem.test(rule) &&
+      (rule.startsWith('zfs') ? pools.includes(String(params['pool'])) : storages.some(({ server }) => !server)),
+  )
+  return problem
+    ? cause('storage-unhealthy', 'likely', { node: guest.node, waiting }, { evidence: [problem.rule], repairs })
+    : null
+}
+
+/** Pressure alone never blames a disk: some QEMU releases report it for an idle one. */
+export function checkDisk(facts: SlowFacts): Outcome {
+  const { guest, load, nodeLoad, topology } = facts
+  const [slowest] = disksOf(guest)
+    .flatMap(({ key, storage }) => {
+      const ms = driveLoadOf(facts, key)?.latencyMs
+      return ms === undefined ? [] : { storage: storage ?? key, ms: Math.round(ms) }
+    })
+    .toSorted((a, b) => b.ms - a.ms)
+  const [pressure, delay] = [pressureOf(load, 'disk'), nodeLoad['iowait']]
+  const rate = hasDiskCounters(guest, topology) ? diskRateOf(load) : undefined
+  const hasPressure = pressure === undefined ? (delay ?? 0) >= 0.1 : waitsFor(load, 'disk')
+  const percent = Math.round(pressure ?? (delay ?? 0) * 100)
+  const waiting = slowest
+    ? text(`${slowest.ms} ms per request`, `每个请求 ${slowest.ms} ms`)
+    : pressure === undefined
+      ? text(`IO delay ${percent} %`, `IO 延迟 ${percent} %`)
+      : text(`${percent} % of the time`, `${percent} % 的时间`)
+  if (!slowest && pressure === undefined && delay === undefined) return notChecked(notMeasured)
+  if (slowest ? slowest.ms < (hasPressure ? slowSsdMs : slowMs) : !hasPressure)
+    return ok(slowest || pressure === undefined ? waiting : text(`waits ${percent} %`, `等待 ${percent} %`))
+  if (!slowest && guest.kind === 'qemu' && rate === 0) return ok(text('idle', '空闲'))
+  const repairs = repairsFor(guest, [moveDisk, openConsole])
+  const found =
+    taskCause(facts, waiting) ??
+    neighborCause(facts, waiting) ??
+    storageCause(facts, waiting) ??
+    (rate !== undefined && rate >= 2 * busyBytesPerSec
+      ? cause('own-disk-load', 'likely', { waiting, rate: formatRate(rate) }, { repairs: repairs.toReversed() })
+      : slowest && cause('storage-slow', 'likely', { storage: slowest.storage, waiting }, { repairs }))
+  const result = slowest || pressure === undefined ? waiting : text(`waits ${percent} %`, `等待 ${percent} %`)
+  if (!found) return guest.kind === 'qemu' ? notChecked(result) : failed(result)
+  return failed(result, {
+    ...found,
+    evidence: [...found.evidence, ...loadLines(load, 'pressureiofull', 'diskread', 'diskwrite')],
+  })
+}

@@ -1,0 +1,107 @@
+export const bootTexts = {
+  'guest-stopped': {
+    impact: 'other',
+    title: ['the guest is stopped', '客户机已停止'],
+    detail: ['Only its settings could be checked.', '只能检查其设置。'],
+    remedy: ['Starts the guest.', '启动客户机。'],
+  },
+  'boot-disk-missing': {
+    impact: 'boot',
+    title: ['no disk is attached', '未连接磁盘'],
+    detail: [
+      'The VM has no disk to boot from. An imported disk stays unused until it is attached.',
+      '虚拟机没有可引导的磁盘。导入的磁盘在连接前处于未使用状态。',
+    ],
+    remedy: ['Attach a disk, and add it to the boot order.', '请连接磁盘，并将其加入引导顺序。'],
+  },
+  'boot-order': {
+    impact: 'boot',
+    title: ['{{disk}} is not in the boot order', '{{disk}} 不在引导顺序中'],
+    detail: ['The firmware only tries: {{order}}.', '固件只会尝试：{{order}}。'],
+    remedy: ['Stops the VM, puts the disk first, and starts it.', '停止虚拟机，将该磁盘排在首位，然后启动。'],
+  },
+  'boot-from-other-device': {
+    impact: 'boot',
+    title: ['{{device}} comes before {{disk}} in the boot order', '引导顺序中 {{device}} 排在 {{disk}} 之前'],
+    detail: ['The VM has not loaded a system from its disk.', '虚拟机未从其磁盘加载系统。'],
+    remedy: ['Stops the VM, puts the disk first, and starts it.', '停止虚拟机，将该磁盘排在首位，然后启动。'],
+  },
+  'boot-disk-empty': {
+    impact: 'boot',
+    title: ['{{disk}} is empty', '{{disk}} 是空的'],
+    detail: [
+      'The disk holds only {{used}}, which is too little for a system.',
+      '磁盘中只有 {{used}} 数据，不足以容纳系统。',
+    ],
+    remedy: ['Install a system from an ISO image, or import a disk image.', '请从 ISO 镜像安装系统，或导入磁盘镜像。'],
+  },
+  'boot-unlike-template': {
+    impact: 'boot',
+    title: ['its {{setting}} differs from that of its template', '{{setting}}与模板不同'],
+    detail: [
+      '{{template}} has {{wanted}}, and this clone has {{own}}.',
+      '{{template}} 使用 {{wanted}}，而此克隆使用 {{own}}。',
+    ],
+    remedy: ['Use the template’s setting, then stop and start the VM.', '请改用模板的设置，然后停止并启动虚拟机。'],
+  },
+  'boot-secure-boot': {
+    impact: 'boot',
+    title: ['Secure Boot refuses its boot loader', 'Secure Boot 拒绝了引导程序'],
+    detail: [
+      'Secure Boot keys are enrolled, and many images are not signed with them.',
+      '已注册 Secure Boot 密钥，而许多镜像未用这些密钥签名。',
+    ],
+    remedy: [
+      'Stops the VM, adds an EFI disk without keys, and starts it. The old EFI disk is kept.',
+      '停止虚拟机，添加不含密钥的 EFI 磁盘，然后启动。旧 EFI 磁盘会保留。',
+    ],
+  },
+  'boot-firmware': {
+    impact: 'boot',
+    title: ['{{firmware}} finds no boot loader on {{disk}}', '{{firmware}} 在 {{disk}} 上找不到引导程序'],
+    detail: [
+      'The system was installed for {{other}}, or its boot loader is missing or damaged.',
+      '该系统是为 {{other}} 安装的，或其引导程序缺失或损坏。',
+    ],
+    remedy: [
+      'Try {{other}}. If the VM has booted with {{firmware}} before, restore it instead.',
+      '请尝试 {{other}}。若虚拟机以前能用 {{firmware}} 引导，请改为恢复备份。',
+    ],
+  },
+  'boot-controller': {
+    impact: 'boot',
+    title: ['no driver for its disk controller', '缺少磁盘控制器驱动'],
+    detail: ['The system does not find {{disk}} on {{controller}}.', '系统在 {{controller}} 上找不到 {{disk}}。'],
+    remedy: ['Stops the VM, changes the controller, and starts it.', '停止虚拟机，更换控制器，然后启动。'],
+  },
+  'boot-cpu-type': {
+    impact: 'boot',
+    title: ['the CPU type {{type}} is too old', 'CPU 类型 {{type}} 过旧'],
+    detail: [
+      'The kernel was loaded, and has stopped. Recent systems need x86-64-v2 or v3.',
+      '内核已加载但随后停止。较新的系统需要 x86-64-v2 或 v3。',
+    ],
+    remedy: ['Use a newer CPU type, if the node supports one.', '若节点支持，请改用更新的 CPU 类型。'],
+  },
+  'cloud-init-failed': {
+    impact: 'other',
+    title: ['cloud-init has failed', 'cloud-init 执行失败'],
+    detail: ['First error: {{message}}', '第一个错误：{{message}}'],
+    remedy: [
+      'Correct its settings, then reboot. The guest has the full log in /var/log/cloud-init.log.',
+      '请更正设置后重启。完整日志位于客户机的 /var/log/cloud-init.log。',
+    ],
+  },
+  'cloud-init-inactive': {
+    impact: 'other',
+    title: ['cloud-init does not run', 'cloud-init 未运行'],
+    detail: [
+      'The VM has a cloud-init drive, but cloud-init is missing or disabled inside, so its settings have no effect.',
+      '虚拟机有 cloud-init 驱动器，但系统内未安装或已禁用 cloud-init，因此其设置不会生效。',
+    ],
+    remedy: [
+      'Enable cloud-init, or use an image that has it. Debian’s “nocloud” images do not.',
+      '请启用 cloud-init，或使用自带它的镜像。Debian 的“nocloud”镜像不含 cloud-init。',
+    ],
+  },
+} as const

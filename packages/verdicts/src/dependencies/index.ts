@@ -1,0 +1,5 @@
+export * from './cards.ts'
+export * from './dependencies.ts'
+export * from './network-faults.ts'
+export * from './ports.ts'
+export * from './topology.ts'
