@@ -5,6 +5,7 @@ import { markHostPathMissing } from '../guests/host-paths.ts'
 import { setServiceState } from '../handlers/node-admin.ts'
 import { plugInNetworkCard, restoreNetwork, stageInterface } from '../handlers/node-network.ts'
 import { logLines } from '../journal/events.ts'
+import { symptomEvents } from '../symptoms/events.ts'
 import { UsageError } from '../usage-error.ts'
 import { vendorFaultKinds } from '../vendors/faults.ts'
 import { installUpdates } from '../world/packages.ts'
@@ -54,6 +55,7 @@ function clearAcl(world: World, body: JsonFields): void {
 export const worldEvents: Readonly<Record<string, WorldEvent>> = {
   ...clusterEvents,
   ...guestEvents,
+  ...symptomEvents,
   ...storageEvents,
   'node-power-off': (world, body) => {
     const node = nodeOf(world, body)

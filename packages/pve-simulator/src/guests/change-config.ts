@@ -1,5 +1,6 @@
 import type { ApiCall } from '../protocol/context.ts'
 import { badParamsError, serverError } from '../protocol/errors.ts'
+import { replugChangedCard } from '../symptoms/network.ts'
 import { isRunning, lockOf, parseDrive, formatPveSize, type Config, type Guest } from '../world/guest.ts'
 import { requireMatchingDigest } from './digest.ts'
 import { allocateDrives, driveKeyPattern } from './drives.ts'
@@ -33,6 +34,7 @@ export function changeConfig(call: ApiCall, guest: Guest, change: ConfigChange, 
     guest.pendingDelete.delete(key)
   }
   const set = withGeneratedMacs(allocateDrives(call, guest, change.set, log), guest.vmid)
+  const cardBefore = guest.config.net0
   for (const key of change.remove) {
     if (key.startsWith('unused')) needFree(call, guest, String(guest.config[key] ?? ''))
     removeKey(guest, key, call.flag('force'))
@@ -47,6 +49,7 @@ export function changeConfig(call: ApiCall, guest: Guest, change: ConfigChange, 
     ),
   )
   for (const [key, value] of Object.entries(set)) setKey(guest, key, value, key in unplugged)
+  replugChangedCard(guest, cardBefore)
   keepOrder(guest, cds, change.remove)
   call.world.touch()
   if (Object.keys(unplugged).length > 0) throw badParamsError(unplugged)

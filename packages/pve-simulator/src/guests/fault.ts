@@ -1,4 +1,6 @@
 import { brokenNames } from '../guest-system/state.ts'
+import { bootFailureOf } from '../symptoms/boot.ts'
+import { hasNoNetwork } from '../symptoms/network.ts'
 import { allocatedDrives, isRunning, type Guest } from '../world/guest.ts'
 import { liveInterfaces, portsOf } from '../world/interfaces.ts'
 import { thinPoolOf } from '../world/space.ts'
@@ -11,8 +13,9 @@ export function guestFaultOf(world: World, guest: Guest): string | null {
   if (!isRunning(guest)) return 'stopped'
   if (guest.state !== 'running') return guest.state
   if (guest.behaviour === 'frozen-qemu') return 'frozen'
+  if (bootFailureOf(guest)) return 'boot'
   if (brokenNames(guest).length > 0) return 'service'
-  if (hasLostUplink(world, guest)) return 'network'
+  if (hasLostUplink(world, guest) || hasNoNetwork(world, guest)) return 'network'
   return hasUnusableDisk(world, guest) ? 'storage' : null
 }
 

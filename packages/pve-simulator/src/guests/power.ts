@@ -55,6 +55,8 @@ export function handleGuestStart(world: World, guest: Guest): void {
   guest.pid = 2000 + (Math.floor(world.now() / 10) % 60_000)
   guest.agentDevice = isAgentEnabled(guest.config)
   simulateGuestBoot(guest)
+  guest.faults = { ...guest.faults, loosePort: false }
+  guest.delayNs = { read: 0, write: 0 }
   Object.assign(guest.counters, { netin: 0, netout: 0, diskread: 0, diskwrite: 0, at: world.now() })
   if (guest.behaviour !== 'powers-off') return
   const started = guest.startedAt

@@ -2,6 +2,7 @@ import { diskReportSections } from '../disks/report.ts'
 import type { FirewallFile } from '../firewall/file.ts'
 import { renderGuestConfigFile } from '../guests/config-file.ts'
 import type { ApiCall, Handlers } from '../protocol/context.ts'
+import { guestPortsOf, hasLink } from '../symptoms/network.ts'
 import { listFiles } from '../terminal/files.ts'
 import { toText } from '../terminal/program.ts'
 import type { Guest } from '../world/guest.ts'
@@ -50,8 +51,13 @@ function firewallSection({ firewalls }: World, node: Node): string[] {
   return [directory('/etc/pve/firewall/.+\\.fw', shared), file('/etc/pve/local/host.fw', host && firewallFile(host))]
 }
 
+function linkLine(number: number, name: string, master: string | undefined, hasCarrier: boolean): string {
+  const flags = hasCarrier ? 'BROADCAST,MULTICAST,UP,LOWER_UP' : 'NO-CARRIER,BROADCAST,MULTICAST,UP'
+  return `${number}: ${name}: <${flags}> mtu 1500 qdisc noqueue ${master ? `master ${master} ` : ''}state ${hasCarrier ? 'UP' : 'DOWN'} group default qlen 1000`
+}
+
 /** A bond and its cards all use the address of the first card; `permaddr` is a card's own. */
-function addresses(node: Node): string {
+function addresses(node: Node, guests: readonly Guest[]): string {
   const rows = liveInterfaces(node)
   const usedMac = (name: string, depth = 0): string => {
     const [port] = portsOf(rows.find(({ iface }) => iface === name) ?? {})
@@ -66,13 +72,21 @@ function addresses(node: Node): string {
     const master = rows.find((other) => portsOf(other).includes(name))
     const [own, used] = [usedMac(name), usedMac(master?.type === 'bond' ? String(master.iface) : name)]
     return [
-      `${index + 2}: ${name}: <BROADCAST,MULTICAST,UP,LOWER_UP> mtu 1500 qdisc noqueue ${master ? `master ${String(master.iface)} ` : ''}state UP group default qlen 1000`,
+      // The ports of its guests keep a bridge up.
+      linkLine(index + 2, name, master && String(master.iface), row.type === 'bridge' || hasLink(node, name)),
       `    link/ether ${used} brd ff:ff:ff:ff:ff:ff ${own === used ? '' : `permaddr ${own} `}promiscuity 0${address ? ` parentbus pci parentdev ${String(address)}` : ''}`,
       ...(row.type === 'eth' ? [] : [`    ${String(row.type)} `]),
       ...(row.cidr === undefined ? [] : [`    inet ${String(row.cidr)} scope global ${name}`]),
     ]
   })
-  return toText(['1: lo: <LOOPBACK,UP,LOWER_UP> mtu 65536', '    link/loopback 00:00:00:00:00:00', ...lines])
+  const ports = guests
+    .flatMap((guest) => guestPortsOf(node, guest))
+    .flatMap(({ name, kind, master }, index) => [
+      linkLine(rows.length + index + 2, name, master, true),
+      `    link/ether fe${macOfCard(node, name).slice(2)} brd ff:ff:ff:ff:ff:ff promiscuity 1`,
+      `    ${kind} `,
+    ])
+  return toText(['1: lo: <LOOPBACK,UP,LOWER_UP> mtu 65536', '    link/loopback 00:00:00:00:00:00', ...lines, ...ports])
 }
 
 const guestFiles = (guests: readonly Guest[], type: Guest['type'], folder: string): string =>
@@ -111,7 +125,7 @@ async function report(call: ApiCall): Promise<string> {
       guestFiles(guests, 'lxc', 'lxc'),
     ],
     'info about network': [
-      output('ip -details -statistics address', addresses(node)),
+      output('ip -details -statistics address', addresses(node, guests)),
       own('/etc/network/interfaces'),
       directory('/etc/pve/sdn/.+\\.cfg', vnets === '' ? [] : [['/etc/pve/sdn/vnets.cfg', vnets]]),
     ],

@@ -1,6 +1,9 @@
+import { networkCardsOf } from '../guests/network-cards.ts'
 import type { ApiCall, Handlers } from '../protocol/context.ts'
 import { activityFactor } from '../sim/activity.ts'
-import { nodeMetricsOf } from '../stats/publish.ts'
+import { advanceIoCounters, nodeMetricsOf } from '../stats/publish.ts'
+import { nodeWaitingOf } from '../symptoms/episodes.ts'
+import { isRunning } from '../world/guest.ts'
 import { cpuFlagsOf, hasKvm, type Node } from '../world/node.ts'
 import { versionOf } from './cluster.ts'
 
@@ -17,7 +20,7 @@ function nodeStatus(call: ApiCall): Row {
     uptime: figures.uptime,
     idle: 0,
     cpu: figures.cpu,
-    wait: figures.cpu * 0.02,
+    wait: figures.cpu * 0.02 + nodeWaitingOf(world, world.guestsOn(node.name), now / 1000).ioWait / 200,
     loadavg: [1, 5, 15].map((minutes) =>
       (figures.cpu * node.cpus * (0.8 + 0.2 * activityFactor(node.seed, now / 1000 / minutes))).toFixed(2),
     ),
@@ -103,8 +106,24 @@ const names = [
   'wakeonlan',
 ]
 
+/** The bytes of each guest's cards, as the guest sees them. */
+const netstat = ({ world, node }: ApiCall): Row[] =>
+  world
+    .guestsOn(node.name)
+    .filter(isRunning)
+    .flatMap((guest) => {
+      const { netin, netout } = advanceIoCounters(world, guest, world.now())
+      return networkCardsOf(guest.config).map(([dev]) => ({
+        vmid: String(guest.vmid),
+        dev,
+        in: String(netin),
+        out: String(netout),
+      }))
+    })
+
 export const nodeStatusHandlers: Handlers = {
   'GET /nodes/{node}': () => names.map((name) => ({ name })),
   'GET /nodes/{node}/status': nodeStatus,
+  'GET /nodes/{node}/netstat': netstat,
   'GET /nodes/{node}/version': ({ world }) => versionOf(world),
 }

@@ -2,6 +2,8 @@ import type { ApiCall, Handlers } from '../protocol/context.ts'
 import { serverError } from '../protocol/errors.ts'
 import { activityFactor } from '../sim/activity.ts'
 import { guestMemoryShare, peakUsage } from '../stats/load.ts'
+import { bootFailureOf } from '../symptoms/boot.ts'
+import { nodeWaitingOf, pressureFields, strainOf } from '../symptoms/episodes.ts'
 import { isRunning, maxCpu, bootDiskBytes, maxMemory, type Guest } from '../world/guest.ts'
 import type { Node } from '../world/node.ts'
 import { totalBytesOn, usedBytesOn, volumesOn, type Storage } from '../world/storage.ts'
@@ -44,7 +46,9 @@ function series(call: ApiCall, since: number, row: (seconds: number) => Row): Ro
 const round = (value: number): number => Math.round(value * 1000) / 1000
 
 function nodeSeries(call: ApiCall): Row[] {
-  const { node, world } = call
+  const { world } = call
+  // The call is not forwarded, because each node has the data of all.
+  const node = world.nodes.get(call.needed('node')) ?? call.node
   const guests = world.guestsOn(node.name).filter(isRunning)
   return series(call, 0, (time) => nodePoint(call, node, guests, time))
 }
@@ -57,18 +61,21 @@ function nodePoint(call: ApiCall, node: Node, guests: readonly Guest[], time: nu
   for (const guest of guests.slice(0, 200)) {
     if (time < guest.createdAt / 1000) continue
     const peak = peakUsage(guest, time)
-    cpu += (guest.load * activityFactor(guest.seed, time) + peak.load) * maxCpu(guest)
+    const strain = strainOf(call.world, guest, time)
+    cpu += strain.cores || (guest.load * activityFactor(guest.seed, time) + peak.load) * maxCpu(guest)
     peakDiskRate += peak.diskRate
-    memory += maxMemory(guest) * guestMemoryShare(guest, time)
+    memory += strain.memoryBytes || maxMemory(guest) * guestMemoryShare(guest, time)
     netin += guest.netRate
   }
   const used = Math.min(node.memory * 0.98, memory)
   const share = Math.min(1, cpu / node.cpus)
+  const waiting = nodeWaitingOf(call.world, guests.slice(0, 200), time)
+  const { pressurecpufull: _onlyOfGuests, ...pressure } = pressureFields(waiting)
   const base: Row = {
     cpu: share,
     maxcpu: node.cpus,
     loadavg: round(cpu * 0.9),
-    iowait: round(share * 0.02 + peakDiskRate / 2e9),
+    iowait: round(share * 0.02 + peakDiskRate / 2e9 + waiting.ioWait / 200),
     memtotal: node.memory,
     memused: used,
     swaptotal: node.description.swap ?? 8 * 1024 ** 3,
@@ -83,11 +90,8 @@ function nodePoint(call: ApiCall, node: Node, guests: readonly Guest[], time: nu
     ...base,
     memavailable: node.memory - used,
     arcsize: node.description.arc ?? 0,
-    pressurecpusome: round(share),
-    pressureiosome: 0,
-    pressureiofull: 0,
-    pressurememorysome: 0,
-    pressurememoryfull: 0,
+    ...pressure,
+    pressurecpusome: round(share + waiting.cpuWait),
   }
 }
 
@@ -110,31 +114,27 @@ function guestSeries(call: ApiCall, type: Guest['type']): Row[] {
 
 function guestPoint(call: ApiCall, guest: Guest, time: number, running: boolean): Row {
   if (!running) return { maxcpu: maxCpu(guest), maxmem: maxMemory(guest), maxdisk: bootDiskBytes(guest) }
-  const busy = activityFactor(guest.seed, time)
+  const busy = bootFailureOf(guest) ? 0 : activityFactor(guest.seed, time)
   const peak = peakUsage(guest, time)
-  const mem = maxMemory(guest) * guestMemoryShare(guest, time)
+  const strain = strainOf(call.world, guest, time)
+  const mem = strain.memoryBytes || maxMemory(guest) * guestMemoryShare(guest, time)
   const base: Row = {
-    cpu: Math.min(0.99, guest.load * busy + peak.load),
+    cpu: Math.min(0.99, strain.cores / maxCpu(guest) || guest.load * busy + peak.load),
     maxcpu: maxCpu(guest),
     mem,
-    maxmem: maxMemory(guest),
+    maxmem: strain.memoryLimitBytes || maxMemory(guest),
     maxdisk: bootDiskBytes(guest),
     disk: guest.type === 'lxc' ? bootDiskBytes(guest) * guest.diskUsed : 0,
     netin: guest.netRate * busy,
     netout: guest.netRate * busy * 0.4,
-    diskread: guest.diskRate * busy * 0.5 + peak.diskRate,
-    diskwrite: guest.diskRate * busy,
+    diskread: strain.readRate || guest.diskRate * busy * 0.5 + peak.diskRate,
+    diskwrite: strain.writeRate || guest.diskRate * busy,
   }
   if (call.world.pve === '8.4') return base
   return {
     ...base,
     memhost: mem * 1.04,
-    pressurecpusome: 0,
-    pressurecpufull: 0,
-    pressureiosome: 0,
-    pressureiofull: 0,
-    pressurememorysome: 0,
-    pressurememoryfull: 0,
+    ...pressureFields(strain),
   }
 }
 

@@ -20,12 +20,13 @@ const backspace = 0xff08
  * A screen that answers as QEMU's VNC server does (RFC 6143): a login prompt that shows the typed text. Any password is
  * accepted, because the websocket has already checked the ticket.
  */
-export function serveVncScreen(socket: WebSocket, { name, iso, isOn }: ConsoleScreen): void {
-  const prompt = iso === undefined ? `${name} login: ` : 'boot: '
+export function serveVncScreen(socket: WebSocket, { name, iso, bootError, isOn }: ConsoleScreen): void {
+  const prompt = bootError ? '' : iso === undefined ? `${name} login: ` : 'boot: '
   const lines = [
     'SIMULATED SCREEN',
     ...(iso === undefined ? [] : ['Installer', iso.slice(0, size.columns)]),
     '',
+    ...(bootError ?? []),
     prompt,
   ]
   let received = Buffer.alloc(0)

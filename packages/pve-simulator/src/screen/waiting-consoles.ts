@@ -8,6 +8,8 @@ export interface ConsoleScreen {
   readonly isOn: () => boolean
   /** The ISO image in the VM's drive. */
   readonly iso?: string | undefined
+  /** What a VM that does not boot shows instead of a prompt. */
+  readonly bootError?: readonly string[] | undefined
   /** Set for a text console. */
   readonly terminal?: Terminal
 }

@@ -1,6 +1,18 @@
 import { hash } from '../sim/random.ts'
+import { bootFailureOf } from '../symptoms/boot.ts'
+import { strainOf } from '../symptoms/episodes.ts'
+import { isCardCutOff } from '../symptoms/network.ts'
 import type { Task } from '../tasks/task.ts'
-import { drivesOf, isRunning, maxCpu, bootDiskBytes, maxMemory, uptimeOf, type Guest } from '../world/guest.ts'
+import {
+  drivesOf,
+  isBooted,
+  isRunning,
+  maxCpu,
+  bootDiskBytes,
+  maxMemory,
+  uptimeOf,
+  type Guest,
+} from '../world/guest.ts'
 import {
   isServiceRunning,
   type GuestMetrics,
@@ -91,8 +103,9 @@ export function nodeMetricsOf(world: World, node: Node, now: number): PublishedM
   let mem = (node.description.ownMemory ?? node.memory * 0.06) + (node.description.arc ?? 0)
   for (const guest of world.guestsOn(node.name)) {
     if (!isRunning(guest)) continue
-    cpu += guestCpu(guest, seconds) * maxCpu(guest)
-    mem += maxMemory(guest) * guestMemoryShare(guest, seconds)
+    const strain = strainOf(world, guest, seconds)
+    cpu += strain.cores || guestCpu(guest, seconds) * maxCpu(guest)
+    mem += strain.memoryBytes || maxMemory(guest) * guestMemoryShare(guest, seconds)
   }
   return {
     cpu: Math.min(1, cpu / node.cpus),
@@ -102,25 +115,40 @@ export function nodeMetricsOf(world: World, node: Node, now: number): PublishedM
   }
 }
 
+/** What a small system reads and writes while it boots. */
+const bootBytes = { read: 240 * 1024 ** 2, written: 24 * 1024 ** 2 }
+export const bytesPerOperation = 4096
+
 /** Advances a guest's I/O counters by its activity since they were last read. */
-export function advanceIoCounters(guest: Guest, now: number, storageHangs: boolean): Guest['counters'] {
+export function advanceIoCounters(world: World, guest: Guest, now: number): Guest['counters'] {
   const counters = guest.counters
   const seconds = (now - counters.at) / 1000
   counters.at = now
+  const failure = bootFailureOf(guest)
+  if (failure) return Object.assign(counters, { netin: 0, netout: 0, diskread: failure.readBytes, diskwrite: 0 })
   const active = guest.state === 'running' && guest.behaviour !== 'frozen-qemu'
   if (!active || seconds <= 0) return counters
   const rate = (guestCpu(guest, now / 1000) / Math.max(guest.load, 0.001)) * seconds
   const grown = (perSecond: number, counter: number): number =>
     Math.floor(perSecond * rate * burstFactor(guest, counter, now / 1000))
-  counters.netin += grown(guest.netRate, 1)
+  if (!isCardCutOff(world, guest)) counters.netin += grown(guest.netRate, 1)
   counters.netout += grown(guest.netRate * 0.4, 2)
-  if (storageHangs) return counters
-  counters.diskread += grown(guest.diskRate * 0.5, 3)
-  counters.diskwrite += grown(guest.diskRate, 4)
+  if (usesHangingStorage(world, guest)) return counters
+  const { readRate, writeRate, latencyMs } = strainOf(world, guest, now / 1000)
+  const read = Math.floor(readRate * seconds) || grown(guest.diskRate * 0.5, 3)
+  const written = Math.floor(writeRate * seconds) || grown(guest.diskRate, 4)
+  counters.diskread += read
+  counters.diskwrite += written
+  guest.delayNs.read += Math.floor((read / bytesPerOperation) * latencyMs * 1e6)
+  guest.delayNs.write += Math.floor((written / bytesPerOperation) * latencyMs * 1e6)
+  if (guest.type === 'qemu' && guest.diskRate > 0 && isBooted(guest, now, world.scheduler.speed)) {
+    counters.diskread = Math.max(counters.diskread, bootBytes.read)
+    counters.diskwrite = Math.max(counters.diskwrite, bootBytes.written)
+  }
   return counters
 }
 
-export const usesHangingStorage = (world: World, guest: Guest): boolean => {
+const usesHangingStorage = (world: World, guest: Guest): boolean => {
   const hanging = world.nodes.get(guest.node)?.hanging
   return (
     hanging !== undefined &&
@@ -134,13 +162,14 @@ const isMute = (guest: Guest): boolean => guest.behaviour === 'frozen-qemu'
 export function guestMetricsOf(world: World, guest: Guest, now: number): GuestMetrics {
   const seconds = now / 1000
   const running = isRunning(guest)
-  const counters = running ? advanceIoCounters(guest, now, usesHangingStorage(world, guest)) : undefined
+  const counters = running ? advanceIoCounters(world, guest, now) : undefined
   const share = running ? guestMemoryShare(guest, seconds) : 0
-  const mem = Math.floor(maxMemory(guest) * share)
+  const strain = strainOf(world, guest, seconds)
+  const mem = Math.floor(strain.memoryBytes || maxMemory(guest) * share)
   return {
     status: running ? shownState(guest) : 'stopped',
     uptime: uptimeOf(guest, now),
-    cpu: running ? guestCpu(guest, seconds) : 0,
+    cpu: running ? strain.cores / maxCpu(guest) || guestCpu(guest, seconds) : 0,
     mem,
     memhost: guest.type === 'qemu' && running ? Math.floor(mem * 1.04 + 64 * 1024 * 1024) : 0,
     disk: guest.type === 'lxc' && running ? Math.floor(bootDiskBytes(guest) * guest.diskUsed) : 0,

@@ -3,6 +3,7 @@ import { updateMembershipNow, applyVoteChange } from '../cluster/membership.ts'
 import { privilegeRegistry } from '../protocol/formats.ts'
 import { Scheduler } from '../sim/scheduler.ts'
 import { publishNodeMetrics, publishTasks, startStatistics } from '../stats/publish.ts'
+import { startEpisodes } from '../symptoms/episodes.ts'
 import { demoAcl, demoUsers } from './accounts.ts'
 import { makeCeph } from './ceph.ts'
 import type { GuestDescription, PveVersion, TaskDescription, WorldDescription } from './description.ts'
@@ -79,7 +80,9 @@ function addStorages(world: World, description: WorldDescription): void {
 }
 
 export function addGuest(world: World, given: GuestDescription): void {
-  world.guests.set(given.vmid, makeGuest(given, world.now()))
+  const guest = makeGuest(given, world.now())
+  world.guests.set(given.vmid, guest)
+  startEpisodes(world, guest)
   if (!world.nodes.get(given.node)?.member && world.cluster) world.ghosts.add(given.node)
   world.touch()
 }

@@ -173,6 +173,8 @@ export const Node = z.strictObject({
   thinPools: z.array(ThinPool).exactOptional(),
   /** Rows of PVE's list. One with `families: ''` is an `iface` line without `inet`. */
   network: z.array(optionValuesSchema).exactOptional(),
+  /** Network cards without a cable. */
+  noCarrier: z.array(z.string()).exactOptional(),
   networkChanges: z.string().exactOptional(),
   updates: z.array(Package).exactOptional(),
   /** Root has allowed Steward's dispatcher to update this node's containers. */

@@ -1,5 +1,6 @@
 import { z } from 'zod'
 import { FirewallFile } from '../firewall/file.ts'
+import { GuestFaults } from '../symptoms/description.ts'
 import { Ceph } from './description-ceph.ts'
 import { nonNegativeNumber, Node, optionValuesSchema, type ReadonlyInferred } from './description-node.ts'
 import { GuestSystem } from './description-system.ts'
@@ -158,7 +159,7 @@ const Snapshot = z.strictObject({
   snapstate: z.string().exactOptional(),
 })
 
-const Guest = z.strictObject({
+export const Guest = z.strictObject({
   vmid: vmid,
   type: z.enum(['qemu', 'lxc']).exactOptional(),
   node: z.string(),
@@ -203,6 +204,7 @@ const Guest = z.strictObject({
   kernel: z.string().exactOptional(),
   addresses: z.array(z.string()).exactOptional(),
   system: GuestSystem.exactOptional(),
+  faults: GuestFaults.exactOptional(),
 })
 export type GuestDescription = ReadonlyInferred<typeof Guest>
 

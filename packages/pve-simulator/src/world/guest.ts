@@ -2,6 +2,8 @@ import { makeSystem, type SystemState } from '../guest-system/state.ts'
 import { simulateGuestBoot } from '../guests/identity.ts'
 import { meanLoad } from '../sim/activity.ts'
 import { hash, noise } from '../sim/random.ts'
+import { bootFailureOf } from '../symptoms/boot.ts'
+import type { GuestFaults } from '../symptoms/description.ts'
 import { Flock } from '../tasks/flock.ts'
 import type { GuestPowerBehaviour, GuestDescription, RunState } from './description.ts'
 
@@ -47,6 +49,9 @@ export interface Guest {
   diskRate: number
   dailyPeak: { hour: number; load: number; diskRate: number } | undefined
   counters: { netin: number; netout: number; diskread: number; diskwrite: number; at: number }
+  /** How much longer than usual its reads and writes have taken since the start. */
+  delayNs: { read: number; write: number }
+  faults: GuestFaults
   failedWrites: number
   readonly createdAt: number
   readonly seed: number
@@ -127,6 +132,8 @@ export function makeGuest(given: GuestDescription, now: number): Guest {
       diskwrite: Math.floor(diskRate * counted),
       at: now,
     },
+    delayNs: { read: 0, write: 0 },
+    faults: given.faults ?? {},
     failedWrites: state === 'io-error' ? 3 : 0,
     createdAt: now - (given.age ?? 400 * 86400) * 1e3,
     flock: new Flock(),
@@ -230,7 +237,9 @@ export const staticAddressOf = ({ ipconfig0, net0 }: Guest['config']): string | 
 
 /** Whether the guest has been up long enough to react to the power button and to agent calls. */
 export const isBooted = (guest: Guest, now: number, speed: number): boolean =>
-  isRunning(guest) && ((now - guest.startedAt) / 1000) * speed >= Math.min(guest.bootTime, 30 * minutes)
+  isRunning(guest) &&
+  !bootFailureOf(guest) &&
+  ((now - guest.startedAt) / 1000) * speed >= Math.min(guest.bootTime, 30 * minutes)
 
 const units: Record<string, number> = { K: 1024, M: 1024 ** 2, G: 1024 ** 3, T: 1024 ** 4 }
 

@@ -119,6 +119,7 @@ export interface Node {
   keys: string
   networkChanges: string | undefined
   network: Interface[]
+  readonly noCarrier: Set<string>
   /** Cards that were plugged in after pveproxy had read its list. */
   unlistedCards?: string[]
   /** The VNets whose zone includes this node. */
@@ -259,6 +260,7 @@ export function makeNode(given: NodeDescription, place: NodePlacement): Node {
     keys: member || !place.clustered ? '' : given.name,
     networkChanges: given.networkChanges,
     network: (given.network ?? []).map((row) => ({ ...row, families: [row.families === '' ? null : 'inet'] })),
+    noCarrier: new Set(given.noCarrier),
     vnets: [],
     stagedNetwork: [],
     networkByPve: false,

@@ -5,6 +5,7 @@ import { runScriptInGuest } from '../../guests/guest-commands.ts'
 import { isAgentResponsive } from '../../guests/power.ts'
 import type { ApiCall, Handler, Handlers } from '../../protocol/context.ts'
 import { ApiError, serverError } from '../../protocol/errors.ts'
+import { currentAddresses, prefixOf } from '../../symptoms/network.ts'
 import { drivesOf, isAgentEnabled, isRunning, nameOf, type Guest } from '../../world/guest.ts'
 import { trimGuest } from '../../world/space.ts'
 
@@ -30,7 +31,7 @@ const asks =
 const macOf = (guest: Guest): string =>
   /([0-9A-F]{2}(?::[0-9A-F]{2}){5})/i.exec(String(guest.config.net0 ?? ''))?.[1]?.toLowerCase() ?? '00:00:00:00:00:00'
 
-const networkInterfaces = (guest: Guest): Row[] => [
+const networkInterfaces = (guest: Guest, { world }: ApiCall): Row[] => [
   {
     name: 'lo',
     'hardware-address': '00:00:00:00:00:00',
@@ -49,10 +50,10 @@ const networkInterfaces = (guest: Guest): Row[] => [
   {
     name: guest.config.ipconfig0 === undefined ? 'ens18' : 'eth0',
     'hardware-address': macOf(guest),
-    'ip-addresses': guest.addresses.map((address) => ({
+    'ip-addresses': currentAddresses(world, guest).map((address) => ({
       'ip-address': address,
       'ip-address-type': address.includes(':') ? 'ipv6' : 'ipv4',
-      prefix: address.includes(':') ? 64 : 24,
+      prefix: prefixOf(address),
     })),
     statistics: {
       'rx-bytes': guest.counters.netin,

@@ -4,6 +4,7 @@ import { ApiError } from '../../protocol/errors.ts'
 import { guestShellHost, nodeShellHost } from '../../screen/shell-hosts.ts'
 import { isConsoleWaiting, registerConsole, claimConsole, type ConsoleScreen } from '../../screen/waiting-consoles.ts'
 import { metricsReceivedFrom, nodeMetricsOf } from '../../stats/publish.ts'
+import { bootFailureOf } from '../../symptoms/boot.ts'
 import { isRunning, type Guest } from '../../world/guest.ts'
 
 type Row = Record<string, unknown>
@@ -42,7 +43,7 @@ function ofGuest(call: ApiCall, type: Guest['type'], isText = false): Row {
     )
   const name = String(guest.config.name ?? guest.config.hostname ?? guest.vmid)
   const iso = /:iso\/([^,]+)/.exec(String(guest.config['ide2'] ?? ''))?.[1]
-  const screen = { vmid: guest.vmid, name, iso, isOn: () => isRunning(guest) }
+  const screen = { vmid: guest.vmid, name, iso, bootError: bootFailureOf(guest)?.screen, isOn: () => isRunning(guest) }
   if (!isText) return vncProxy(call, screen)
   const machine = guestShellHost(call.world, guest)
   return vncProxy(call, { ...screen, terminal: { user: call.authid, machine, refusal: refusalOf(call, guest) } })

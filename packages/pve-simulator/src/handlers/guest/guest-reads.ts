@@ -1,7 +1,10 @@
 import { hastateOf } from '../../cluster/ha-view.ts'
 import { guestSupportsFeature, type VolumeFeature } from '../../guests/volume-features.ts'
 import type { ApiCall, Handlers } from '../../protocol/context.ts'
-import { guestMetricsOf, usesHangingStorage, advanceIoCounters } from '../../stats/publish.ts'
+import { guestMetricsOf, advanceIoCounters, bytesPerOperation } from '../../stats/publish.ts'
+import { bootFailureOf } from '../../symptoms/boot.ts'
+import { pressureFields, strainOf } from '../../symptoms/episodes.ts'
+import { currentAddresses, prefixOf } from '../../symptoms/network.ts'
 import {
   drivesOf,
   isAgentEnabled,
@@ -13,7 +16,6 @@ import {
   maxMemory,
   nameOf,
   type Guest,
-  staticAddressOf,
 } from '../../world/guest.ts'
 import type { World } from '../../world/world.ts'
 
@@ -41,21 +43,14 @@ function common(call: ApiCall, guest: Guest): Row {
   return row
 }
 
-const pressures = [
-  'pressurecpusome',
-  'pressurecpufull',
-  'pressureiosome',
-  'pressureiofull',
-  'pressurememorysome',
-  'pressurememoryfull',
-]
-
 /**
  * A guest's pressure metrics: numbers for VMs, and strings from the kernel's file for containers. PVE 8 has neither.
  */
 function pressureOf(call: ApiCall, guest: Guest): Row {
   if (!isRunning(guest) || call.world.pve === '8.4') return {}
-  return Object.fromEntries(pressures.map((name) => [name, guest.type === 'lxc' ? '0.00' : 0]))
+  const fields = pressureFields(strainOf(call.world, guest, call.world.seconds()))
+  if (guest.type === 'qemu') return fields
+  return Object.fromEntries(Object.entries(fields).map(([name, value]) => [name, value.toFixed(2)]))
 }
 
 function haOf(world: World, guest: Guest): Row {
@@ -76,11 +71,14 @@ const support = {
   'query-bitmap-info': true,
 }
 
+const hasBalloonDriver = (guest: Guest): boolean => !bootFailureOf(guest) && !guest.faults.noBalloonDriver
+
 /** Values that come from QMP. They are missing if QEMU's process does not answer. */
 function monitorFields(call: ApiCall, guest: Guest): Row {
   const { world } = call
-  const counters = advanceIoCounters(guest, world.now(), usesHangingStorage(world, guest))
+  const counters = advanceIoCounters(world, guest, world.now())
   const disks = drivesOf(guest.config).filter((drive) => !/^(?:unused|efidisk|tpmstate)/.test(drive.key))
+  const systemDisk = disks.find(({ cdrom }) => !cdrom) ?? disks[0]
   return {
     diskread: counters.diskread,
     diskwrite: counters.diskwrite,
@@ -88,16 +86,16 @@ function monitorFields(call: ApiCall, guest: Guest): Row {
     ballooninfo: {
       actual: maxMemory(guest),
       max_mem: maxMemory(guest),
-      ...(guest.agent !== 'dead'
+      ...(hasBalloonDriver(guest)
         ? { free_mem: Math.floor(maxMemory(guest) * (1 - guest.memoryUse)), total_mem: maxMemory(guest) }
         : {}),
     },
     blockstat: Object.fromEntries(
-      disks.map((drive, index) => [
+      disks.map((drive) => [
         drive.key,
         blockStat(
           guest,
-          index === 0 ? counters : { ...counters, diskread: Math.min(512, counters.diskread), diskwrite: 0 },
+          drive === systemDisk ? counters : { ...counters, diskread: Math.min(512, counters.diskread), diskwrite: 0 },
         ),
       ]),
     ),
@@ -121,6 +119,7 @@ function nicsOf(guest: Guest, counters: Guest['counters']): Row {
 function blockStat(guest: Guest, counters: Guest['counters'] | undefined): Row {
   const written = counters?.diskwrite ?? 0
   const read = counters?.diskread ?? 0
+  const delayNs = written > 0 ? guest.delayNs : { read: 0, write: 0 }
   return {
     account_failed: true,
     account_invalid: true,
@@ -129,8 +128,8 @@ function blockStat(guest: Guest, counters: Guest['counters'] | undefined): Row {
     wr_highest_offset: written,
     rd_bytes: read,
     wr_bytes: written,
-    rd_operations: Math.ceil(read / 4096),
-    wr_operations: Math.ceil(written / 4096),
+    rd_operations: Math.ceil(read / bytesPerOperation),
+    wr_operations: Math.ceil(written / bytesPerOperation),
     failed_rd_operations: 0,
     failed_wr_operations: counters ? guest.failedWrites : 0,
     failed_flush_operations: 0,
@@ -141,8 +140,8 @@ function blockStat(guest: Guest, counters: Guest['counters'] | undefined): Row {
     rd_merged: 0,
     wr_merged: 0,
     unmap_merged: 0,
-    rd_total_time_ns: read,
-    wr_total_time_ns: written,
+    rd_total_time_ns: read + delayNs.read,
+    wr_total_time_ns: written + delayNs.write,
     flush_total_time_ns: 0,
     unmap_total_time_ns: 0,
     invalid_rd_operations: 0,
@@ -225,7 +224,8 @@ const interfaces = (call: ApiCall): Row[] => {
   if (!isRunning(guest)) return []
   const loopback = { name: 'lo', hwaddr: '00:00:00:00:00:00', 'hardware-address': '00:00:00:00:00:00' }
   if (!Object.keys(guest.config).some((key) => /^net\d+$/.test(key))) return [{ ...loopback, 'ip-addresses': [] }]
-  const address = staticAddressOf(guest.config) ?? guest.addresses[0] ?? '192.168.1.50'
+  const addresses = currentAddresses(call.world, guest)
+  const [address] = addresses
   const mac = /hwaddr=([^,]+)/.exec(String(guest.config.net0 ?? ''))?.[1]?.toLowerCase() ?? '00:00:00:00:00:00'
   return [
     {
@@ -241,12 +241,11 @@ const interfaces = (call: ApiCall): Row[] => {
       name: 'eth0',
       hwaddr: mac,
       'hardware-address': mac,
-      inet: `${address}/24`,
-      'ip-addresses': [address, ...guest.addresses.slice(1)].map((other) => ({
+      ...(address !== undefined && { inet: `${address}/${prefixOf(address)}` }),
+      'ip-addresses': addresses.map((other) => ({
         'ip-address': other,
-        ...(other.includes(':')
-          ? { 'ip-address-type': 'inet6', prefix: '64' }
-          : { 'ip-address-type': 'inet', prefix: '24' }),
+        'ip-address-type': other.includes(':') ? 'inet6' : 'inet',
+        prefix: String(prefixOf(other)),
       })),
     },
   ]

@@ -11,6 +11,7 @@ import { startContainer } from '../../guests/start.ts'
 import type { ApiCall, Handlers } from '../../protocol/context.ts'
 import { badParamsError, serverError } from '../../protocol/errors.ts'
 import { addressFormatError } from '../../protocol/formats.ts'
+import { replugChangedCard } from '../../symptoms/network.ts'
 import {
   isRunning,
   isTemplate,
@@ -193,6 +194,7 @@ async function put(call: ApiCall): Promise<null> {
       delete guest.pending[key]
       guest.pendingDelete.delete(key)
     }
+    const cardBefore = guest.config.net0
     for (const key of remove) {
       if (guest.config[key] !== undefined && !canHotplugChange(guest, key, null)) guest.pendingDelete.add(key)
       else {
@@ -211,6 +213,7 @@ async function put(call: ApiCall): Promise<null> {
       if (!isPlugged && !canHotplugChange(guest, key, value)) guest.pending[key] = value
       else guest.config[key] = value
     }
+    replugChangedCard(guest, cardBefore)
     call.world.touch()
   })
   return null

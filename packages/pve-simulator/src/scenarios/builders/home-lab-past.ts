@@ -1,7 +1,7 @@
 import { nextRun } from '../../sim/calendar.ts'
 import type { DiskDescription, NodeDescription, TaskDescription, WorldDescription } from '../../world/description.ts'
 import { backupNights } from './backup-nights.ts'
-import { backupVolume, day, describeContainer, hour, minute } from './common.ts'
+import { backupVolume, day, describeContainer, gib, hour, minute } from './common.ts'
 
 const nights = 14
 const keptDaily = 7
@@ -69,6 +69,14 @@ const withTwoLinks = (host: number): Pick<NodeDescription, 'secondIp' | 'network
   ],
 })
 
+/** Last night, paperless needed more than its 2 GiB. */
+function shortOfMemory(now: number) {
+  const duration = 90 * minute
+  // It has ended long enough ago not to count for the present.
+  const age = Math.floor(now - nextRun('02:50', now - day - duration - 15 * minute))
+  return { resource: 'memory', demand: 2.6 * gib, age, duration } as const
+}
+
 /**
  * Adds the history that the demo shows to the home lab. Its backups depend on the time of day, so tests use the plain
  * lab.
@@ -113,6 +121,7 @@ export function withDemoHistory(lab: WorldDescription, now: number): WorldDescri
     guests: guests.map((guest) => ({
       ...guest,
       uptime: uptimeOf(guest),
+      ...(guest.vmid === 104 && { faults: { episodes: [shortOfMemory(now)] } }),
       ...(guest.vmid === 112 && {
         config: { ...guest.config, mp0: '/mnt/recordings,mp=/media/frigate', dev0: '/dev/dri/card1,gid=44' },
       }),

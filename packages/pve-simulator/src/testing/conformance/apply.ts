@@ -72,7 +72,18 @@ async function applyGuest(simulator: Simulator, fact: GuestFact): Promise<number
 /** Adds a missing guest with its first recorded configuration. */
 export async function addKnownGuest(simulator: Simulator, fact: GuestFact): Promise<void> {
   const { vmid, node = '', type = 'qemu', name, state, config = {}, lock } = fact
-  const given = { vmid, node, type, config, run: state ?? 'stopped', age: 600, uptime: 60, agent: 'dead', bootTime: 1 }
+  const given = {
+    vmid,
+    node,
+    type,
+    config,
+    run: state ?? 'stopped',
+    age: 600,
+    uptime: 60,
+    agent: 'dead',
+    faults: { noBalloonDriver: true },
+    bootTime: 1,
+  }
   const ghost = simulator.world.ghosts.has(node)
   patchWorld(simulator.world, { guests: [{ ...given, ...(name === undefined ? {} : { name }) }] })
   // Only a removed node lists this guest; the cluster's own files do not contain it.

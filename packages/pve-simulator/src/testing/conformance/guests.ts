@@ -117,6 +117,7 @@ export const guestDescriptionOf = (fact: GuestFact): GuestDescription => ({
   type: fact.type ?? 'qemu',
   run: fact.state ?? 'stopped',
   agent: 'dead',
+  faults: { noBalloonDriver: true },
   bootTime: 1,
   age: 600,
   uptime: 60,

@@ -212,6 +212,7 @@ class Player {
   #silenceAgents(): void {
     for (const guest of this.#world.guests.values()) {
       guest.agent = 'dead'
+      guest.faults = { noBalloonDriver: true }
       guest.bootTime = Math.min(guest.bootTime, 1)
     }
   }

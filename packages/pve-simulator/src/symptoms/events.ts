@@ -1,0 +1,45 @@
+import { z } from 'zod'
+import { guestOf, nodeOf, type WorldEvent } from '../control/event-target.ts'
+import { jsonFieldsOf, stringField } from '../control/input.ts'
+import { UsageError } from '../usage-error.ts'
+import { addGuest } from '../world/build.ts'
+import { Guest } from '../world/description.ts'
+import { liveInterfaces } from '../world/interfaces.ts'
+import { GuestFaults } from './description.ts'
+import { startEpisodes } from './episodes.ts'
+
+function parse<Value>(schema: z.ZodType<Value>, given: unknown): Value {
+  const result = schema.safeParse(given)
+  if (!result.success) throw new UsageError(z.prettifyError(result.error))
+  return result.data
+}
+
+export const symptomEvents: Readonly<Record<string, WorldEvent>> = {
+  'guest-add': (world, body) => addGuest(world, parse(Guest, body.guest)),
+  'guest-faults-set': (world, body) => {
+    const guest = guestOf(world, body)
+    guest.faults = parse(GuestFaults, body.faults ?? {})
+    startEpisodes(world, guest)
+  },
+  'guest-card-set': (world, body) => {
+    const { config } = guestOf(world, body)
+    const options = jsonFieldsOf(body.options)
+    const kept = String(config.net0)
+      .split(',')
+      .filter((part) => !Object.hasOwn(options, part.split('=')[0] ?? ''))
+    const added = Object.keys(options).filter((name) => options[name] !== null)
+    config.net0 = [...kept, ...added.map((name) => `${name}=${stringField(options, name)}`)].join(',')
+    world.touch()
+  },
+  'bridge-vlans-set': (world, body) => {
+    const node = nodeOf(world, body)
+    const vlans = { bridge_vlan_aware: 1, bridge_vids: stringField(body, 'vids') ?? '2-4094' }
+    node.network = liveInterfaces(node).map((row) => (row.iface === body.bridge ? { ...row, ...vlans } : row))
+  },
+  'cable-unplug': (world, body) => {
+    const { noCarrier } = nodeOf(world, body)
+    const port = stringField(body, 'port') ?? ''
+    if (body.on === false) noCarrier.delete(port)
+    else noCarrier.add(port)
+  },
+}
