@@ -3,7 +3,16 @@ import { containerAccessKinds, sshSetupActions } from '../ssh-setup.ts'
 import { ChannelState } from './channel.ts'
 
 export const SshScriptFeature = z
-  .enum(['repairs', 'container-updates', 'update-checks', 'interrupted-updates', 'space', 'node-files', 'scrub'])
+  .enum([
+    'repairs',
+    'container-updates',
+    'update-checks',
+    'interrupted-updates',
+    'space',
+    'node-files',
+    'scrub',
+    'container-inspection',
+  ])
   .describe('Something that a release has added to the script on the nodes.')
 export type SshScriptFeature = z.infer<typeof SshScriptFeature>
 

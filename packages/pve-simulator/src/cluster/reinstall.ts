@@ -33,6 +33,7 @@ export function reinstallNode(world: World, node: Node, { renamesCards = false }
   node.certificateSerial += 1
   node.maintenance = false
   node.guestUpdates = false
+  node.guestInspection = false
   node.vzdumpDefaults = {}
   node.hanging.clear()
   node.services.set('corosync', 'dead')

@@ -5,8 +5,9 @@ import { brokenNames, needsReboot } from './state.ts'
 
 /** The reports of Steward's update script (docs/dev/guest-update-script.md), without their first and last line. */
 
-const fact = (name: string, value: string) => `@${name} ${value}\n`
-const section = (name: string, lines: readonly string[]) => `@${name}\n|${lines.join('\n').replaceAll('\n', '\n|')}\n`
+export const fact = (name: string, value: string) => `@${name} ${value}\n`
+export const section = (name: string, lines: readonly string[]) =>
+  `@${name}\n|${lines.join('\n').replaceAll('\n', '\n|')}\n`
 
 export const planDigest = (guest: Guest): string =>
   createHash('sha256')
@@ -57,7 +58,7 @@ export function countReport(guest: Guest): string {
   ].join('')
 }
 
-const usualServices = [{ name: 'ssh', port: 22 }, { name: 'cron' }]
+export const usualServices = [{ name: 'ssh', port: 22 }, { name: 'cron' }]
 
 function networkSections(guest: Guest): string {
   const line = `${guest.config.net0 ?? ''},${guest.config.ipconfig0 ?? ''}`

@@ -1,5 +1,6 @@
 import { isBooted, type Guest } from '../world/guest.ts'
 import type { World } from '../world/world.ts'
+import { inspectionReport } from './inspection.ts'
 import { startInstallation } from './install.ts'
 import { countReport, healthReport, stateReport } from './reports.ts'
 
@@ -14,10 +15,12 @@ export function runUpdateScript(
   if (command.slice(0, 3).join(' ') !== '/bin/sh -s --') return undefined
   const args = command.slice(3).join(' ')
   if (args === 'count') return framed('count', countReport(guest))
+  if (/^inspect(?: [A-Za-z0-9][A-Za-z0-9.-]*:\d+)?$/.test(args))
+    return framed('inspect', inspectionReport(world, guest, command[4]))
   if (args === 'health')
     return framed('health', healthReport(guest, !isBooted(guest, world.now(), world.scheduler.speed)))
   if (!/^(?:state [0-9a-f]{16}|start [0-9a-f]{16} [0-9a-f]{64})$/.test(args))
-    return { status: 2, output: 'Usage: count | health | start ID DIGEST | state ID\n' }
+    return { status: 2, output: 'Usage: count | health | inspect [HOST:PORT] | start ID DIGEST | state ID\n' }
   const [, id = '', digest] = command.slice(3)
   if (digest !== undefined) startInstallation(world, guest, id, digest)
   return framed('state', stateReport(guest, id))

@@ -158,6 +158,7 @@ export const homeLab: Scenario = () => ({
       uptime: 41 * day + 5 * hour,
       updates: pendingUpdates,
       guestUpdates: true,
+      guestInspection: true,
     }),
     homeNode('birch', {
       ...homeLabDisks.birch,
@@ -165,6 +166,7 @@ export const homeLab: Scenario = () => ({
       uptime: 40 * day + 2 * hour,
       updates: pendingUpdates,
       guestUpdates: true,
+      guestInspection: true,
     }),
     homeNode('cedar', {
       ...homeLabDisks.cedar,
@@ -172,6 +174,7 @@ export const homeLab: Scenario = () => ({
       uptime: 12 * day + 7 * hour,
       updates: pendingUpdates,
       guestUpdates: true,
+      guestInspection: true,
       cpus: 4,
       memory: 24 * gib,
       model: 'Intel(R) N100',

@@ -110,6 +110,8 @@ export class NodeRootDirectory {
     this.#network.fill(node)
     if (node.guestUpdates) write(this.#at(guestUpdatesFlag), '')
     else rmSync(this.#at(guestUpdatesFlag), { force: true })
+    if (node.guestInspection) write(this.#at(guestInspectionFlag), '')
+    else rmSync(this.#at(guestInspectionFlag), { force: true })
     for (const [file, text] of node.sources) write(this.#at(file), text)
     for (const kernel of [node.kernel, node.nextKernel]) write(this.#at(`boot/vmlinuz-${kernel}`), '')
     if (node.upgrade) {
@@ -189,6 +191,7 @@ const isDevice = (path: string): boolean => /^\/dev\/(?!(?:dri|snd|serial\/by-id
 const corosyncShared = 'etc/pve/corosync.conf'
 const corosyncLocal = 'etc/corosync/corosync.conf'
 const guestUpdatesFlag = 'etc/ssh/steward_guest_updates'
+const guestInspectionFlag = 'etc/ssh/steward_guest_inspection'
 const authorizedKeys = 'etc/pve/priv/authorized_keys'
 
 function write(file: string, content: string, mode = 0o644): void {

@@ -17,6 +17,7 @@ const localCorosync = '/etc/corosync/corosync.conf'
 const authorizedKeys = '/etc/pve/priv/authorized_keys'
 const vzdumpConf = '/etc/vzdump.conf'
 const guestUpdatesFlag = '/etc/ssh/steward_guest_updates'
+const guestInspectionFlag = '/etc/ssh/steward_guest_inspection'
 
 /** Files that mean nothing to the world, such as backup copies. */
 const plainFiles = new WeakMap<Node, Map<string, string>[]>()
@@ -59,6 +60,7 @@ export function listFiles(session: Session): Map<string, string> {
     ...plainFilesOf(node),
   ])
   if (node.guestUpdates) files.set(guestUpdatesFlag, '')
+  if (node.guestInspection) files.set(guestInspectionFlag, '')
   if (node.stagedNetwork.length > 0)
     files.set('/etc/network/interfaces.new', toText(renderInterfacesFile(node.stagedNetwork, true)))
   if (world.cluster && node.member) {
@@ -108,6 +110,7 @@ export async function writeFile(session: Session, given: string, text: string): 
   else if (path === sharedCorosync) await worldEvents[corosyncEvent]?.(world, { text })
   else if (path === localCorosync) node.corosyncFile = text === renderCorosyncConf(world) ? undefined : text
   else if (path === guestUpdatesFlag) node.guestUpdates = true
+  else if (path === guestInspectionFlag) node.guestInspection = true
   else if (path === vzdumpConf)
     node.vzdumpDefaults = Object.fromEntries([...text.matchAll(/^([\w-]+): *(.+)$/gm)].map((line) => line.slice(1)))
   else if (path === '/etc/fstab') node.hardware.fstab = text
@@ -141,6 +144,7 @@ export async function removeFile(session: Session, given: string): Promise<void>
   const folder = /^\/etc\/pve\/nodes\/([^/]+)$/.exec(path)?.[1] ?? ''
   if (guest) world.guests.delete(guest.vmid)
   else if (path === guestUpdatesFlag) node.guestUpdates = false
+  else if (path === guestInspectionFlag) node.guestInspection = false
   else if (world.ghosts.has(folder)) await worldEvents['node-folder-remove']?.(world, { node: folder })
   else if (!plainFilesOf(node).delete(path) && !node.sources.delete(path) && !setSnippet(session, path, null))
     throw new Error(`${given}: the simulation needs this`)

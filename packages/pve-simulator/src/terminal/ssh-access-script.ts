@@ -34,6 +34,11 @@ function checksumOf(received: string): string | null {
   }
 }
 
+const switches = [
+  ['guestUpdates', 'guest-updates', 'updates'],
+  ['guestInspection', 'guest-inspection', 'diagnosis'],
+] as const
+
 function runOn(
   { world, node: local }: Session,
   name: string,
@@ -49,11 +54,15 @@ function runOn(
   node.acceptsStewardKey = !args.includes('--remove')
   if (!node.acceptsStewardKey) {
     node.guestUpdates = false
+    node.guestInspection = false
     return { ok: true, lines: ["Steward's key is removed."] }
   }
-  const isSwitched = args.some((word) => word.endsWith('guest-updates'))
-  if (isSwitched) node.guestUpdates = args.includes('--guest-updates')
-  const switched = isSwitched ? [`Turned ${node.guestUpdates ? 'on' : 'off'} updates inside containers.`] : []
+  const switched: string[] = []
+  for (const [field, option, label] of switches) {
+    if (!args.some((word) => word.endsWith(option))) continue
+    node[field] = args.includes(`--${option}`)
+    switched.push(`Turned ${node[field] ? 'on' : 'off'} ${label} inside containers.`)
+  }
   // Only a simulator with a dispatcher has SSH servers.
   const server = world.sshServerOf(name)
   const identity = server ? [`SSH port ${server.port}`, `Host key ${server.fingerprint}`] : []

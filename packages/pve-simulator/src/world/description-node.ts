@@ -179,6 +179,8 @@ export const Node = z.strictObject({
   updates: z.array(Package).exactOptional(),
   /** Root has allowed Steward's dispatcher to update this node's containers. */
   guestUpdates: z.boolean().exactOptional(),
+  /** The same for looking inside them. */
+  guestInspection: z.boolean().exactOptional(),
   repositories: Repositories.exactOptional(),
   subscription: optionValuesSchema.exactOptional(),
   /** The name in a certificate from ACME, which pveproxy uses in place of its own. */

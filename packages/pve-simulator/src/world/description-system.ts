@@ -49,11 +49,21 @@ export const GuestSystem = z.strictObject({
         name: z.string(),
         port: z.int().min(1).max(65_535).exactOptional(),
         failed: z.boolean().exactOptional(),
+        /** The last line in the log of a failed service, and the signal that has ended it. */
+        error: z.string().exactOptional(),
+        signal: z.int().min(1).max(64).exactOptional(),
+        loopbackOnly: z.boolean().exactOptional(),
       }),
     )
     .exactOptional(),
   /** Left out if Docker is not installed. A container without `healthy` has no health check. */
   containers: z.array(z.strictObject({ name: z.string(), healthy: z.boolean().exactOptional() })).exactOptional(),
+  /** Gateways, DNS servers and hosts on the internet that do not answer this guest. */
+  silentHosts: z.array(z.string()).exactOptional(),
+  /** The DNS servers that it uses, whatever PVE's settings say. */
+  nameservers: z.array(z.string()).exactOptional(),
+  /** The share of a VM's used memory that is only cache. */
+  cacheShare: z.number().min(0).max(1).exactOptional(),
   /** Neither services nor ports nor containers can be read. */
   recordsNothing: z.boolean().exactOptional(),
   refresh: z.enum(['works', 'fails', 'repository-changed', 'interrupted']).exactOptional(),

@@ -170,6 +170,7 @@ export interface Node {
   upgradeFails: string | undefined
   /** Whether the dispatcher may run its update script in containers. */
   guestUpdates: boolean
+  guestInspection: boolean
   /** True from the start, so that tests and the demo need no installation. */
   acceptsStewardKey: boolean
   /** Whether the node is unable to reach any package repository. */
@@ -286,6 +287,7 @@ export function makeNode(given: NodeDescription, place: NodePlacement): Node {
     upgrade: undefined,
     upgradeFails: undefined,
     guestUpdates: given.guestUpdates ?? false,
+    guestInspection: given.guestInspection ?? false,
     acceptsStewardKey: true,
     isOffline: false,
     kernel,

@@ -23,4 +23,4 @@ export const commandTimeoutSec = (command: ShellCommand): number => slow[command
 
 /** The most output that the dispatcher passes on for the command. */
 export const commandOutputBytes = (command: ShellCommand): number =>
-  command.name.startsWith('guest-updates-') ? guestReportMaxBytes : 64 * 1024
+  /^guest-(?:updates|inspection)-/.test(command.name) ? guestReportMaxBytes : 64 * 1024

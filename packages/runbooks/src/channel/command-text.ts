@@ -46,6 +46,8 @@ export function commandText(command: ShellCommand): string {
     case 'guest-updates-health':
     case 'guest-updates-start':
     case 'guest-updates-state':
+    case 'guest-inspection-enabled':
+    case 'guest-inspection-run':
       return `SSH_ORIGINAL_COMMAND='${words.join(' ')}' /usr/local/sbin/steward-dispatch`
     case 'apt-sources':
       return "grep -rs . /etc/apt --include='*.list' --include='*.sources'"

@@ -7,6 +7,10 @@ export type PveService = (typeof pveServices)[number]
 
 const Kind = z.enum(['qemu', 'lxc'])
 const Vmid = z.number().int().min(100).max(999_999_999)
+const HostAndPort = z
+  .string()
+  .regex(/^[A-Za-z0-9][A-Za-z0-9.-]{0,252}:[1-9]\d{0,4}$/)
+  .refine((target) => Number(target.split(':')[1]) <= 65_535)
 const Service = z.enum(pveServices)
 /** A node name as PVE accepts it (pve-common: src/PVE/JSONSchema.pm, pve-node). */
 const NodeName = z.string().regex(/^[A-Za-z0-9](?:[A-Za-z0-9-]{0,61}[A-Za-z0-9])?$/)
@@ -188,6 +192,10 @@ export const ShellCommand = z.discriminatedUnion('name', [
   }),
   /** The state of that installation, for `parseInstallState`. */
   z.object({ name: z.literal('guest-updates-state'), vmid: Vmid, id: UpdateId }),
+  /** Prints `yes` if root has enabled the next command on this node, and otherwise `no`. */
+  z.object({ name: z.literal('guest-inspection-enabled') }),
+  /** Looks inside a container, for `parseGuestInspection`. With `target`, it opens one connection to that. */
+  z.object({ name: z.literal('guest-inspection-run'), vmid: Vmid, target: HostAndPort.optional() }),
   z.object({ name: z.literal('snippet-read'), storage: StorageId, file: SnippetName }),
   /** A cloud-init snippet, which PVE's API cannot write (pve-storage: src/PVE/API2/Storage/Status.pm, upload). */
   z.object({

@@ -116,6 +116,10 @@ export function dispatcherArguments(given: ShellCommand): readonly string[] {
       return ['guest-updates', 'start', String(command.vmid), wordOf(command.id), wordOf(command.digest)]
     case 'guest-updates-state':
       return ['guest-updates', 'state', String(command.vmid), command.id]
+    case 'guest-inspection-enabled':
+      return ['guest-inspection', 'enabled']
+    case 'guest-inspection-run':
+      return ['guest-inspection', 'run', String(command.vmid), command.target ?? 'none']
     case 'snippet-read':
       return ['snippet', 'read', command.storage, command.file]
     case 'snippet-write':

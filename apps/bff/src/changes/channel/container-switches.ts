@@ -18,6 +18,12 @@ export const containerSwitches: Record<ContainerAccess, ContainerSwitch> = {
     label: 'updates inside containers',
     query: { name: 'guest-updates-enabled' },
   },
+  inspection: {
+    file: '/etc/ssh/steward_guest_inspection',
+    option: 'guest-inspection',
+    label: 'diagnosis inside containers',
+    query: { name: 'guest-inspection-enabled' },
+  },
 }
 
 export const enableGuestUpdatesCommand = `touch ${containerSwitches.updates.file}`

@@ -28,6 +28,20 @@ test('nothing runs in a container until root has enabled it', () => {
   expect(node.calls()).toEqual([])
 })
 
+test('looking inside has its own switch', () => {
+  const inspect = { name: 'guest-inspection-run', vmid: 108 } as const
+  rmSync(join(node.root, 'etc/ssh/steward_guest_inspection'))
+  expect(node.send({ name: 'guest-inspection-enabled' }).out).toBe('no\n')
+  expect(node.send(inspect).status).toBe(126)
+  node.write('/etc/ssh/steward_guest_inspection', '')
+  rmSync(join(node.root, 'etc/ssh/steward_guest_updates'))
+  node.send(inspect)
+  node.send({ ...inspect, target: 'localhost:80' })
+  expect(node.calls()).toEqual(
+    ['inspect', 'inspect localhost:80'].map((args) => `pct exec 108 -- /bin/sh -s -- ${args}`),
+  )
+})
+
 test('a container gets the same script as a VM, and none of the caller’s input', () => {
   node.program('pct', 'cat')
   for (const command of inGuest) expect(node.send(command, { input: 'id\n' }).out).toBe(guestScript)

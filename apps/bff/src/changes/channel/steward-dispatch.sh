@@ -53,6 +53,15 @@ node() {
   [ ${#1} -le 63 ] || refuse 'the name of a node is wanted'
 }
 address() { case $1 in '' | [.-]* | *[!A-Za-z0-9.:-]*) refuse 'an address is wanted' ;; esac; }
+target_or_none() {
+  case $1 in
+    none) return ;;
+    [!A-Za-z0-9]* | *[!A-Za-z0-9.:-]* | *:*:* | *:??????*) refuse 'a host and a port are wanted' ;;
+    *:*) digits "${1#*:}" ;;
+    *) refuse 'a host and a port are wanted' ;;
+  esac
+  [ ${#1} -le 259 ] && [ "${1#*:}" -le 65535 ] || refuse 'a host and a port are wanted'
+}
 kind() { case $1 in qemu | lxc) ;; *) refuse 'qemu or lxc is wanted' ;; esac; }
 storage() {
   case $1 in [!A-Za-z]* | *[!A-Za-z0-9._-]*) refuse 'the name of a storage is wanted' ;; esac
@@ -671,6 +680,8 @@ grow_pool() {
 # Updates inside containers. They run the script below as root in a container, so they are off until root creates this
 # file. No command here can write it.
 guest_updates_flag=$root/etc/ssh/steward_guest_updates
+# The same for looking inside, which only reads.
+guest_inspection_flag=$root/etc/ssh/steward_guest_inspection
 guest_script() {
   cat <<'STEWARD_GUEST'
 script_text() {
@@ -703,6 +714,8 @@ section() {
 # Runs a command until the deadline at most, and keeps its output in $out.
 ask() {
   left=$((deadline - $(now)))
+  # A user waits for an inspection, so it leaves out what is late.
+  [ "$left" -gt 0 ] || [ "$verb" != inspect ] || { out=; return 1; }
   [ "$left" -gt 0 ] || left=1
   if has timeout; then out=$(timeout "$left" "$@" 2>&1); else out=$("$@" 2>&1); fi
   status=$?
@@ -1002,6 +1015,9 @@ recent_errors() {
     done
   } | grep -iE 'error|fatal|exception|cannot' | from web
 }
+listening_sockets() {
+  cat "$top/proc/net/tcp" "$top/proc/net/tcp6" | sed -n 's/^ *[0-9]*: \([0-9A-F:]*\) [0-9A-F:]* 0A .*/\1/p' | sort -u
+}
 health() {
   web=
   deadline=$(($(now) + 40))
@@ -1014,14 +1030,172 @@ health() {
   fi
   if [ -r "$top/proc/net/tcp" ]; then
     section random-ports 100 "$(cat "$top/proc/sys/net/ipv4/ip_local_port_range")"
-    sockets=$(cat "$top/proc/net/tcp" "$top/proc/net/tcp6" |
-      sed -n 's/^ *[0-9]*: \([0-9A-F:]*\) [0-9A-F:]* 0A .*/\1/p' | sort -u)
+    sockets=$(listening_sockets)
     section ports 60000 "$sockets"
     report_web
   fi
   report_network
   ! has docker || report_docker
   section errors 40000 "$(recent_errors)"
+}
+
+neighbour() { ip "-$family" neigh show | grep -F " dev $2 " | sed 's/^/ /' | grep -F " $1 "; }
+# probe_gateway ADDRESS DEVICE: a gateway may ignore pings, so only the table of neighbours can say "no".
+probe_gateway() {
+  case $1 in fe80:*) family=6 to=$1%$2 ;; *:*) family=6 to=$1 ;; *) family=4 to=$1 ;; esac
+  if has ping && timeout 2 ping -c 1 -W 1 -I "$2" "$1" >/dev/null; then echo "gateway $1 $2 yes"; return; fi
+  # Any packet makes the kernel ask for the neighbour. Port 9 discards it.
+  if has bash; then timeout 2 bash -c 'echo >"/dev/udp/$0/9"' "$to"
+  elif ! has ping; then has nc || return; timeout 1 nc "$to" 9 >/dev/null
+  fi
+  unanswered=0
+  while :; do
+    case $(neighbour "$1" "$2") in
+      *REACHABLE*) echo "gateway $1 $2 yes"; return ;;
+      # Other traffic turns FAILED into INCOMPLETE again at once.
+      *FAILED* | *INCOMPLETE*) unanswered=$((unanswered + 1)) ;;
+      *PROBE*) unanswered=3 ;;
+      *DELAY* | *STALE*) ;;
+      *) return ;;
+    esac
+    [ "$unanswered" -lt 4 ] || { echo "gateway $1 $2 no"; return; }
+    [ "$(now)" -le "$deadline" ] || return
+    sleep 1
+  done
+}
+
+# Asks for "localhost" and "version.bind", which a server answers by itself, also without the internet.
+dns_by_bash='exec 3<>"/dev/udp/$0/53" || exit
+header="SW\1\0\0\1\0\0\0\0\0\0"
+for try in 1 2; do
+  printf "$header\11localhost\0\0\1\0\1" >&3
+  printf "$header\7version\4bind\0\0\20\0\3" >&3
+  read -r -t 2 -n 1 <&3 && echo answered && exit
+done
+echo timed out'
+probe_nameserver() {
+  if has bash; then ask bash -c "$dns_by_bash" "$1"; else ask nslookup -type=a localhost. "$1"; fi
+  if mentions "^answered|^Name:|an't find"; then echo "nameserver $1 yes"
+  elif mentions 'timed out|is unreachable|No route to host|Connection refused'; then echo "nameserver $1 no"
+  fi
+}
+
+# probe_internet HOST PORT: opens one connection, and sends nothing.
+probe_internet() {
+  to=$1
+  # Resolved first, so that a silent DNS server is not taken for a silent host.
+  case $1 in *[!0-9.]*)
+    if has getent; then to=$(RES_OPTIONS='timeout:2 attempts:2' timeout 6 getent ahosts "$1" | sed -n '1s/ .*//p')
+    elif has nslookup; then
+      to=$(timeout 6 nslookup "$1" | sed -n '/^Name:/,$s/^Address[ 0-9]*: \([0-9a-f.:]*\).*/\1/p' | sort -t : -k 2 | head -n 1)
+    else return
+    fi
+    [ -n "$to" ] || { echo 'internet name-not-found'; return; }
+    ;;
+  esac
+  if has bash; then
+    out=$(timeout 4 bash -c ': <>"/dev/tcp/$0/$1"' "$to" "$2" 2>&1)
+    status=$?
+    case $status in 124 | 143) out='timed out' ;; esac
+  else
+    out=$(timeout 4 nc -w 3 "$to" "$2" 2>&1 >/dev/null)
+    status=$?
+    # One variant of BusyBox's nc fails without a word.
+    [ "$status:$out" != 1: ] || out=unreachable
+  fi
+  if [ "$status" -eq 0 ]; then echo 'internet connected'
+  elif mentions 'timed out|unreachable|No route to host|Connection refused'; then echo 'internet unreachable'
+  fi
+}
+
+resolved_has() { grep -Eq "^ *$1" "$top/etc/systemd/resolved.conf" "$top"/etc/systemd/resolved.conf.d/*.conf; }
+nameservers_in() {
+  sed -En 's/^nameserver[[:space:]]+([0-9.]{7,15}|[0-9a-fA-F]*:[0-9a-fA-F:.]+(%[[:alnum:]._-]+)?)([[:space:]].*)?$/\1/p' "$1" | head -n 6
+}
+# Fails if they are unknown: systemd-resolved does not list servers on other ports.
+find_nameservers() {
+  nameservers=$(nameservers_in "$top/etc/resolv.conf")
+  [ "$nameservers" = 127.0.0.53 ] && [ -r "$top/run/systemd/resolve/resolv.conf" ] || return 0
+  nameservers=$(nameservers_in "$top/run/systemd/resolve/resolv.conf")
+  [ -n "$nameservers" ] || ! resolved_has 'DNS=.'
+}
+
+# All at once, because each may wait for seconds.
+probe_all() {
+  has timeout || return
+  for route in $({ ip route show; ip -6 route show; } |
+    sed -En 's/^default .*via (inet6 )?([0-9a-f.:]+) dev ([[:alnum:]._-]+)( .*)?$/\2,\3/p' | sort -u | head -n 6); do
+    probe_gateway "${route%,*}" "${route#*,}" &
+  done
+  # A server that is asked over TLS or TCP need not answer UDP.
+  if ! resolved_has 'DNSOverTLS=(yes|true|on|1|opp)' && ! grep -q '^options.*use-vc' "$top/etc/resolv.conf"; then
+    for server in $nameservers; do probe_nameserver "$server" & done
+  fi
+  [ -z "$internet" ] || probe_internet "${internet%:*}" "${internet#*:}"
+  wait
+}
+
+report_file_systems() {
+  set --
+  seen=' '
+  # Only local types, because a share whose server is gone would never answer.
+  while read -r device mount type options rest; do
+    case $type:$mount in
+      *:/var/lib/docker/* | *:/var/lib/kubelet/*) continue ;;
+      tmpfs:/tmp | tmpfs:/run | tmpfs:/var/log | overlay:/) device=$mount ;;
+      ext[234]:* | xfs:* | btrfs:* | zfs:* | f2fs:* | vfat:* | bcachefs:*) ;;
+      *) continue ;;
+    esac
+    case $options in rw*) ;; *) continue ;; esac
+    case $seen in *" $device "*) continue ;; esac
+    seen="$seen$device "
+    [ $# -ge 50 ] || set -- "$@" "$(printf '%b' "$mount")"
+  done <"$top/proc/mounts"
+  [ $# -gt 0 ] || return
+  ask stat -f -c '%S %b %a %c %d %n' "$@"
+  section file-systems 16000 "$out"
+}
+report_cloud_init() {
+  if [ -r "$top/run/cloud-init/result.json" ]; then
+    section cloud-init-result 30000 "$(cat "$top/run/cloud-init/result.json")"
+  elif [ -e "$top/run/cloud-init/status.json" ]; then fact cloud-init running
+  elif ! has cloud-init; then fact cloud-init absent
+  elif [ -e "$top/run/cloud-init/disabled" ] || [ -e "$top/etc/cloud/cloud-init.disabled" ]; then fact cloud-init disabled
+  fi
+}
+report_failed_services() {
+  if [ -d "$top/run/systemd/system" ]; then
+    ask systemctl list-units --type=service --state=failed,auto-restart --plain --no-legend --full || return
+    units=$(unit_names | head -n 30)
+    out=
+    [ -z "$units" ] || ask systemctl show -p Id,Result,ExecMainCode,ExecMainStatus -- $units || return
+    section failed-units 16000 "$out"
+  elif has rc-status; then
+    ask rc-status --nocolor || mentions crashed && section openrc 60000 "$(lines "$out" | tr -s ' ')"
+  fi
+  if has docker && grep -qx dockerd "$top"/proc/[0-9]*/comm; then
+    ask docker ps -f status=restarting --format '{{.Names}} {{.Status}}' && section restarting 8000 "$out"
+  fi
+  section errors 40000 "$(recent_errors)"
+}
+report_inside() {
+  ask ip -o link show && section links 60000 "$(lines "$out" | tr -s ' ')"
+  report_network
+  [ ! -r "$top/proc/net/tcp" ] || section ports 60000 "$(listening_sockets)"
+  section memory 200 "$(grep -E '^Mem(Total|Available):' "$top/proc/meminfo")"
+  report_cloud_init
+  report_file_systems
+  report_failed_services
+}
+inspect() {
+  web=
+  deadline=$(($(now) + 9))
+  ! find_nameservers || section nameservers 1000 "$nameservers"
+  # The results wait in the pipe, so no temporary file is needed: the disk may be full.
+  probe_all | {
+    report_inside </dev/null
+    section probes 4000 "$(cat)"
+  }
 }
 
 age() { echo $(($(now) - $(stat -c %Y "$1" || now))); }
@@ -1131,16 +1305,22 @@ state() {
 }
 
 is_hex() { case $1 in *[!0-9a-f]*) false ;; *) [ ${#1} -eq "$2" ] ;; esac; }
+is_target() {
+  case $1 in *[!A-Za-z0-9.:-]*) return 1 ;; esac
+  lines "$1" | grep -Eqx '[A-Za-z0-9][A-Za-z0-9.-]{0,252}:[1-9][0-9]{0,4}' && [ "${1#*:}" -le 65535 ]
+}
 verb=${1-}
 id=${2-}
 wanted=${3-}
 run=$home/$id
 case $verb:$# in
   count:1 | health:1) ;;
+  inspect:1) internet= ;;
+  inspect:2) internet=$2 && is_target "$internet" ;;
   state:2) is_hex "$id" 16 ;;
   start:3 | install:3) is_hex "$id" 16 && is_hex "$wanted" 64 ;;
   *) false ;;
-esac || { echo 'Usage: count | health | start ID DIGEST | state ID'; exit 2; }
+esac || { echo 'Usage: count | health | inspect [HOST:PORT] | start ID DIGEST | state ID'; exit 2; }
 case $verb in
   install) install_now; exit 0 ;;
   start)
@@ -1160,7 +1340,10 @@ STEWARD_GUEST
 # in_guest SECONDS VMID VERB...: the container may be hostile. It chooses neither the exit status, nor how much is
 # read, nor for how long.
 in_guest() {
-  [ -f "$guest_updates_flag" ] || refuse 'guest updates are not enabled'
+  case $3 in
+    inspect) [ -f "$guest_inspection_flag" ] || refuse 'guest inspection is not enabled' ;;
+    *) [ -f "$guest_updates_flag" ] || refuse 'guest updates are not enabled' ;;
+  esac
   seconds=$1
   guest=$2
   shift 2
@@ -1172,7 +1355,8 @@ in_guest() {
   note info "ended with $status: $asked"
   case $status in 0 | 124 | 137) exit "$status" ;; *) exit 1 ;; esac
 }
-show_guest_updates() { if [ -f "$guest_updates_flag" ]; then echo yes; else echo no; fi; }
+inspect_guest() { if [ "$2" = none ]; then in_guest 25 "$1" inspect; else in_guest 25 "$1" inspect "$2"; fi; }
+show_switch() { if [ -f "$1" ]; then echo yes; else echo no; fi; }
 
 # Only the units above give this file words; sshd starts it without any.
 if [ "${1-}" = return-network ]; then
@@ -1245,11 +1429,13 @@ case $asked in
   'packages preview') preview_packages ;;
   'packages upgrade '*) words 3 && sha256 "$3" && upgrade_packages "$3" ;;
   'packages state') show_upgrade ;;
-  'guest-updates enabled') show_guest_updates ;;
+  'guest-updates enabled') show_switch "$guest_updates_flag" ;;
   'guest-updates count '*) words 3 && vmid "$3" && in_guest 260 "$3" count ;;
   'guest-updates health '*) words 3 && vmid "$3" && in_guest 60 "$3" health ;;
   'guest-updates start '*) words 5 && vmid "$3" && update_id "$4" && sha256 "$5" && in_guest 60 "$3" start "$4" "$5" ;;
   'guest-updates state '*) words 4 && vmid "$3" && update_id "$4" && in_guest 60 "$3" state "$4" ;;
+  'guest-inspection enabled') show_switch "$guest_inspection_flag" ;;
+  'guest-inspection run '*) words 4 && vmid "$3" && target_or_none "$4" && inspect_guest "$3" "$4" ;;
   'snippet read '*) words 4 && storage "$3" && snippet "$4" && read_snippet "$3" "$4" ;;
   'snippet write '*) words 6 && storage "$3" && snippet "$4" && sha256_or_none "$5" && bytes "$6" && write_snippet "$3" "$4" "$5" "$6" ;;
   'snippet remove '*) words 5 && storage "$3" && snippet "$4" && sha256 "$5" && remove_snippet "$3" "$4" "$5" ;;

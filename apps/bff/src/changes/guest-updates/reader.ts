@@ -1,6 +1,5 @@
-import { PveError, type PveApi } from '@steward/pve-client'
+import type { PveApi } from '@steward/pve-client'
 import {
-  guestScript,
   parseGuestHealth,
   parseInstallState,
   parseUpdateCount,
@@ -10,35 +9,23 @@ import {
 } from '@steward/runbooks'
 import type { ReaderContext } from '../runs/reader/reader-context.ts'
 import type { ShellReads } from '../runs/reader/shell-reads.ts'
+import { isAgentFailure, runScriptByAgent } from './agent-script.ts'
 import type { GuestUpdateSources } from './reader-sources.ts'
 
 type Call = { words: readonly string[]; command: ShellCommand; withinSec: number }
 
 const firstPollMs = 300
 const longestPollMs = 3000
-/** The script limits its output, but a guest can send anything. */
-const maxCharacters = 512 * 1024
-
-/** When the agent cannot start a program, PVE's daemon drops the connection, and its proxy answers 596. */
-const isAgentFailure = (error: unknown): boolean =>
-  error instanceof PveError && (['failed', 'timeout', 'too-large'].includes(error.kind) || error.status === 596)
+const waitMs = (poll: number) => Math.min(firstPollMs * 2 ** poll, longestPollMs)
 
 export function guestUpdateReader(
   { api, clock, cluster }: ReaderContext,
   { shell, sources }: { shell: ShellReads; sources: GuestUpdateSources },
 ): GuestUpdateReader {
   /** The agent returns the final status only once, so a lost response counts as no answer. */
-  async function runByAgent({ node, vmid }: GuestLocation, { words, withinSec }: Call): Promise<string | null> {
-    const until = clock.monotonic() + withinSec * 1000
+  async function runByAgent(guest: GuestLocation, { words, withinSec }: Call): Promise<string | null> {
     try {
-      const command = ['/bin/sh', '-s', '--', ...words]
-      const { pid } = (await api().call('agentExec', { node, vmid, command, 'input-data': guestScript })).data
-      for (let ms = firstPollMs; clock.monotonic() < until; ms = Math.min(2 * ms, longestPollMs)) {
-        await clock.sleep(ms)
-        const { data } = await api().call('agentExecStatus', { node, vmid, pid })
-        if (data.exited === 1) return decodeOutput((data['out-data'] ?? '').slice(0, maxCharacters))
-      }
-      return null
+      return await runScriptByAgent(guest, { api, clock, words, withinSec, waitMs })
     } catch (error) {
       if (isAgentFailure(error)) return null
       throw error
@@ -101,7 +88,3 @@ export function guestUpdateReader(
       ),
   }
 }
-
-/** PVE passes on each byte of the output as one character. */
-const decodeOutput = (output: string): string =>
-  /[\u0100-\uffff]/.test(output) ? output : Buffer.from(output, 'latin1').toString('utf8')

@@ -43,6 +43,10 @@ export const channel = {
   needed: 'The page that you came from needs this',
   adds: 'New: {{names}}',
   separator: '; ',
+  'allow-inspection': 'Also look inside containers for a diagnosis (read-only)',
+  'off-inspection': 'Diagnosis inside containers is off',
+  'on-inspection': 'container diagnosis on',
+  'adds-container-inspection': 'look inside containers for a diagnosis, if you allow it',
   'adds-repairs': 'more repairs of cluster and network',
   'adds-container-updates': 'update containers, if you allow it',
   'adds-update-checks': 'check a container’s network after its update',
@@ -108,6 +112,8 @@ export const channel = {
   'can-ghost': 'list and remove the configuration of a removed node',
   'can-packages': 'show and replace APT sources, show and install updates',
   'can-space': 'measure used space, trim a container, enlarge a thin pool, empty APT’s cache, scrub a ZFS pool',
+  'can-guestInspection':
+    'read the network, failed services and free space of containers and test a connection from them, only if root has enabled this on the node',
   'can-guestUpdates': 'count and install updates inside containers, only if root has enabled this on the node',
   'can-snippets': 'read, write and remove cloud-init snippets named steward-*.yaml',
   'can-look':

@@ -37,6 +37,10 @@ export const channel = translationOf<typeof english>()({
   needed: '你刚才所在的页面需要此项',
   adds: '新增：{{names}}',
   separator: '；',
+  'allow-inspection': '同时在诊断时查看容器内部（只读）',
+  'off-inspection': '容器内的诊断未启用',
+  'on-inspection': '已启用容器诊断',
+  'adds-container-inspection': '诊断时查看容器内部（需你允许）',
   'adds-repairs': '更多集群和网络修复',
   'adds-container-updates': '更新容器（需你允许）',
   'adds-update-checks': '更新后检查容器的网络',
@@ -97,6 +101,7 @@ export const channel = translationOf<typeof english>()({
   'can-ghost': '列出和删除已移除节点的残留配置',
   'can-packages': '查看和替换 APT 源，查看和安装更新',
   'can-space': '统计已用空间、对容器执行 trim、扩大精简池、清空 APT 缓存、校验 ZFS 池',
+  'can-guestInspection': '读取容器的网络、失败的服务和可用空间，并从容器测试连接（仅当 root 已在节点上启用此功能）',
   'can-guestUpdates': '统计并安装容器内的更新（仅当 root 已在节点上启用此功能）',
   'can-snippets': '读取、写入和删除名为 steward-*.yaml 的 cloud-init 片段',
   'can-look':

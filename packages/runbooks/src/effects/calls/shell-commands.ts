@@ -96,6 +96,8 @@ export const commandEffects: Readonly<Record<ShellCommand['name'], Entry>> = {
   'apt-sources-read': readOnly,
   'packages-preview': readOnly,
   'packages-state': readOnly,
+  'guest-inspection-enabled': readOnly,
+  'guest-inspection-run': readOnly,
   'guest-updates-enabled': readOnly,
   'guest-updates-count': readOnly,
   'guest-updates-health': readOnly,

@@ -1,5 +1,6 @@
 export { guestScript } from './generated/guest-script.ts'
 export { parseUpdateCount } from './parse-count.ts'
 export { parseGuestHealth } from './parse-health.ts'
+export { parseGuestInspection } from './parse-inspection.ts'
 export { parseInstallState } from './parse-state.ts'
 export type * from '../../reader/guest-reports.ts'

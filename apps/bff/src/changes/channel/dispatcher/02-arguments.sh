@@ -14,6 +14,15 @@ node() {
   [ ${#1} -le 63 ] || refuse 'the name of a node is wanted'
 }
 address() { case $1 in '' | [.-]* | *[!A-Za-z0-9.:-]*) refuse 'an address is wanted' ;; esac; }
+target_or_none() {
+  case $1 in
+    none) return ;;
+    [!A-Za-z0-9]* | *[!A-Za-z0-9.:-]* | *:*:* | *:??????*) refuse 'a host and a port are wanted' ;;
+    *:*) digits "${1#*:}" ;;
+    *) refuse 'a host and a port are wanted' ;;
+  esac
+  [ ${#1} -le 259 ] && [ "${1#*:}" -le 65535 ] || refuse 'a host and a port are wanted'
+}
 kind() { case $1 in qemu | lxc) ;; *) refuse 'qemu or lxc is wanted' ;; esac; }
 storage() {
   case $1 in [!A-Za-z]* | *[!A-Za-z0-9._-]*) refuse 'the name of a storage is wanted' ;; esac

@@ -2,6 +2,8 @@
 # Updates inside containers. They run the script below as root in a container, so they are off until root creates this
 # file. No command here can write it.
 guest_updates_flag=$root/etc/ssh/steward_guest_updates
+# The same for looking inside, which only reads.
+guest_inspection_flag=$root/etc/ssh/steward_guest_inspection
 guest_script() {
   cat <<'STEWARD_GUEST'
 #> guest script
@@ -10,7 +12,10 @@ STEWARD_GUEST
 # in_guest SECONDS VMID VERB...: the container may be hostile. It chooses neither the exit status, nor how much is
 # read, nor for how long.
 in_guest() {
-  [ -f "$guest_updates_flag" ] || refuse 'guest updates are not enabled'
+  case $3 in
+    inspect) [ -f "$guest_inspection_flag" ] || refuse 'guest inspection is not enabled' ;;
+    *) [ -f "$guest_updates_flag" ] || refuse 'guest updates are not enabled' ;;
+  esac
   seconds=$1
   guest=$2
   shift 2
@@ -22,5 +27,6 @@ in_guest() {
   note info "ended with $status: $asked"
   case $status in 0 | 124 | 137) exit "$status" ;; *) exit 1 ;; esac
 }
-show_guest_updates() { if [ -f "$guest_updates_flag" ]; then echo yes; else echo no; fi; }
+inspect_guest() { if [ "$2" = none ]; then in_guest 25 "$1" inspect; else in_guest 25 "$1" inspect "$2"; fi; }
+show_switch() { if [ -f "$1" ]; then echo yes; else echo no; fi; }
 

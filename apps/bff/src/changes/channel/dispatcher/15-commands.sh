@@ -70,11 +70,13 @@ case $asked in
   'packages preview') preview_packages ;;
   'packages upgrade '*) words 3 && sha256 "$3" && upgrade_packages "$3" ;;
   'packages state') show_upgrade ;;
-  'guest-updates enabled') show_guest_updates ;;
+  'guest-updates enabled') show_switch "$guest_updates_flag" ;;
   'guest-updates count '*) words 3 && vmid "$3" && in_guest 260 "$3" count ;;
   'guest-updates health '*) words 3 && vmid "$3" && in_guest 60 "$3" health ;;
   'guest-updates start '*) words 5 && vmid "$3" && update_id "$4" && sha256 "$5" && in_guest 60 "$3" start "$4" "$5" ;;
   'guest-updates state '*) words 4 && vmid "$3" && update_id "$4" && in_guest 60 "$3" state "$4" ;;
+  'guest-inspection enabled') show_switch "$guest_inspection_flag" ;;
+  'guest-inspection run '*) words 4 && vmid "$3" && target_or_none "$4" && inspect_guest "$3" "$4" ;;
   'snippet read '*) words 4 && storage "$3" && snippet "$4" && read_snippet "$3" "$4" ;;
   'snippet write '*) words 6 && storage "$3" && snippet "$4" && sha256_or_none "$5" && bytes "$6" && write_snippet "$3" "$4" "$5" "$6" ;;
   'snippet remove '*) words 5 && storage "$3" && snippet "$4" && sha256 "$5" && remove_snippet "$3" "$4" "$5" ;;

@@ -3,7 +3,13 @@ import { createHash } from 'node:crypto'
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, utimesSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
-import { guestScript, parseGuestHealth, parseInstallState, parseUpdateCount } from '@steward/runbooks'
+import {
+  guestScript,
+  parseGuestHealth,
+  parseGuestInspection,
+  parseInstallState,
+  parseUpdateCount,
+} from '@steward/runbooks'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { pollInRealTime } from '../../../testing/time.ts'
 
@@ -58,6 +64,31 @@ describe.each(['/bin/sh', '/bin/bash'])('under %s', (shell) => {
     await pollInRealTime(() => state()?.state !== 'running', 'the end of the installation')
     return state()
   }
+
+  test.each([
+    ['REACHABLE', 'answered', true],
+    ['FAILED', 'timed out', false],
+    ['PERMANENT', '/dev/udp: No such file or directory', null],
+  ])('an inspection with a neighbour that is %s, and a query that says “%s”', (neighbour, reply, answers) => {
+    write('etc/resolv.conf', 'nameserver 127.0.0.53\n')
+    write('run/systemd/resolve/resolv.conf', 'nameserver 127.0.0.3\nnameserver -x\n')
+    program(
+      'ip',
+      `case "$*" in 'route show') echo default via 127.0.0.2 dev lo ;; *neigh*) echo 127.0.0.2 dev lo ${neighbour} ;; esac`,
+    )
+    program('bash', `case "$2" in *version*) echo '${reply}' ;; esac`)
+    for (const name of ['ping', 'sleep']) program(name, 'false')
+    program('date', 'echo 0')
+    expect(parseGuestInspection(run(['inspect']).stdout)).toMatchObject({
+      gateways: [{ address: '127.0.0.2', answers }],
+      nameservers: [{ address: '127.0.0.3', answers }],
+    })
+  })
+
+  test('an inspection only takes a host and a port', () => {
+    for (const target of ['', 'localhost', '-e:80', 'localhost:65536', 'localhost:80\nx', 'localhost/x:80'])
+      expect(run(['inspect', target]).status).toBe(2)
+  })
 
   test('an ID installs once, without a refresh', async () => {
     expect(state()?.state).toBe('none')

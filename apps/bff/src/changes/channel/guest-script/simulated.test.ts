@@ -1,4 +1,4 @@
-import { parseGuestHealth, parseInstallState, parseUpdateCount } from '@steward/runbooks'
+import { parseGuestHealth, parseGuestInspection, parseInstallState, parseUpdateCount } from '@steward/runbooks'
 import { startSimulator, type Simulator } from '@steward/testing/start-simulator'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 
@@ -14,6 +14,21 @@ async function run(...verb: string[]): Promise<string> {
   const words = ['exec', '107', '--', '/bin/sh', '-s', '--', ...verb]
   return (await simulator.ask<{ output: string }>('/shell', { node: 'alder', program: 'pct', words })).output
 }
+
+test('an inspection finds a healthy guest, and then its faults', async () => {
+  const inspect = async () => parseGuestInspection(await run('inspect', 'example.org:443'), 'example.org:443')
+  const healthy = await inspect()
+  expect(Object.values(healthy ?? {})).not.toContain(null)
+  expect(healthy).toMatchObject({
+    interfaces: [{ isUp: true }],
+    gateways: [{ answers: true }],
+    nameservers: [{ answers: true }],
+    failedServices: [],
+    internet: { result: 'connected' },
+  })
+  await set({ nameservers: ['192.0.2.53'], silentHosts: ['192.0.2.53'] })
+  expect(await inspect()).toMatchObject({ nameservers: [{ answers: false }], internet: { result: 'name-not-found' } })
+})
 
 const packages = [
   { name: 'openssl', from: '3.5.1-r0', to: '3.5.2-r0', security: true, breaks: 'caddy' },

@@ -169,6 +169,7 @@ export function fakeNode(): FakeNode {
   node.write('/etc/corosync/corosync.conf', sampleCorosyncConf)
   node.write('/etc/pve/.members', renderMembersFile({ attic: true, barn: false, cellar: true }))
   node.write('/etc/ssh/steward_guest_updates', '')
+  node.write('/etc/ssh/steward_guest_inspection', '')
   node.write('/etc/network/interfaces', sampleInterfacesFile)
   node.write('/etc/apt/sources.list.d/pve.sources', 'URIs: http://download.proxmox.com/debian/pve\n')
   node.write('/etc/apt/auth.conf.d/secret.conf', 'password never-shown\n')
@@ -249,6 +250,11 @@ export const sampleCommands: { [N in ShellCommand['name']]: readonly Extract<She
   'packages-preview': [{ name: 'packages-preview' }],
   'packages-upgrade': [{ name: 'packages-upgrade', digest }],
   'packages-state': [{ name: 'packages-state' }],
+  'guest-inspection-enabled': [{ name: 'guest-inspection-enabled' }],
+  'guest-inspection-run': [
+    { name: 'guest-inspection-run', vmid: 108 },
+    { name: 'guest-inspection-run', vmid: 108, target: 'localhost:443' },
+  ],
   'guest-updates-enabled': [{ name: 'guest-updates-enabled' }],
   'guest-updates-count': [{ name: 'guest-updates-count', vmid: 108 }],
   'guest-updates-health': [{ name: 'guest-updates-health', vmid: 108 }],

@@ -10,6 +10,7 @@ const can = [
   'packages',
   'space',
   'guestUpdates',
+  'guestInspection',
   'snippets',
   'look',
 ] as const

@@ -27,6 +27,8 @@ section() {
 # Runs a command until the deadline at most, and keeps its output in $out.
 ask() {
   left=$((deadline - $(now)))
+  # A user waits for an inspection, so it leaves out what is late.
+  [ "$left" -gt 0 ] || [ "$verb" != inspect ] || { out=; return 1; }
   [ "$left" -gt 0 ] || left=1
   if has timeout; then out=$(timeout "$left" "$@" 2>&1); else out=$("$@" 2>&1); fi
   status=$?

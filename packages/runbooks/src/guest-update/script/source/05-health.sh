@@ -52,6 +52,9 @@ recent_errors() {
     done
   } | grep -iE 'error|fatal|exception|cannot' | from web
 }
+listening_sockets() {
+  cat "$top/proc/net/tcp" "$top/proc/net/tcp6" | sed -n 's/^ *[0-9]*: \([0-9A-F:]*\) [0-9A-F:]* 0A .*/\1/p' | sort -u
+}
 health() {
   web=
   deadline=$(($(now) + 40))
@@ -64,8 +67,7 @@ health() {
   fi
   if [ -r "$top/proc/net/tcp" ]; then
     section random-ports 100 "$(cat "$top/proc/sys/net/ipv4/ip_local_port_range")"
-    sockets=$(cat "$top/proc/net/tcp" "$top/proc/net/tcp6" |
-      sed -n 's/^ *[0-9]*: \([0-9A-F:]*\) [0-9A-F:]* 0A .*/\1/p' | sort -u)
+    sockets=$(listening_sockets)
     section ports 60000 "$sockets"
     report_web
   fi
