@@ -122,6 +122,8 @@ const traits: Readonly<Record<string, RunbookTraits>> = {
   'guest-pool': { section: 'guests', result: 'membership' },
   'guest-power': { section: 'guests' },
   'guest-put-back': { section: 'guests', result: 'former-values' },
+  'guest-repair-boot': { section: 'guests' },
+  'guest-repair-network': { section: 'guests' },
   'guest-repair-start': { section: 'guests' },
   'guest-rescue': { section: 'guests' },
   'guest-restore': { section: 'guests' },

@@ -71,6 +71,7 @@ export {
 export { offerTitle } from './offer-titles.ts'
 export { replaceLineCommand } from './guest/power/lxc-line-commands.ts'
 export { readPathExistence } from './shared/guest/host-paths.ts'
+export { fleecingStorageOf } from './backup-job/job.ts'
 export { execPrivilege } from './shared/guest/vm-privileges.ts'
 export { missingAgentReason, unsupportedReason } from './guest-update/access.ts'
 export { isUnsupported, needsReview } from './guest-update/count.ts'

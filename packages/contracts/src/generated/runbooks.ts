@@ -8,7 +8,7 @@ export type RunbookInputs = {
   'backup-delete': { node: string; volid: string }
   'backup-job-add-guest': { id: string; vmid: number }
   'backup-job-create': { which?: "all" | "some" | undefined; guests?: ReadonlyArray<number> | undefined; storage: string; days?: "daily" | "sun" | undefined; time: string; retention?: "own" | "storage" | undefined; recent?: number | undefined; weekly?: number | undefined; monthly?: number | undefined }
-  'backup-job-edit': { id: string; comment?: string | undefined; schedule?: string | undefined; storage?: string | undefined; mode?: "snapshot" | "suspend" | "stop" | undefined; guests?: ReadonlyArray<number> | undefined; allExcept?: ReadonlyArray<number> | undefined; pool?: string | undefined; keep?: { "keep-last"?: number | undefined; "keep-hourly"?: number | undefined; "keep-daily"?: number | undefined; "keep-weekly"?: number | undefined; "keep-monthly"?: number | undefined; "keep-yearly"?: number | undefined } | null | undefined }
+  'backup-job-edit': { id: string; comment?: string | undefined; schedule?: string | undefined; storage?: string | undefined; mode?: "snapshot" | "suspend" | "stop" | undefined; guests?: ReadonlyArray<number> | undefined; allExcept?: ReadonlyArray<number> | undefined; pool?: string | undefined; bwlimit?: number | null | undefined; fleecingStorage?: string | null | undefined; keep?: { "keep-last"?: number | undefined; "keep-hourly"?: number | undefined; "keep-daily"?: number | undefined; "keep-weekly"?: number | undefined; "keep-monthly"?: number | undefined; "keep-yearly"?: number | undefined } | null | undefined }
   'backup-job-pause': { id: string; paused?: boolean | undefined }
   'backup-job-remove': { id: string }
   'backup-job-run': { id: string }
@@ -81,7 +81,7 @@ export type RunbookInputs = {
   'guest-disk-detach': { vmid: number; disk: string }
   'guest-disk-grow': { vmid: number; disk: string; gib: number }
   'guest-disk-move': { vmid: number; disk: string; storage: string; keepSource?: boolean | undefined }
-  'guest-disk-options': { vmid: number; disk: string; path?: string | undefined; backup?: boolean | undefined; discard?: boolean | undefined; ssd?: boolean | undefined; iothread?: boolean | undefined; readOnly?: boolean | undefined; cache?: "none" | "directsync" | "writethrough" | "writeback" | "unsafe" | undefined; reboot?: boolean | undefined }
+  'guest-disk-options': { vmid: number; disk: string; path?: string | undefined; backup?: boolean | undefined; discard?: boolean | undefined; ssd?: boolean | undefined; iothread?: boolean | undefined; readOnly?: boolean | undefined; cache?: "none" | "directsync" | "writethrough" | "writeback" | "unsafe" | undefined; mbps?: string | null | undefined; mbpsRead?: string | null | undefined; mbpsWrite?: string | null | undefined; iops?: string | null | undefined; iopsRead?: string | null | undefined; iopsWrite?: string | null | undefined; reboot?: boolean | undefined }
   'guest-end-task': { vmid: number; upid: string }
   'guest-features': { vmid: number; nesting?: boolean | undefined; keyctl?: boolean | undefined; fuse?: boolean | undefined; mknod?: boolean | undefined; nfs?: boolean | undefined; cifs?: boolean | undefined; reboot?: boolean | undefined }
   'guest-fix': { vmid: number; rule: string }
@@ -97,6 +97,8 @@ export type RunbookInputs = {
   'guest-pool': { vmid: number; pool?: string | undefined }
   'guest-power': { vmid: number; action: "start" | "shutdown" | "stop" | "reboot" | "reset" | "pause" | "hibernate" | "resume"; awaitPage?: boolean | undefined }
   'guest-put-back': { vmid: number; lines: { [key: string]: string | null }; replaced?: { [key: string]: string | null } | undefined }
+  'guest-repair-boot': { vmid: number; bootDisk?: string | undefined; sataDisk?: string | undefined; disableSecureBoot?: true | undefined; bios?: "seabios" | "ovmf" | undefined; controller?: "virtio-scsi-single" | "virtio-scsi-pci" | "lsi" | "megasas" | "pvscsi" | undefined; cpuType?: "x86-64-v2-AES" | "x86-64-v3" | "host" | "x86-64-v2" | "x86-64-v4" | "kvm64" | "qemu64" | "max" | "Nehalem" | "Westmere" | "SandyBridge" | "IvyBridge" | "Haswell" | "Broadwell" | "Skylake-Client" | "Skylake-Server" | "Cascadelake-Server" | "Icelake-Server" | "SapphireRapids" | "EPYC" | "EPYC-Rome" | "EPYC-Milan" | "EPYC-Genoa" | undefined }
+  'guest-repair-network': { vmid: number; nic: string; connect?: true | undefined; replug?: true | undefined; removeRateLimit?: true | undefined; bridge?: string | undefined; vlan?: number | null | undefined; model?: "virtio" | "e1000" | "e1000e" | "rtl8139" | "vmxnet3" | undefined; ip?: string | "dhcp" | "manual" | undefined; gw?: string | null | undefined; ip6?: string | "dhcp" | "auto" | "manual" | undefined; gw6?: string | null | undefined }
   'guest-repair-start': { vmid: number; changes?: ReadonlyArray<{ key: string; from: string | null; to: string | null }> | undefined; prepare?: { action: "enable-storage" | "create-directory" | "make-executable" | "allow-id-ranges" | "make-mount-optional" | "disable-lxc-line"; target: string; line?: string | undefined } | undefined; debug?: boolean | undefined }
   'guest-rescue': { vmid: number; after: "off" | "start" }
   'guest-restore': { vmid: number; archive: string; from: string; over: boolean }

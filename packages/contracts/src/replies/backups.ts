@@ -106,6 +106,8 @@ export const BackupJobRow = z.object({
   guests: z.array(z.int()).describe('The selected guests that the user may see.'),
   delivered: z.int().describe('How many of them have the backup that was last due.'),
   keep: retention.nullable().describe("Rules such as `keep-daily`; empty to keep all, null to follow the storage's."),
+  bwlimit: z.number().nullable().describe('KiB/s; null if the job sets no limit.'),
+  fleecingStorage: z.string().nullable().describe('null if the job does not turn on fleecing.'),
   storageKeep: retention.nullable().describe("The storage's rules; null if they are not known."),
 })
 export type BackupJobRow = z.infer<typeof BackupJobRow>

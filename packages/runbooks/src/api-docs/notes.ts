@@ -56,6 +56,9 @@ export const inputNotes: Partial<Record<RunbookId, readonly [summary: string, fi
       vmids: 'Back up exactly these guests. Send at most one of `vmids`, `allExcept` and `pool`',
       allExcept: 'Back up all guests except those with these VMIDs',
       pool: 'Back up its guests',
+      bwlimit: { text: 'The bandwidth limit, in KiB/s. `null` follows the node’s default', unit: 'KiB/s' },
+      fleecingStorage:
+        'Turns on fleecing with this storage, so that a VM’s writes do not wait for the backup. `null` follows the node’s default',
       retention:
         '`storage`: follow the rules of the storage. `own`: follow the `keep-…` rules, or keep all backups if there are none. A rule implies `own`',
     },
@@ -256,6 +259,30 @@ export const inputNotes: Partial<Record<RunbookId, readonly [summary: string, fi
   ],
   'firewall-put-back': ['Put back an earlier version of a firewall', { lines: formerLines }],
   'guest-put-back': ['Give a guest its former settings', { lines: formerLines }],
+  'guest-repair-boot': [
+    'Stop a VM that has not booted, make exactly one of these changes, and start it. What is left out stays as it is',
+    {
+      bootDisk: 'The disk to put first in the boot order, such as `scsi0`',
+      sataDisk: 'The disk to attach as SATA instead',
+      disableSecureBoot: 'Replaces the EFI disk by one without keys. The old one becomes an unused disk',
+    },
+  ],
+  'guest-repair-network': [
+    'Change single options of a network card. A VM reboots for a model or an address. What is left out stays as it is',
+    {
+      nic: 'The key of the card, such as `net0`',
+      connect: 'Connects a disconnected card',
+      replug: 'Attaches the card of a running guest to its bridge again. Send no other change with it',
+      removeRateLimit: 'Removes the rate limit',
+      bridge: 'The name of the bridge',
+      vlan: 'The VLAN tag. `null` removes it',
+      model: 'The model of a VM’s card',
+      ip: 'The IPv4 address with its prefix length, or how it is obtained. For a VM, a setting of cloud-init',
+      gw: 'The IPv4 gateway. `null` removes it',
+      ip6: 'The IPv6 address with its prefix length, or how it is obtained',
+      gw6: 'The IPv6 gateway. `null` removes it',
+    },
+  ],
   'guest-repair-start': [
     'Remove what keeps a guest from starting, and start it. Take the input from a problem’s `repairs`',
     {

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { noQuorum } from '../testing/rows.ts'
 import type { Situation } from '../testing/situation.ts'
+import { testCalls, testWarnings } from '../testing/step-tables.ts'
 import { planIn, plannedCalls, testChecks, testGuard, type Row } from '../testing/tables.ts'
 
 const job = (options: object = {}): Situation => ({
@@ -36,6 +37,18 @@ testChecks('backup-job-edit', request({ storage: 'nas', schedule: '03:00' }), [
 testChecks('backup-job-edit', request({ comment: 'new' }), [
   ['a storage that it does not change is gone', { nas: null }, null],
   ['a schedule that it does not change never fires', { 'backup.nextRuns': [] }, null],
+])
+
+testCalls('backup-job-edit', request(), [
+  [
+    'it is limited',
+    { input: { bwlimit: 51_200, fleecingStorage: 'fast' } },
+    ['PUT /cluster/backup/nightly bwlimit=51200 fleecing=enabled=1,storage=fast'],
+  ],
+])
+testWarnings('backup-job-edit', request({ bwlimit: 51_200, fleecingStorage: 'fast' }), [
+  ['the fleecing storage is missing', { input: { fleecingStorage: 'gone' } }, 'job.cannot-fleece'],
+  ['it has no fleecing', { input: { fleecingStorage: null } }, 'job.limit-slows-writes'],
 ])
 
 testGuard('backup-job-edit', 'update', request({ schedule: '03:00' }), [

@@ -8,7 +8,7 @@ import type { PveReader } from '../pve-reader.ts'
 import { withEdits, type SettingEdits } from '../resource/entries.ts'
 import { defineOperation, type EntryReadings } from '../resource/operations.ts'
 import { say } from '../say.ts'
-import { JobId, jobName, optionsOf, selectedGuests, storedJobReadings } from './job.ts'
+import { fleecingStorageOf, JobId, jobName, optionsOf, selectedGuests, storedJobReadings } from './job.ts'
 import {
   countDeleted,
   previewRetention,
@@ -37,6 +37,8 @@ const Input = z
     guests: z.array(Vmid).min(1).max(5000).optional(),
     allExcept: z.array(Vmid).max(5000).optional(),
     pool: pool().optional(),
+    bwlimit: z.number().int().min(1).max(2_000_000_000).nullable().optional(),
+    fleecingStorage: storage().nullable().optional(),
     /** Without a rule, all backups are kept. null follows the rules of the storage. */
     keep: z
       .strictObject({
@@ -68,17 +70,22 @@ type Readings = EntryReadings &
     unknown: readonly string[]
     retention: readonly GuestRetention[] | null
     usualDeletions: number
+    /** The new fleecing storage takes no disks, or a node of the job lacks it. */
+    cannotFleece?: true
   }
 
 const listOf = (vmids: readonly number[]) => [...new Set(vmids)].toSorted((a, b) => a - b).join()
 
-function changesOf({ comment, schedule, storage: to, mode, guests, allExcept, pool: name, keep }: Input): SettingEdits {
+function changesOf(input: Input): SettingEdits {
+  const { comment, schedule, storage: to, mode, guests, allExcept, pool: name, keep, bwlimit, fleecingStorage } = input
   const none = { all: null, exclude: null, pool: null, vmid: null }
   return {
     ...(comment !== undefined && { comment: comment || null }),
     ...(schedule !== undefined && { schedule }),
     ...(to !== undefined && { storage: to, dumpdir: null }),
     ...(mode !== undefined && { mode }),
+    ...(bwlimit !== undefined && { bwlimit: bwlimit?.toString() ?? null }),
+    ...(fleecingStorage !== undefined && { fleecing: fleecingStorage && `enabled=1,storage=${fleecingStorage}` }),
     ...(guests && { ...none, vmid: listOf(guests) }),
     ...(allExcept && { ...none, all: '1', exclude: listOf(allExcept) || null }),
     ...(name !== undefined && { ...none, pool: name }),
@@ -111,8 +118,12 @@ async function read(input: Input, pve: PveReader, readings: EntryReadings): Prom
       { options, guests, at },
       ...(stays ? [{ options: before, guests: former, at }] : []),
     ])) ?? []
-  const settings = (await pve.storage.settings()).find((setting) => setting.storage === options['storage'])
+  const storages = await pve.storage.settings()
+  const settings = storages.find((setting) => setting.storage === options['storage'])
   const nodes = [...new Set(guests.map(({ node }) => node))]
+  const fleecing = storages.find((setting) => setting.storage === input.fleecingStorage)
+  const canFleece =
+    fleecing?.content.includes('images') && nodes.every((node) => fleecing.nodes?.includes(node) ?? true)
   const [selected, existing] = [new Set(guests), new Set(all.map(({ vmid }) => vmid))]
   const isPoolMissing = input.pool !== undefined && !(await pve.cluster.pools()).includes(input.pool)
   return {
@@ -129,6 +140,7 @@ async function read(input: Input, pve: PveReader, readings: EntryReadings): Prom
       : parseVmidList(options['vmid']).flatMap((vmid) => (existing.has(vmid) ? [] : [String(vmid)])),
     retention,
     usualDeletions: countDeleted(usual),
+    ...(input.fleecingStorage && !canFleece && { cannotFleece: true as const }),
   }
 }
 
@@ -151,6 +163,9 @@ function checksOf(input: Input, readings: Readings): RunCheck[] {
       (input.pool
         ? block('unknown', say('job.no-pool', { pool: input.pool }))
         : warn('unknown', say('job.unknown-guests', { vmids: unknown.join(', ') }))),
+    readings.cannotFleece && warn('fleecing', say('job.cannot-fleece', { storage: input.fleecingStorage ?? '' })),
+    // pve-docs: vzdump.adoc, "VM Backup Fleecing"
+    Boolean(input.bwlimit) && !fleecingStorageOf(options['fleecing']) && warn('bwlimit', say('job.limit-slows-writes')),
     input.mode === 'stop' && warn('mode', say('job.stops-guests')),
     subvolumeChecks(readings),
     // What is deleted depends on the time of the next run.

@@ -1,8 +1,10 @@
 import {
   backupJobSelection,
   guestsOfBackupJob,
+  isPveTrue,
   parseExcludedPaths,
   parseProperty,
+  parseWithDefaultKey,
   type StoredSettings,
 } from '@steward/pve-format'
 import * as z from 'zod'
@@ -49,6 +51,18 @@ const selectionIn = ({ all, exclude, pool, vmid, node }: Options) => ({
 export const selectionOf = (options: Options) => backupJobSelection(selectionIn(options))
 export const selectedGuests = (options: Options, guests: readonly ListedGuest[]): ListedGuest[] =>
   guestsOfBackupJob(selectionIn(options), guests)
+
+/** null if fleecing is off. PVE's list of jobs has the option as an object. */
+export function fleecingStorageOf(fleecing: unknown): string | null {
+  const line =
+    typeof fleecing === 'string'
+      ? fleecing
+      : Object.entries(fleecing ?? {})
+          .map((option) => option.join('='))
+          .join()
+  const { value, options } = parseWithDefaultKey(line, 'enabled')
+  return isPveTrue(value) ? (options['storage'] ?? null) : null
+}
 
 /** PVE asks for this whenever the option is sent, even if fleecing is off (assert_param_permission_common). */
 export function fleecingPermissions(fleecing = ''): Permission[] {

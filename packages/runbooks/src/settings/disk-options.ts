@@ -9,6 +9,7 @@ import { isCdrom } from '../shared/guest/drive-line.ts'
 import { unprotectedChecks } from '../shared/guest/checks.ts'
 import { say } from '../say.ts'
 import { absolutePathPattern } from './bind-mount.ts'
+import { diskLimitOptions, diskLimitShape } from './disk-limits.ts'
 import { isContainer, isVm, onOrAbsent, withProperties, type NewLines } from '../guest/config/lines.ts'
 
 const optionIn = (about: FormContext, name: string) =>
@@ -61,6 +62,7 @@ const Input = z.object({
     ],
     { label: 'setting.cache', shown: isVm, suggest: (about) => optionIn(about, 'cache') ?? 'none' },
   ).optional(),
+  ...diskLimitShape,
 })
 type Input = z.infer<typeof Input>
 
@@ -105,5 +107,6 @@ function partsOf(input: Input, line: string, isOfVm: boolean): NewLines {
     ...flag('iothread', input.iothread),
     ...flag('ro', input.readOnly),
     cache: cache === (options['cache'] ?? 'none') ? undefined : cache === 'none' ? null : cache,
+    ...diskLimitOptions(input, options),
   }
 }

@@ -26,6 +26,8 @@ const job = (id: string, guests: number[], more: Partial<BackupJobRow> = {}): Ba
   guests,
   delivered: 0,
   keep: null,
+  bwlimit: null,
+  fleecingStorage: null,
   storageKeep: { 'keep-last': 3 },
   ...more,
 })

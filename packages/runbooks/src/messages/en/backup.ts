@@ -87,6 +87,9 @@ export const backup = {
     'The job lists guests that do not exist, so PVE reports its scheduled runs as failed: {{vmids}}',
   'job.btrfs-subvolumes':
     'In snapshot mode, PVE cannot back up running containers on btrfs subvolumes: {{names}}. Edit the job and choose another mode.',
+  'job.cannot-fleece': '{{storage}} does not take VM disks on every node of this job, so backups of VMs can fail',
+  'job.limit-slows-writes':
+    'The backup takes longer, and without fleecing a VM’s writes can wait for the backup storage all that time',
   'job.stops-guests': 'In stop mode, each running guest is shut down and started again',
   'job.schedule-invalid': 'PVE does not accept the schedule “{{schedule}}”. Examples: 02:30, sun 01:00, mon..fri 22:00',
   'job.schedule-never': 'The schedule “{{schedule}}” has no time in the future',

@@ -34,6 +34,21 @@ export const remedies = {
   'start-delay.longest': 'The delay is already the longest that PVE allows. Start the NAS before the node.',
   'start-delay.impact':
     'The delay applies to all guests that start at boot, except those under HA. If the NAS is itself such a guest, give it the first start order and a delay instead.',
+  'repair-network.title': 'Repair {{nic}} of {{name}}',
+  'done.repair-network.title': 'The change to {{nic}} of {{name}} is applied',
+  'repair-network.disconnect': 'Disconnect {{nic}} for a moment',
+  'repair-network.plug': 'Attach {{nic}} to its bridge',
+  'repair-network.restore': 'Connect {{nic}} with its former settings',
+  'repair-network.needs-reboot':
+    'Only a reboot can reconnect {{nic}}, because it has a pending change or Steward runs in this guest',
+  'repair-boot.title': 'Change how {{name}} boots',
+  'done.repair-boot.title': '{{name}} has started with the new setting',
+  'repair-boot.impact':
+    'A VM that has not booted ignores a shutdown, so it is stopped as in a power failure, changed and started',
+  'repair-boot.not-possible': 'This repair does not fit the VM’s present disks. Check its hardware.',
+  'repair-boot.self': 'Steward runs in this VM, so it has booted',
+  'repair-boot.new-efi-disk':
+    'The new EFI disk has no keys and no boot entries, and BitLocker asks for its recovery key. The old one is kept as an unused disk.',
   'secure-boot.title': 'Update the Secure Boot certificates of {{name}}',
   'done.secure-boot.title': '{{name}} has the Secure Boot certificates of 2023',
   'secure-boot.nothing': 'This guest has no EFI disk with outdated certificates',

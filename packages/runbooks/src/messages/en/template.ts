@@ -86,7 +86,7 @@ export const template = {
   'template.cpu-auto': 'Automatic',
   'template.cpu-auto-why': 'Fits as many nodes as possible',
   'template.cpu-host': 'host',
-  'template.cpu-host-why': 'Fastest. Live migration only between equal CPUs.',
+  'template.cpu-host-why': 'Fastest for Linux. Live migration only between equal CPUs.',
   'template.user': 'User',
   'template.user-why': 'Account to sign in with',
   'template.user-own': 'Empty: the image’s own default user',

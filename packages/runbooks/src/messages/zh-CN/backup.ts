@@ -77,6 +77,8 @@ export const backup = translationOf<typeof english>()({
   'job.no-pool': '资源池 {{pool}} 不存在',
   'job.unknown-guests': '作业中列有不存在的客户机，PVE 会将其定时运行报告为失败：{{vmids}}',
   'job.btrfs-subvolumes': 'PVE 无法以快照模式备份 btrfs 子卷上正在运行的容器：{{names}}。请编辑作业并选择其他模式。',
+  'job.cannot-fleece': '{{storage}} 并非在此作业的每个节点上都能存放虚拟机磁盘，虚拟机的备份可能失败',
+  'job.limit-slows-writes': '备份耗时会更长；未启用 Fleecing 时，虚拟机的写入在此期间都可能要等待备份存储',
   'job.stops-guests': '在停止模式下，每台运行中的客户机都会先关机再启动',
   'job.schedule-invalid': 'PVE 不接受计划“{{schedule}}”。示例：02:30、sun 01:00、mon..fri 22:00',
   'job.schedule-never': '计划“{{schedule}}”没有未来的运行时间',

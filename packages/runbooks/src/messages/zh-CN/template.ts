@@ -85,7 +85,7 @@ export const template = translationOf<typeof english>()({
   'template.cpu-auto': '自动',
   'template.cpu-auto-why': '适用于尽可能多的节点',
   'template.cpu-host': 'host',
-  'template.cpu-host-why': '速度最快，只能在相同 CPU 之间热迁移。',
+  'template.cpu-host-why': 'Linux 下最快，只能在相同 CPU 之间热迁移。',
   'template.user': '用户',
   'template.user-why': '用于登录的账户',
   'template.user-own': '留空：使用镜像自带的默认用户',

@@ -133,6 +133,10 @@ export const backups = {
   previewDeletes: 'deletes {{days}}',
   previewMore_one: 'and {{count}} more guest',
   previewMore_other: 'and {{count}} more guests',
+  bandwidth: 'Bandwidth limit (MiB/s)',
+  bandwidthRule: 'Enter a number, or leave it empty',
+  fleecing: 'Fleecing',
+  fleecingHint: 'A fast local buffer, so that a VM’s writes do not wait for the backup',
   saveJob: 'Save job',
 
   noRemoved: 'No backups of removed guests',

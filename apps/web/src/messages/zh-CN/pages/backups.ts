@@ -126,6 +126,10 @@ export const backups = translationOf<typeof english>()({
   previewDeletesFormer: '删除已删除客户机的备份：{{days}}',
   previewDeletes: '删除 {{days}}',
   previewMore_other: '以及另外 {{count}} 台客户机',
+  bandwidth: '带宽限制（MiB/s）',
+  bandwidthRule: '请输入数字，或留空',
+  fleecing: 'Fleecing 缓冲',
+  fleecingHint: '使用快速的本地缓冲，使虚拟机的写入无需等待备份',
   saveJob: '保存作业',
 
   noRemoved: '没有已删除客户机的备份',

@@ -10,10 +10,7 @@ import { invalidFields, isCount, type JobValues, modes } from './job-values.ts'
 type Props = { values: JobValues; onChange: (values: JobValues) => void }
 
 /** The properties of a field that is typed or chosen. */
-const bind = (
-  { values, onChange }: Props,
-  name: 'comment' | 'schedule' | 'storage' | 'mode' | 'selection' | 'pool' | 'retention',
-) => ({
+const bind = ({ values, onChange }: Props, name: Exclude<keyof JobValues, 'included' | 'excluded' | 'keep'>) => ({
   value: values[name],
   onChange: ({ target }: { target: { value: string } }) => onChange({ ...values, [name]: target.value }),
 })
@@ -66,7 +63,28 @@ export function JobFields(props: Props) {
         {values.selection === 'pool' ? <PoolChoice {...props} /> : <GuestChoices {...props} />}
       </div>
       <RetentionFields {...props} />
+      <LoadFields {...props} />
     </div>
+  )
+}
+
+function LoadFields(props: Props) {
+  const t = useT()
+  const storages = useStorages().rows.flatMap(({ storage, content }) => (content.includes('images') ? [storage] : []))
+  return (
+    <>
+      <TextField
+        ascii
+        label={t('backups:bandwidth')}
+        inputMode="decimal"
+        error={invalidFields(props.values).has('limit') ? t('backups:bandwidthRule') : null}
+        {...bind(props, 'limitMibPerSec')}
+      />
+      <SelectField label={t('backups:fleecing')} hint={t('backups:fleecingHint')} {...bind(props, 'fleecingStorage')}>
+        <option value="">{t('backups:nodeDefault')}</option>
+        {nameOptions([props.values.fleecingStorage, ...storages].filter(Boolean))}
+      </SelectField>
+    </>
   )
 }
 

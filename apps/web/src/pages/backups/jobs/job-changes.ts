@@ -28,6 +28,8 @@ function describeValues(t: T, guests: Guests, values: JobValues): [label: string
     ],
     [t('shell:guests'), selectionText(t, guests, values)],
     [t('backups:retention'), rules ? retentionText(t, rules) : t('backups:retention-storage')],
+    [t('backups:bandwidth'), values.limitMibPerSec.trim() || t('backups:nodeDefault')],
+    [t('backups:fleecing'), values.fleecingStorage || t('backups:nodeDefault')],
   ]
 }
 

@@ -15,6 +15,8 @@ export type JobValues = {
   included: readonly number[]
   excluded: readonly number[]
   pool: string
+  limitMibPerSec: string
+  fleecingStorage: string
   /** `own` rules, those of the `storage`, or keep `all`. */
   retention: string
   keep: Readonly<Partial<Record<RetentionSpan, string>>>
@@ -31,6 +33,8 @@ export function toJobValues(job: BackupJobRow): JobValues {
     included: job.selection === 'some' ? job.vmids : job.guests,
     excluded: job.selection === 'all' ? job.vmids : [],
     pool: job.pool ?? '',
+    limitMibPerSec: job.bwlimit ? String(Number((job.bwlimit / 1024).toFixed(3))) : '',
+    fleecingStorage: job.fleecingStorage ?? '',
     retention: job.keep === null ? 'storage' : Object.keys(job.keep).length > 0 ? 'own' : 'all',
     keep: Object.fromEntries(retentionSpans.map((span) => [span, String(rules[`keep-${span}`] ?? '')])),
   }
@@ -45,7 +49,7 @@ export function rulesOf({ retention, keep }: JobValues): Record<string, number> 
   return Object.fromEntries(counts.filter(([, count]) => count > 0))
 }
 
-export function invalidFields(values: JobValues): Set<'schedule' | 'guests' | 'pool' | 'keep'> {
+export function invalidFields(values: JobValues): Set<'schedule' | 'guests' | 'pool' | 'keep' | 'limit'> {
   const { schedule, selection, included, pool, retention, keep } = values
   const hasRule = Object.values(keep).every(isCount) && Object.keys(rulesOf(values) ?? {}).length > 0
   return new Set([
@@ -53,6 +57,7 @@ export function invalidFields(values: JobValues): Set<'schedule' | 'guests' | 'p
     ...(selection === 'some' && included.length === 0 ? (['guests'] as const) : []),
     ...(selection === 'pool' && pool === '' ? (['pool'] as const) : []),
     ...(retention === 'own' && !hasRule ? (['keep'] as const) : []),
+    ...(/^\d{0,6}(\.\d{1,3})?$/.test(values.limitMibPerSec.trim()) ? [] : (['limit'] as const)),
   ])
 }
 
@@ -73,6 +78,8 @@ function partsOf(values: JobValues): Omit<Input, 'id'>[] {
         ? { allExcept: sorted(excluded) }
         : { guests: sorted(included) },
     { keep: rulesOf(values) },
+    { bwlimit: Math.round(Number(values.limitMibPerSec) * 1024) || null },
+    { fleecingStorage: values.fleecingStorage || null },
   ]
 }
 

@@ -22,6 +22,20 @@ export const remedyCases: readonly HarnessCase[] = [
     prepare: [{ type: 'guest-set', vmid: 101, state: 'stopped' }],
     input: { node: 'ash', vmids: [101] },
   },
+  { runbook: 'guest-repair-network', scenario: 'healthy', input: { vmid: 101, nic: 'net0', replug: true } },
+  {
+    runbook: 'guest-repair-boot',
+    scenario: 'healthy',
+    input: { vmid: 101, sataDisk: 'scsi0' },
+    refusesTwice: 'config.changed',
+  },
+  {
+    runbook: 'guest-repair-boot',
+    scenario: 'healthy',
+    prepare: [{ type: 'guest-set', vmid: 101, config: { bios: 'ovmf', efidisk0 } }],
+    input: { vmid: 101, disableSecureBoot: true },
+    refusesTwice: 'config.changed',
+  },
   { runbook: 'guest-own-address', scenario: 'neglected', input: { vmid: 114, other: 113 } },
   {
     runbook: 'guest-secure-boot-certificates',

@@ -109,6 +109,15 @@ const buttons: Readonly<Record<string, (draw: SeededRandom, world: World) => Jso
   }),
   'guest-cloudinit-move': (draw, world) => ({ vmid: anyGuest(draw, world) }),
   'guest-repair-start': (draw, world) => ({ vmid: anyGuest(draw, world), debug: draw.one([false, true]) }),
+  'guest-repair-boot': (draw, world) => ({
+    vmid: anyGuest(draw, world),
+    ...draw.one([{ bootDisk: 'scsi0' }, { sataDisk: 'scsi0' }, { bios: 'ovmf' }, { controller: 'lsi' }]),
+  }),
+  'guest-repair-network': (draw, world) => ({
+    vmid: anyGuest(draw, world),
+    nic: 'net0',
+    ...draw.one([{ replug: true }, { vlan: 20 }, { model: 'e1000' }, { ip: 'dhcp' }]),
+  }),
   'guest-like-template': (draw, world) => ({ vmid: anyGuest(draw, world) }),
   'guest-cloudinit': (draw, world) => ({ vmid: anyGuest(draw, world) }),
   'guest-grow-filesystem': (draw, world) => ({ vmid: anyGuest(draw, world) }),

@@ -1,0 +1,171 @@
+import { bootDevices, isPveTrue, parseDisk, printBootOrder, type ConfigValues } from '@steward/pve-format'
+import * as z from 'zod'
+import { block, defineRunbook, listChecks, noImpact, warn } from '../define-runbook.ts'
+import { fixedBootOrder } from '../guest/config/boot-order.ts'
+import {
+  configChecks,
+  configPermissions,
+  readConfigChange,
+  readGuestConfig,
+  type ConfigReadings,
+  type GuestConfig,
+} from '../guest/config/config.ts'
+import {
+  changesNothing,
+  configChangeStep,
+  lineDifferences,
+  linesAtNextStart,
+  withoutSizes,
+} from '../guest/config/config-change.ts'
+import { configChangeOf, withProperties, type NewLines } from '../guest/config/lines.ts'
+import { machineProblems } from '../guest/config/machine-checks.ts'
+import { machineLines, machineShape } from '../guest/config/machine-options.ts'
+import { freeSlots } from '../guest/config/slots.ts'
+import { guestMovedReason, powerStep } from '../guest/power/step.ts'
+import { guestAclPath } from '../permissions.ts'
+import type { GuestNow, PveReader } from '../pve-reader.ts'
+import { say } from '../say.ts'
+import { withoutRemark } from '../settings/with-reboot.ts'
+import { notTemplateChecks, unprotectedChecks } from '../shared/guest/checks.ts'
+import { driveOptionOf, isVmDataDrive } from '../shared/guest/drive-line.ts'
+import { guestTitleParams, requireGuest, Vmid } from '../shared/guest/read-guest.ts'
+import type { Step } from '../step.ts'
+import { isRunning } from './reboot.ts'
+
+const Input = z
+  .object({
+    vmid: Vmid,
+    bootDisk: z
+      .string()
+      .regex(/^(?:scsi|virtio|sata|ide)\d{1,2}$/)
+      .optional(),
+    sataDisk: z
+      .string()
+      .regex(/^(?:scsi|virtio|ide)\d{1,2}$/)
+      .optional(),
+    disableSecureBoot: z.literal(true).optional(),
+    bios: machineShape.bios,
+    controller: machineShape.controller,
+    cpuType: machineShape.cpuType,
+  })
+  .refine((input) => Object.keys(input).length === 2, 'exactly one change is needed')
+type Input = z.infer<typeof Input>
+/** `after`: the settings with which the VM starts. */
+type Readings = ConfigReadings & { after: ConfigValues }
+
+const hasKeys = (efiDisk = ''): boolean => isPveTrue(driveOptionOf(efiDisk, 'pre-enrolled-keys') ?? undefined)
+
+/** For a VM that runs but has not booted. No system is there to shut down, so it is stopped, changed and started. */
+export const guestRepairBoot = defineRunbook<Input, Readings>({
+  id: 'guest-repair-boot',
+  input: Input,
+  async read(input, pve) {
+    const config = await readGuestConfig(input.vmid, pve)
+    const change = configChangeOf(config.kind === 'qemu' ? linesFor(input, config) : {})
+    const readings = await readConfigChange(config, change, pve)
+    const omitted = new Set([...change.remove, 'cipassword', 'description', 'sshkeys'])
+    // A new EFI disk has no volume yet that the start could be checked with.
+    const lines = Object.entries({ ...config.next, ...(!input.disableSecureBoot && change.set) })
+    return {
+      ...readings,
+      // The general form does not change EFI disks.
+      impossible: [],
+      machine: machineProblems(config.next, readings.wanted),
+      after: Object.fromEntries(lines.filter(([key]) => !omitted.has(key))),
+    }
+  },
+  title: ({ vmid }, { guest }) => say('repair-boot.title', guestTitleParams(vmid, guest)),
+  checks({ disableSecureBoot, sataDisk }, readings) {
+    const { guest, wanted, after } = readings
+    if (guest?.kind === 'lxc') return [block('kind', say('power.not-for-containers'))]
+    return listChecks(
+      configChecks(readings).filter(({ id }) => id !== 'same'),
+      notTemplateChecks(readings),
+      guest && Object.keys(wanted).length === 0 && block('outdated', say('repair-boot.not-possible')),
+      readings.self && block('self', say('repair-boot.self')),
+      (disableSecureBoot || sataDisk !== undefined) && unprotectedChecks(isPveTrue(after['protection'])),
+      disableSecureBoot && !changesNothing(readings) && warn('efi', say('repair-boot.new-efi-disk')),
+    )
+  },
+  steps({ disableSecureBoot }, readings) {
+    const guest = requireGuest(readings)
+    const stop = powerStep('stop', guest)
+    const start = powerStep('start', guest, { config: { values: readings.after } })
+    // The stop applies pending changes, and so changes the digest.
+    const change = withoutRemark(configChangeStep(guest, readings, { isFirst: !isRunning(readings) }))
+    const guard = async (pve: PveReader) =>
+      (await guestMovedReason(pve, guest)) ??
+      ((await lineDifferences(pve, guest, withoutSizes(readings.before))).length === 0 ? null : say('config.changed'))
+    return [
+      ...(isRunning(readings) ? [{ ...undoneBy(stop, powerStep('start', guest)), guard }] : []),
+      disableSecureBoot ? withNewEfiDisk(change, guest) : change,
+      undoneBy(start, stop),
+    ]
+  },
+  impact: (_, readings) =>
+    isRunning(readings) ? { downtime: 'restart', data: 'unsaved-work', says: say('repair-boot.impact') } : noImpact,
+  permissions: [
+    { privilege: 'VM.PowerMgmt', on: guestAclPath },
+    configPermissions,
+    (input, { wanted }) =>
+      Object.entries(wanted).flatMap(([key, line]) => {
+        const storage = line && /^(?:efidisk|sata)\d/.test(key) ? parseDisk(key, line).storage : null
+        if (storage === null) return []
+        return [
+          { path: guestAclPath(input), privilege: 'VM.Config.Disk' },
+          { path: `/storage/${storage}`, privilege: 'Datastore.AllocateSpace' },
+        ]
+      }),
+  ],
+})
+
+/** Empty if the change does not fit the VM. */
+function linesFor(input: Input, config: GuestConfig): NewLines {
+  const { next } = config
+  if (input.bootDisk) return { boot: fixedBootOrder(next, input.bootDisk) ?? undefined }
+  if (input.sataDisk) return sataLines(input.sataDisk, config)
+  if (!input.disableSecureBoot) return machineLines(input, next)
+  const { storage, volume } = parseDisk('efidisk0', next['efidisk0'] ?? '')
+  if (storage === null || !hasKeys(next['efidisk0'])) return {}
+  // A raw file among qcow2 disks would rule out snapshots.
+  return { efidisk0: `${storage}:1${volume.endsWith('.qcow2') ? ',format=qcow2' : ''},efitype=4m,pre-enrolled-keys=0` }
+}
+
+/** qemu-server: src/PVE/QemuServer/Drive.pm */
+const notForSata = { iothread: null, queues: null, ro: null, scsiblock: null, product: null, vendor: null, model: null }
+
+function sataLines(key: string, { next, taken }: GuestConfig): NewLines {
+  const line = next[key] ?? 'none'
+  const [slot] = freeSlots(taken, 'sata')
+  // SATA has no read-only disks, and only root@pam may write a path of the node.
+  const fits =
+    isVmDataDrive(key, line) && parseDisk(key, line).storage !== null && !isPveTrue(parseDisk(key, line).options['ro'])
+  if (!fits || slot === undefined) return {}
+  const order = bootDevices(next).filter((device) => device in next)
+  const boot = order.includes(key) ? order.map((device) => (device === key ? slot : device)) : [slot, ...order]
+  return { [key]: null, [slot]: withProperties(line, notForSata), boot: printBootOrder(boot) }
+}
+
+/** PVE names the new volume itself, and lists the replaced one as unused. */
+function withNewEfiDisk(change: Step, guest: GuestNow): Step {
+  const isReplaced = async (pve: PveReader) => {
+    const { efidisk0 } = linesAtNextStart(await pve.guest.config(guest))
+    return efidisk0 !== undefined && !hasKeys(efidisk0)
+  }
+  return {
+    ...change,
+    isAlreadyDone: isReplaced,
+    verify: async (pve) => ((await isReplaced(pve)) ? null : say('config.not-so', { keys: 'efidisk0' })),
+  }
+}
+
+/** The former settings also need a new process, and a running VM cannot give up a SATA disk. */
+const undoneBy = (step: Step, opposite: Step): Step => ({
+  ...step,
+  undo: {
+    says: opposite.title,
+    act: () => opposite.act,
+    verify: (pve) => opposite.verify(pve, null),
+    ...(opposite.waitSec !== undefined && { waitSec: opposite.waitSec }),
+  },
+})
