@@ -6,6 +6,7 @@ import { consoleLatencyBenchmark } from './figures/console.ts'
 import { dailyRequestsBenchmark } from './figures/daily-requests.ts'
 import { detectionDelayBenchmarks } from './figures/detection-delay.ts'
 import { rulesBenchmark } from './figures/diagnose.ts'
+import { guestDiagnosisBenchmark } from './figures/guest-diagnosis.ts'
 import { explainBenchmark } from './figures/explain.ts'
 import { fanoutBenchmark } from './figures/fanout.ts'
 import { guestListBenchmark } from './figures/guests.ts'
@@ -38,6 +39,7 @@ const exclusive: Sequence = [
   patchSizeBenchmark,
   rulesBenchmark,
   explainBenchmark,
+  guestDiagnosisBenchmark,
   fanoutBenchmark,
   startTimeBenchmark,
   ...initialScanBenchmarks,
