@@ -30,6 +30,11 @@ export const about = {
   newSshInOneStep: 'One press sets up, updates or removes SSH access on all nodes, also if they cannot reach Steward',
   newFinishUpdate:
     'If an update of Steward leaves work on scripts, tokens or schedules, one problem says so, and “Finish the update” does it',
+  newSymptoms:
+    'Diagnose says why a guest does not boot, has no network, does not serve its page or is slow, and offers a repair',
+  newDependencies:
+    'Plans name the guests that lose their DNS server, gateway or NAS, and warn about faulty network settings',
+  newLimitFields: 'Disks have fields for limits, and backup jobs for bandwidth and fleecing',
   newKeptEdits:
     'More changes stop instead of overwriting an edit made since their plan: retries after a refusal, the notes of backups, snapshots and a node that is being rebuilt, and the storages and HA rules of a node that is being removed',
   newKeptTemplateNotes: 'Converting a VM to a template keeps notes that were edited in the meantime',

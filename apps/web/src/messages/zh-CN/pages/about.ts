@@ -30,6 +30,9 @@ export const about = translationOf<typeof english>()({
   stepExports: '重新导出已保存的脚本',
   newSshInOneStep: '一键即可在所有节点上设置、更新或删除 SSH 访问，节点无法访问 Steward 时同样可用',
   newFinishUpdate: '如果 Steward 更新后脚本、令牌或计划任务需要调整，会有一个问题提示，并可通过“完成更新”处理',
+  newSymptoms: '诊断可以说明客户机为何无法引导、没有网络、网页打不开或运行缓慢，并提供修复',
+  newDependencies: '执行计划会列出将失去 DNS 服务器、网关或 NAS 的客户机，并对有误的网络设置发出警告',
+  newLimitFields: '磁盘新增限速字段，备份任务新增带宽和 fleecing 字段',
   newKeptEdits:
     '更多操作在会覆盖执行计划之后的修改时停止：被拒绝后的重试、备份、快照和正在重建的节点的备注，以及正在移除的节点的存储和 HA 规则',
   newKeptTemplateNotes: '将虚拟机转换为模板时，会保留在此期间修改过的备注',
