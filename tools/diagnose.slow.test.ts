@@ -62,6 +62,15 @@ describe('in a healthy cluster', () => {
     expect(again).toMatchObject({ code: 3, err: `${world} already exists. Choose another name.\n` })
   })
 
+  test('--guest prints the cause of one guest, found by its name', async () => {
+    await simulator.event('guest-set', { vmid: 105, config: { cpulimit: '0.1' } })
+    const { code, out } = await run([...argsFor(simulator), '--quick', '--guest', 'Photos'])
+    expect(code).toBe(1)
+    expect(out).toMatch(/^photos .* slow: a CPU limit of 0.1 \(may be on purpose\)/)
+    const missing = await run([...argsFor(simulator), '--quick', '--guest', '999'])
+    expect(missing).toMatchObject({ code: 3, err: 'The token sees no guest "999".\n' })
+  })
+
   test('--quick says that guests were not inspected', async () => {
     const { out } = await run([...argsFor(simulator), '--quick'])
     expect(out).toContain('only 0 guests are read one by one')

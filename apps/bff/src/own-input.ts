@@ -19,18 +19,31 @@ type OwnSources = {
   releases: ReleaseChecker
   devices: BoardDeviceService
   pages: PageMonitor
+  pageDiagnoses: (cluster: Cluster | null) => InternalRuleInput['pageDiagnoses']
   runs: Runs
   updateTasks: UpdateTaskService
 }
 
 /** Rule input from Steward itself. Some of it concerns no cluster and is reported with the first one. */
 export const ownInput =
-  ({ clock, findCluster, ownData, notifications, releases, devices, runs, pages, updateTasks }: OwnSources) =>
+  ({
+    clock,
+    findCluster,
+    ownData,
+    notifications,
+    releases,
+    devices,
+    runs,
+    pages,
+    pageDiagnoses,
+    updateTasks,
+  }: OwnSources) =>
   (cluster: string, isHome: boolean): Omit<InternalRuleInput, 'overload' | 'installations'> => ({
     failingTargets: isHome ? notifications.notifier.failing() : emptyInternalInput.failingTargets,
     newerVersions: isHome ? releases.newer() : emptyInternalInput.newerVersions,
     lockedDevices: isHome ? devices.locked() : emptyInternalInput.lockedDevices,
     resolvers: pages.resolvers,
+    pageDiagnoses: pageDiagnoses(findCluster(cluster)),
     tilePages: isHome ? pages.ruleInput() : emptyInternalInput.tilePages,
     ownData: isHome ? ownData.ruleInput() : emptyInternalInput.ownData,
     settingsCopy: settingsCopyInput(findCluster(cluster), ownData.externalCopies(), clock),

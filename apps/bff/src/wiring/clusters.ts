@@ -13,6 +13,7 @@ import type { Cluster } from '../pve/clusters/cluster.ts'
 import { createClusterRegistry, type ClusterRegistry } from '../pve/clusters/registry.ts'
 import { readRenumberedGuests } from '../pve/clusters/renumbered.ts'
 import { createConnectionService } from '../pve/connections/connections.ts'
+import { createPageDiagnoses } from '../pve/symptoms/page-diagnoses.ts'
 import { createSettingsVersionRecorder } from '../pve/versions/recorder.ts'
 import { createPageMonitor } from '../pve/web-pages/monitor.ts'
 import { createSetupGate, createReadOnlyAccessCode } from '../users/sessions/setup-gate.ts'
@@ -54,7 +55,13 @@ export async function wireRegistry(core: Core & { updateTasks: UpdateTaskService
     isInRun: (cluster, guest) => runs.executor.interrupts(cluster, guest),
     isBrokenByUpdate: (cluster, vmid) => runs.guestUpdates.isBroken(cluster, vmid),
     connections: connectionStore(database, seal),
-    own: ownInput({ ...core, runs, pages, findCluster: (id): Cluster | null => registry.find(id) }),
+    own: ownInput({
+      ...core,
+      runs,
+      pages,
+      pageDiagnoses: createPageDiagnoses({ clock, log, pages }),
+      findCluster: (id): Cluster | null => registry.find(id),
+    }),
     renumbered: (cluster) => readRenumberedGuests(runs.store, cluster),
     failureSources: (cluster) => ({
       shell: (node) => (command) => channel.ask(cluster, node, command),

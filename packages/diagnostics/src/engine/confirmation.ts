@@ -81,6 +81,7 @@ const kinds: Readonly<Record<InputName, 'lasting' | 'passing' | 'context'>> = {
   stoppingNodes: 'passing',
   strangers: 'passing',
   resolvers: 'lasting',
+  pageDiagnoses: 'passing',
   tilePages: 'passing',
 }
 

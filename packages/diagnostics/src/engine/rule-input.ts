@@ -1,5 +1,6 @@
 import type { Knowledge } from '@steward/causes'
 import type {
+  GuestCause,
   GuestRow,
   GuestUpdateOutcome,
   NodeRow,
@@ -221,6 +222,9 @@ export type RemovedGuest = {
   hasFailed: boolean
 }
 
+/** Why a guest's web page is down with this status, as far as Steward's token can see. */
+export type PageDiagnosis = { status: number | null; startedAt: number; isRunning: boolean; cause: GuestCause | null }
+
 /** All inputs that a rule can request. The first lists are the live cluster state; the rest are read only for rules. */
 export type RuleInput = {
   guests: InputReading<readonly GuestWithoutMetrics[]>
@@ -304,6 +308,8 @@ export type RuleInput = {
   }>
   /** The DNS servers of Steward's own host, which resolve the names of web pages. */
   resolvers: InputReading<readonly string[]>
+  /** By VMID. */
+  pageDiagnoses: InputReading<ReadonlyMap<string, PageDiagnosis>>
   /** URLs on boards that are no guest's own page. `isOff`: a guest of the tile does not run. */
   tilePages: InputReading<readonly { tile: string; name: string; url: string; check: PageCheck; isOff: boolean }[]>
   /** `reinstalledAt` is set until the node is rebuilt. `failure`: of saving its settings. */
@@ -384,6 +390,7 @@ export type InternalRuleInput = Pick<
   | 'newerVersions'
   | 'unfinishedSetup'
   | 'resolvers'
+  | 'pageDiagnoses'
   | 'tilePages'
   | 'installations'
   | 'lockedDevices'

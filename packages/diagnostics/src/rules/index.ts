@@ -68,12 +68,12 @@ import { expectedVotesLowered } from './quorum/expected-votes-lowered.ts'
 import { firewallRuleInvalid } from './network/firewall-rule-invalid.ts'
 import { firewallRulesInactive } from './network/firewall-rules-inactive.ts'
 import { formerBackupsUnprotected } from './backup/former-backups-unprotected.ts'
-import { guestDependencyDown } from './network/guest-dependency-down.ts'
 import { guestAddressShared } from './network/guest-address-shared.ts'
 import { guestAgentOff } from './guest/guest-agent-off.ts'
 import { guestAgentSilent } from './guest/guest-agent-silent.ts'
 import { guestBackupOld } from './backup/guest-backup-old.ts'
 import { guestChangesPending } from './guest/guest-changes-pending.ts'
+import { guestDependencyDown } from './network/guest-dependency-down.ts'
 import { guestDisksLost } from './node/guest-disks-lost.ts'
 import { guestDownUnexpectedly } from './power/guest-down-unexpectedly.ts'
 import { guestFilesystemFull } from './guest/disks/guest-filesystem-full.ts'
@@ -297,11 +297,11 @@ export const rules: readonly AnyRule[] = [
   firewallRulesInactive,
   formerBackupsUnprotected,
   guestAddressShared,
-  guestDependencyDown,
   guestAgentOff,
   guestAgentSilent,
   guestBackupOld,
   guestChangesPending,
+  guestDependencyDown,
   guestDisksLost,
   guestDownUnexpectedly,
   guestFilesystemFull,

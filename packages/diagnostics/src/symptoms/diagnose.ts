@@ -2,6 +2,7 @@ import type { GuestCause, GuestDiagnosis, LocalizedText, Symptom, SymptomResult 
 import { checkBoot, hasBooted } from './boot.ts'
 import type { Metrics, SymptomFacts } from './facts.ts'
 import { checkNetwork } from './network/index.ts'
+import { isOwnPage } from './network/observations.ts'
 import { checkPage } from './page.ts'
 import { isExplanation, type Cause, type Checks, type Strength } from './result.ts'
 import { skippedChecksOf } from './skipped.ts'
@@ -25,8 +26,10 @@ function pathsOf(facts: SymptomFacts): Path[] {
   const isDown = at === undefined && hasBooted(facts) === false
   const boot: Path = { symptom: 'boot', checks: at === undefined ? checkBoot(facts) : [] }
   const network: Path = { symptom: 'network', checks: isLive ? checkNetwork(facts) : [], follows: isDown }
-  const isSilent =
-    page?.status === null && page.failure !== 'name-not-found' && page.failure !== 'refused' && page.failure !== 'tls'
+  // A reverse proxy answers for a guest that it cannot reach.
+  const isSilent = page?.status
+    ? [502, 503, 504].includes(page.status) && !isOwnPage(facts)
+    : ['no-route', 'timeout', 'other'].includes(page?.failure ?? 'other')
   // Within its subnet, a guest answers without a gateway.
   const isCutOff = causesOf(network).some(
     (found) =>
@@ -70,6 +73,7 @@ const toGuestCause = (found: Placed, facts: SymptomFacts): GuestCause => ({
   certainty: found.strength === 'certain' ? 'certain' : 'likely',
   mayBeIntended: ranks[found.strength] >= ranks.setting || found.check === 'limits' || found.id === 'card-disconnected',
   headline: headlineOf(found, facts),
+  title: found.title,
   detail: found.detail,
   evidence: found.evidence.map(printable),
   remedy: found.remedy,
@@ -85,8 +89,8 @@ function resultOf({ symptom, checks, follows }: Path, causes: readonly Placed[],
   const decisive = checks.find(([id]) => decisiveChecks.includes(id))?.[1].state ?? 'not-checked'
   const stateOf = (): SymptomResult['state'] => {
     if (first) return first.strength === 'certain' ? 'cause' : 'likely-cause'
+    if (follows || broken?.[1].causes.length) return causes.some(isExplanation) ? 'same-cause' : 'not-checked'
     if (!isComplete) return 'checking'
-    if (follows || broken?.[1].causes.length) return causes.length > 0 ? 'same-cause' : 'not-checked'
     return broken ? 'unexplained' : decisive === 'ok' || decisive === 'failed' ? 'nothing-found' : decisive
   }
   const state = stateOf()

@@ -134,6 +134,7 @@ export function inputsOf(values: Partial<RuleInput>): RuleInputs {
     'newerVersions',
     'unfinishedSetup',
     'resolvers',
+    'pageDiagnoses',
     'tilePages',
     'installations',
     'lockedDevices',

@@ -229,9 +229,7 @@ export function createDiagnosis({ cluster, clock, log, remembered, own }: Deps):
       nextTurnAt = 0
     },
     outcomeForPlans: runner.outcomeForPlans,
-    inputs: runner.inputs,
-    forecast: runner.forecast,
-    knowledge: runner.knowledge,
+    ...runner.queries,
     stoppingNodes: () => own?.().stoppingNodes.value.map(({ node }) => node) ?? [],
     nextTurnAt: () => nextTurnAt,
     judgement: () => ({ ...judgement, saveFailed: saver.hasFailed(), meters }),

@@ -41,6 +41,7 @@ export const emptyInternalInput: InternalRuleInput = {
   newerVersions: { value: [], readAt: 0, call: 'asked by Steward' },
   installations: { value: [], readAt: 0, call: 'seen by Steward' },
   resolvers: { value: [], readAt: 0, call: 'asked by Steward' },
+  pageDiagnoses: { value: new Map(), readAt: 0, call: 'asked by Steward' },
   tilePages: { value: [], readAt: 0, call: 'asked by Steward' },
   lockedDevices: { value: [], readAt: 0, call: 'seen by Steward' },
   settingsCopy: { value: null, readAt: 0, call: 'seen by Steward' },

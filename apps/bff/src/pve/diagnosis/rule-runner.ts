@@ -58,9 +58,11 @@ export function createRuleRunner(cluster: string, log: Log) {
       judgedOn.clear()
     },
     outcomeForPlans: (rule: AnyRule) => withoutIgnores?.(rule) ?? outcomes.get(rule.id),
-    inputs: () => newest?.[0] ?? null,
-    forecast: (guest: PlannedGuest) => (newest ? forecastProblems(rules, ...newest, guest) : []),
-    knowledge: (place: FailurePlace) => (newest ? knowledgeOf(newest[0], place) : place),
+    queries: {
+      inputs: () => newest?.[0] ?? null,
+      forecast: (guest: PlannedGuest) => (newest ? forecastProblems(rules, ...newest, guest) : []),
+      knowledge: (place: FailurePlace) => (newest ? knowledgeOf(newest[0], place) : place),
+    },
   }
 }
 

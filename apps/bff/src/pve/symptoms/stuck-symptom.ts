@@ -24,10 +24,11 @@ export async function describeStuck(
     en: await stuckText(key, params, { locale: 'en', translate: translatorFor('en') }),
     'zh-CN': await stuckText(key, params, { locale: 'zh-CN', translate: translatorFor('zh-CN') }),
   })
+  const title = await inBoth(`verdict-${verdict}`)
   const state = withoutCause.get(verdict)
   if (state)
     return {
-      result: { ...result, state, summary: verdict === 'not-stuck' ? null : await inBoth(`verdict-${verdict}`) },
+      result: { ...result, state, summary: verdict === 'not-stuck' ? null : title },
       causes: [],
     }
   const detail = await inBoth(`more-${verdict}`)
@@ -38,7 +39,8 @@ export async function describeStuck(
     check: blockers[0]?.name ?? 'stuck',
     certainty: missing.length === 0 ? 'certain' : 'likely',
     mayBeIntended: verdict === 'hibernated' || verdict === 'paused',
-    headline: await inBoth(`verdict-${verdict}`),
+    headline: title,
+    title,
     detail,
     evidence: blockers.flatMap(({ evidence }) => (evidence === null ? [] : toPrintableText(evidence, 400))),
     remedy: repairs[0]?.label ?? detail,

@@ -20,7 +20,7 @@ export type PageMonitor = {
   /** null if the guest has no confirmed page. */
   checkGuestNow(cluster: string, vmid: string): Promise<PageResponse | null>
   /** For a diagnosis, in which a failure neither begins nor delays an outage. undefined: no request may be sent. */
-  probeGuest(cluster: string, vmid: string): Promise<SymptomFacts['page']>
+  probeGuest(cluster: string, vmid: string, known?: PageCheck): Promise<SymptomFacts['page']>
   resolvers: InternalRuleInput['resolvers']
   resultOf: (id: string) => PageCheck
   tryUrl: (url: string, isOpened: boolean) => Promise<UrlTestReply>
@@ -74,10 +74,14 @@ export async function createPageMonitor(deps: Deps): Promise<PageMonitor> {
       const target = targetOfGuest(id, vmid)
       return target ? checker.checkNow(target) : null
     },
-    async probeGuest(id, vmid) {
+    async probeGuest(id, vmid, known) {
       const { url, access } = targetOfGuest(id, vmid) ?? {}
       if (!url || !access || guestOf(id, vmid)?.webPage !== url) return undefined
-      const { status, isRefused, failure = null } = await requestPage(url, access, proxy)
+      const {
+        status,
+        isRefused,
+        failure = null,
+      } = known ? { ...known, isRefused: false } : await requestPage(url, access, proxy)
       if (isRefused) return undefined
       const host = URL.parse(url)?.hostname ?? ''
       // The names of a simulated network are in no DNS.

@@ -45,3 +45,11 @@ test('a page that may only be at its guest’s addresses is not requested elsewh
     expect(await requestPage(page, ['127.0.0.1'], null)).toMatchObject({ isRefused: false, status })
   }
 })
+
+test('keeps the kind of failure', async () => {
+  expect((await requestPage(url.replace('http:', 'https:'), 'any', null)).failure).toBe('tls')
+  const closed = createServer()
+  const port = await listenOnFreePort(closed)
+  await new Promise((done) => closed.close(done))
+  expect((await requestPage(`http://localhost:${port}`, 'any', null)).failure).toBe('refused')
+})

@@ -22,9 +22,9 @@ export const guidesGuest = {
     'Start the container on {{node}} with a detailed log:\n$ pct start {{guest}} --debug\nCommon causes: a missing directory of a bind mount, a missing device or bridge, a wrong lxc.* line, a full storage.\nIf the container stopped later, check its logs and the memory of the node:\n$ journalctl -b -g oom-kill',
   'look-at-start.steps':
     'Check the log of the last start task.\nStart the guest on {{node}} and check the output:\n$ {{tool}} start {{guest}}\nCommon causes: full storage, missing ISO image or bridge, not enough memory, no quorum.\nIf the guest stopped later, check its logs and the memory of the node:\n$ journalctl -b -g oom-kill',
-  'restart-service.title': 'Restart the service',
+  'restart-service.title': 'Find the cause',
   'restart-service.steps':
-    'Reboot the guest. Steward then waits until the web page answers.\nTo find the cause first, open the console of the guest:\n$ systemctl --failed\n$ journalctl -b -p err\nIf the page has moved, edit the link on the page of the guest.',
+    'Diagnose the guest. A reboot only helps if its service has stopped.\nTo look yourself, open the console of the guest:\n$ systemctl --failed\n$ journalctl -b -p err\nIf the page has moved, edit the link on the page of the guest.',
   'restart-service.title_rule': 'Open the port',
   'restart-service.steps_rule':
     'Open the firewall of the guest, which marks what blocks the port.\nCorrect that, or allow the port for Steward and for the users of the service.',

@@ -57,9 +57,8 @@ export const power = {
   'guest-page-down.says': '{{name}} runs, but its web page answers {{status}}',
   'guest-page-down.says_silent': '{{name}} runs, but its web page does not answer',
   'guest-page-down.detail':
-    '{{url}} failed three checks in a row. Usually the application behind the web server has stopped.',
-  'guest-page-down.detail_silent':
-    '{{url}} failed three checks in a row. The web server has stopped, or the guest has lost its network.',
+    '{{url}} failed three checks in a row. The web server works, and the application behind it does not.',
+  'guest-page-down.detail_silent': '{{url}} failed three checks in a row',
   'guest-page-down.detail_moved': '{{url}} failed three checks in a row. The page may have moved to another address.',
   'guest-page-down.says_rule': '{{name}}: firewall rule {{position}} blocks its web page',
   'guest-page-down.says_firewall': '{{name}}: the firewall blocks its web page',

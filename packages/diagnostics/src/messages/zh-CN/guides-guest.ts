@@ -21,9 +21,9 @@ export const guidesGuest = {
     '在 {{node}} 上启动容器并输出详细日志：\n$ pct start {{guest}} --debug\n常见原因：绑定挂载的目录不存在、缺少设备或网桥、lxc.* 配置行有误、存储已满。\n如果容器是后来停止的，请检查其日志和节点内存：\n$ journalctl -b -g oom-kill',
   'look-at-start.steps':
     '检查最近一次启动任务的日志。\n在 {{node}} 上启动客户机并检查输出：\n$ {{tool}} start {{guest}}\n常见原因：存储已满、缺少 ISO 镜像或网桥、内存不足、无仲裁。\n如果客户机是后来停止的，请检查其日志和节点内存：\n$ journalctl -b -g oom-kill',
-  'restart-service.title': '重启服务',
+  'restart-service.title': '查找原因',
   'restart-service.steps':
-    '重启客户机。Steward 随后会等待网页响应。\n如需先查找原因，请打开客户机的控制台：\n$ systemctl --failed\n$ journalctl -b -p err\n如果网页地址已变更，请在客户机页面编辑链接。',
+    '请诊断客户机。只有服务已停止时，重启才有帮助。\n如需自行查看，请打开客户机的控制台：\n$ systemctl --failed\n$ journalctl -b -p err\n如果网页地址已变更，请在客户机页面编辑链接。',
   'restart-service.title_rule': '开放端口',
   'restart-service.steps_rule':
     '打开客户机的防火墙，页面会标出阻止该端口的原因。\n修正该项，或为 Steward 和服务的用户开放端口。',

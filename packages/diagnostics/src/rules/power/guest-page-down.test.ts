@@ -1,6 +1,9 @@
 import { expect, test } from 'vitest'
+import { repairsOf } from '../../engine/repairs.ts'
+import { diagnoseSymptoms } from '../../symptoms/index.ts'
+import { card, factsOf } from '../../testing/symptoms.ts'
 import { firewallsOf } from '../../testing/firewall.ts'
-import { guest, paramsOf, subjectsOf, testReading } from '../../testing/inputs.ts'
+import { findingsOf, guest, now, paramsOf, subjectsOf, testReading } from '../../testing/inputs.ts'
 import { guestPageDown } from './guest-page-down.ts'
 
 const facts = (status: number | null, more: object = {}) => ({
@@ -32,4 +35,26 @@ test.each([
     ...facts(null, { addresses: [{ text: '10.0.0.100', toldAt: null }] }),
   }
   expect(paramsOf(guestPageDown, inputs)).toMatchObject(expected)
+})
+
+const diagnosed = (status: number | null, more: object) =>
+  findingsOf(guestPageDown, {
+    ...facts(status),
+    pageDiagnoses: testReading(new Map([['100', { status, startedAt: now, isRunning: false, cause: null, ...more }]])),
+  }).map((found) => ({ ...found, labels: repairsOf(guestPageDown, found).map(({ label }) => label.en) }))[0]
+
+test('waits ten seconds for its diagnosis', () => {
+  expect(diagnosed(null, { isRunning: true, startedAt: now - 9 })?.unsure).toBe(true)
+  expect(diagnosed(null, { isRunning: true, startedAt: now - 10 })?.unsure).toBeUndefined()
+})
+
+test('names the cause, and offers a reboot only where it can help', () => {
+  const [cause] = diagnoseSymptoms(factsOf({ ct: { net0: card('ip=dhcp,link_down=1') } })).causes
+  expect(diagnosed(null, { cause })).toMatchObject({
+    params: { because: 'net0 is disconnected' },
+    labels: [expect.stringContaining('Connect'), 'Diagnose'],
+  })
+  expect(diagnosed(500, {})?.labels).toEqual(['Diagnose'])
+  expect(diagnosed(502, {})?.labels).toEqual(['Reboot', 'Diagnose'])
+  expect(diagnosed(null, {})?.labels).toEqual(['Diagnose', 'Reboot'])
 })

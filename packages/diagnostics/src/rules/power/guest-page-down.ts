@@ -1,10 +1,37 @@
-import { isBlockedByFirewall, plan, showBlockingRule, when } from '@steward/causes/repairs'
+import { diagnoseGuest, plan, showBlockingRule, when } from '@steward/causes/repairs'
+import type { Explanation, GuestCause } from '@steward/contracts'
 import { endOfOutage } from '../../engine/absence.ts'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
+import { isMissingInput } from '../../engine/rule-input.ts'
 import { findPageBlock, firewallInputs } from '../../helpers/firewall.ts'
 import { guestParams, guestsDownFor, guestSubject } from '../../helpers/guests.ts'
 import { pageEvidence, pageParams } from '../../helpers/web-pages.ts'
+
+/** The problem, and so its notification, waits this long for the diagnosis. */
+const diagnosisSec = 10
+
+const reboot = plan(['Reboot', '重启'], 'guest-power', ({ vmid }) => ({ vmid, action: 'reboot', awaitPage: true }))
+
+/** A web server answers so if the application behind it has stopped. */
+const rebootStoppedApplication = when(
+  ({ values: { cause, status } }) => !cause && [502, 503, 504].includes(Number(status)),
+  reboot,
+)
+
+/** The service may have stopped, but only a look inside shows that. */
+const rebootIfUnexplained = when(
+  ({ values: { context, cause = 'page-refused', failure } }) =>
+    context === 'silent' && cause === 'page-refused' && failure !== 'name-not-found' && failure !== 'tls',
+  reboot,
+)
+
+/** Without the cause's detail, which may repeat what only some users may see. */
+function explanationOf({ id, title, certainty, remedy, repairs }: GuestCause): Explanation {
+  const clause = certainty === 'certain' ? title : { en: `${title.en} (likely)`, 'zh-CN': `${title['zh-CN']}（可能）` }
+  const cause = { id, title: clause, isConclusive: true, detail: null, remedy, commands: [], isGone: false }
+  return { cause, lines: [], source: null, ruledOut: [], repairs: repairs.filter(({ kind }) => kind !== 'page') }
+}
 
 /** PVE calls a guest running although the application in it has stopped. Its confirmed web page shows the difference. */
 export const guestPageDown = defineRule({
@@ -13,19 +40,13 @@ export const guestPageDown = defineRule({
   severity: 'warning',
   causedBy: ['guest-network', 'guest-memory', 'guest-cpu', 'network', 'firewall'],
   needs: ['guests'],
-  wants: ['firewall', ...firewallInputs],
+  wants: ['pageDiagnoses', 'firewall', ...firewallInputs],
   // Three failed checks have confirmed it.
   atOnce: true,
   onlyInTests: 'a user has to confirm the web page first',
   impact: 'outage',
   fix: 'restart-service',
-  repairs: [
-    showBlockingRule,
-    when(
-      (context) => !isBlockedByFirewall(context),
-      plan(['Reboot', '重启'], 'guest-power', ({ vmid }) => ({ vmid, action: 'reboot', awaitPage: true })),
-    ),
-  ],
+  repairs: [showBlockingRule, rebootStoppedApplication, diagnoseGuest, rebootIfUnexplained],
   alsoRepairedBy: [
     'guest-rescue',
     'guest-web-page',
@@ -36,17 +57,24 @@ export const guestPageDown = defineRule({
     'firewall-options',
     'firewall-put-back',
   ],
-  check: (inputs) =>
+  check: (inputs, { passed }) =>
     guestsDownFor('web-page', inputs.guests).flatMap((guest) => {
       const { webPage, pageCheck } = guest
       if (webPage === null || pageCheck === null) return []
+      const diagnosis = isMissingInput(inputs.pageDiagnoses) ? undefined : inputs.pageDiagnoses.value.get(guest.id)
+      const block = pageCheck.status === null ? findPageBlock(guest, inputs) : null
+      // The headline already has the status and the firewall's rule.
+      const cause = block || diagnosis?.cause?.id === 'page-http-error' ? null : diagnosis?.cause
       return {
+        ...(diagnosis?.isRunning && { unsure: !passed(diagnosis.startedAt, diagnosisSec) }),
+        ...(cause && { explanation: explanationOf(cause) }),
         subject: guestSubject(guest),
         ...(pageCheck.since !== null && { began: pageCheck.since }),
         params: {
           ...guestParams(guest),
           ...pageParams(webPage, pageCheck),
-          ...(pageCheck.status === null && findPageBlock(guest, inputs)),
+          ...block,
+          ...(cause && { cause: cause.id }),
         },
         evidence: [pageEvidence(webPage, pageCheck), evidenceFrom(inputs.guests, 'state', guest.rawState)],
       }

@@ -170,6 +170,7 @@ export const findings = {
   'part-nodeLayout': 'Disk layout',
   'part-nodeDns': 'DNS settings',
   'part-resolvers': 'Steward’s DNS servers',
+  'part-pageDiagnoses': 'diagnoses of web pages',
   'part-nodeHosts': 'Hosts files',
   'part-nodeCertificates': 'Certificates',
   'part-nodePackages': 'Package versions',

@@ -165,6 +165,7 @@ export const findings = translationOf<typeof english>()({
   'part-nodeLayout': '磁盘布局',
   'part-nodeDns': 'DNS 设置',
   'part-resolvers': 'Steward 的 DNS 服务器',
+  'part-pageDiagnoses': '网页诊断',
   'part-nodeHosts': 'hosts 文件',
   'part-nodeCertificates': '证书',
   'part-nodePackages': '软件包版本',
