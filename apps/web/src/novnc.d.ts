@@ -5,6 +5,8 @@ declare module '@novnc/novnc' {
   export default class Rfb extends EventTarget {
     constructor(target: HTMLElement, address: string, options: { credentials: Credentials; shared: boolean })
     scaleViewport: boolean
+    viewOnly: boolean
+    focusOnClick: boolean
     background: string
     disconnect(): void
     focus(): void

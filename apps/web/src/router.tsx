@@ -119,6 +119,9 @@ const guest = createRoute({
   getParentRoute: () => cluster,
   path: 'guests/$vmid/{-$tab}',
   validateSearch: search.guestSearch,
+  beforeLoad: ({ params, search: given }) => {
+    if (given.do === 'diagnose') throw redirect({ ...paths.diagnose(params.cluster, params.vmid), replace: true })
+  },
   loader: ({ params }) =>
     void loadGuestPage().then(
       (found) => found.prefetchGuestPage(params.cluster, params.vmid, params.tab),
@@ -132,6 +135,12 @@ const clusterPages = [
   clusterPage('mine', () => import('./pages/guests/OwnGuestsPage.tsx'), 'OwnGuestsPage'),
   clusterPage('guests', () => import('./pages/guests/GuestsPage.tsx'), 'GuestsPage', search.guestsSearch),
   guest,
+  clusterPage(
+    'guests/$vmid/diagnose',
+    () => import('./pages/guests/diagnose/DiagnosePage.tsx'),
+    'DiagnosePage',
+    search.diagnoseSearch,
+  ),
   clusterPage(
     'guests/$vmid/console',
     () => import('./pages/console/ConsolePage.tsx'),

@@ -3,6 +3,9 @@ export const demoTroubles = [
   'hang-shutdown',
   'unplug-node',
   'break-guest',
+  'wrong-vlan',
+  'refuse-boot',
+  'flood-disk',
   'fail-disk',
   'lose-boot-disk',
 ] as const

@@ -60,6 +60,22 @@ export type Demo = {
 
 const homeLab = 'home-lab'
 
+/** Imported half an hour ago, with the EFI disk that PVE proposes. */
+const unsignedVm = {
+  vmid: 150,
+  name: 'haos-test',
+  node: 'alder',
+  age: 1900,
+  uptime: 1800,
+  config: {
+    agent: '1',
+    bios: 'ovmf',
+    cpu: 'x86-64-v2-AES',
+    efidisk0: 'local-lvm:vm-150-disk-1,efitype=4m,pre-enrolled-keys=1,size=4M',
+  },
+  faults: { boot: { firmware: 'ovmf', unsigned: true } },
+}
+
 /** The simulator's events for each trouble. */
 const troubles: Readonly<Record<DemoTrouble, readonly object[]>> = {
   'fill-storage': [{ type: 'storage-fill-with-file', storage: 'nas', file: 'old-laptop.raw', percent: 98 }],
@@ -85,6 +101,19 @@ const troubles: Readonly<Record<DemoTrouble, readonly object[]>> = {
     { type: 'directory-remove', node: 'cedar', path: '/dev/dri/card1' },
     { type: 'guest-set', vmid: 112, state: 'stopped', config: { dev0: '/dev/dri/card1,gid=44' } },
     { type: 'guest-start', vmid: 112 },
+  ],
+  'wrong-vlan': [
+    { type: 'bridge-vlans-set', node: 'alder', bridge: 'vmbr0', vids: '10 20' },
+    { type: 'guest-card-set', vmid: 107, options: { tag: 30 } },
+  ],
+  'refuse-boot': [{ type: 'guest-add', guest: unsignedVm }],
+  'flood-disk': [
+    { type: 'guest-set', vmid: 110, state: 'running' },
+    {
+      type: 'guest-faults-set',
+      vmid: 110,
+      faults: { episodes: [{ resource: 'disk', demand: 210 * 1024 ** 2, age: 1500 }] },
+    },
   ],
 }
 

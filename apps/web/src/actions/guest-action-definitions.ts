@@ -285,7 +285,7 @@ export const guestActionDefinitions: readonly GuestActionDefinition[] = [
     id: 'diagnose',
     icon: 'search',
     group: 'rare',
-    target: ({ id }, { cluster }) => ({ link: { ...paths.guest(cluster, id), search: { do: 'diagnose' } } }),
+    target: ({ id }, { cluster }) => ({ link: paths.diagnose(cluster, id) }),
   },
   {
     id: 'yaml',

@@ -11,7 +11,7 @@ import {
 } from 'react'
 import { cx } from '../ui/index.ts'
 import { type ChartEvent, ChartMarks } from './ChartMarks.tsx'
-import { roundScaleMax } from './scale.ts'
+import { fitToScales } from './scale.ts'
 import { lastRowWithData, nearestRow, peakNear, maxPoints, type ChartTable, downsampleTable } from './series.ts'
 
 const Plot = lazy(() => import('./Plot.tsx').then((module) => ({ default: module.Plot })))
@@ -32,6 +32,8 @@ type Props = {
   max?: number | null
   /** The values are bytes. */
   isBinary?: boolean
+  /** Gives the second line a scale of its own, on the right. */
+  secondScale?: { format: (value: number) => string; max?: number; isBinary?: boolean }
   /** Text shown after the value: "of 6 GiB". */
   limit?: string
   events?: readonly ChartEvent[]
@@ -68,11 +70,14 @@ export function ChartGrid({ children }: { children: ReactNode }) {
 
 /** A chart of one metric over time. The plotting library is loaded on first use. */
 export function Chart(props: Props) {
-  const { name, help, lines = [], format, formatTime, notRead, max, isBinary = false, limit } = props
+  const { name, help, lines = [], format, formatTime, notRead, max, isBinary = false, limit, secondScale } = props
   const table = useMemo(() => downsampleTable(props.table, maxPoints), [props.table])
   const ownCursor = useCursor()
   const { time: cursor, move, pin } = use(ChartCursorContext) ?? ownCursor
-  const top = useMemo(() => max || roundScaleMax(table, isBinary), [max, table, isBinary])
+  const { plotted, top, secondTop } = useMemo(
+    () => fitToScales(table, { max, isBinary }, secondScale),
+    [max, table, isBinary, secondScale],
+  )
   const { times, values } = table
   const [from = 0] = times
   const to = times.at(-1) ?? 0
@@ -81,7 +86,7 @@ export function Chart(props: Props) {
   const value = (line: number) => {
     if (row === null) return '\u00a0'
     const found = values[line]?.[row] ?? null
-    return found === null ? notRead : format(found)
+    return found === null ? notRead : (line === 1 && secondScale ? secondScale.format : format)(found)
   }
   const timeUnder = ({ currentTarget, clientX, pointerType }: PointerEvent) => {
     const { left, width } = currentTarget.getBoundingClientRect()
@@ -105,9 +110,12 @@ export function Chart(props: Props) {
   }
   return (
     <figure className="min-w-0 text-sm tabular-nums">
-      <figcaption className="flex items-baseline justify-between gap-x-3 whitespace-nowrap">
+      <figcaption className={secondScale ? 'grid' : 'flex items-baseline justify-between gap-x-3 whitespace-nowrap'}>
         <span className="truncate text-ink-2">{name}</span>
-        <span className="flex items-baseline gap-x-3 text-ink-3" aria-live={cursor === null ? 'off' : 'polite'}>
+        <span
+          className={cx('flex items-baseline gap-x-3 text-ink-3', secondScale && 'flex-wrap max-sm:flex-col')}
+          aria-live={cursor === null ? 'off' : 'polite'}
+        >
           {time !== undefined && <time className="sr-only">{formatTime(time)}</time>}
           {(lines.length === 0 ? [null] : lines).map((word, line) => (
             <span key={word}>
@@ -115,7 +123,8 @@ export function Chart(props: Props) {
                 <span>
                   <i
                     className={cx(
-                      'me-1.25 inline-block w-3.5 border-t border-ink-2 align-[0.25em] max-sm:hidden',
+                      'me-1.25 inline-block w-3.5 border-t border-ink-2 align-[0.25em]',
+                      !secondScale && 'max-sm:hidden',
                       line > 0 && 'border-dashed',
                     )}
                   />
@@ -141,6 +150,7 @@ export function Chart(props: Props) {
           'relative ms-13.5 mt-3.5 mb-5.5 touch-pan-y border-b border-line-2',
           props.low ? 'h-19' : pin ? 'h-31 max-sm:h-24' : 'h-27 max-sm:h-18',
           pin && 'cursor-crosshair',
+          secondScale && 'me-16',
         )}
         tabIndex={0}
         role="application"
@@ -155,7 +165,7 @@ export function Chart(props: Props) {
       >
         {times.length > 0 && (
           <Suspense>
-            <Plot table={table} top={top} />
+            <Plot table={plotted} top={top} />
           </Suspense>
         )}
         <ChartMarks
@@ -163,6 +173,7 @@ export function Chart(props: Props) {
           from={from}
           to={to}
           top={times.length === 0 && !max ? null : top}
+          secondTop={secondTop}
           cursor={time}
           value={values[0]?.[row ?? -1] ?? null}
         />

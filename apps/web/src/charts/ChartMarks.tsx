@@ -10,6 +10,8 @@ type Props = {
   from: number
   to: number
   top: number | null
+  secondTop: number
+  secondScale?: { format: (value: number) => string }
   cursor: number | undefined
   /** The first line's value at the cursor. */
   value: number | null
@@ -28,11 +30,15 @@ const timeClasses = [
   '-translate-x-full',
 ]
 
+const withoutZeros = (text: string) => text.replace(/\.0+(?!\d)|(\.\d)0(?!\d)/, '$1')
+
 /** The scale, times, events and cursor of a chart. They are text, so they follow the theme and need no library. */
 export function ChartMarks({
   from,
   to,
   top,
+  secondTop,
+  secondScale,
   cursor,
   value,
   format,
@@ -68,8 +74,13 @@ export function ChartMarks({
           style={{ top: `${(1 - fraction) * 100}%` }}
         >
           <span className="absolute -top-2.25 right-full pe-1.75">
-            {fraction === 0 ? '0' : top !== null && format(top * fraction).replace(/\.0+(?!\d)|(\.\d)0(?!\d)/, '$1')}
+            {fraction === 0 ? '0' : top !== null && withoutZeros(format(top * fraction))}
           </span>
+          {secondScale && (
+            <span className="absolute -top-2.25 left-full ps-1.75">
+              {fraction === 0 ? '0' : withoutZeros(secondScale.format(secondTop * fraction))}
+            </span>
+          )}
         </div>
       ))}
       {to > from &&

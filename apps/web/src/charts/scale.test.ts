@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { labelledTimes, roundScaleMax } from './scale.ts'
+import { fitToScales, labelledTimes, roundScaleMax } from './scale.ts'
 
 const table = (...values: (number | null)[]) => ({ times: values.map((_, index) => index), values: [values] })
 const mib = 1024 ** 2
@@ -20,4 +20,19 @@ test('a day has four times, the inner ones on the hour', () => {
   const to = new Date(2026, 11, 26, 9, 14).getTime() / 1000
   const clocks = labelledTimes(to - 86_400, to).map((time) => new Date(time * 1000).toTimeString().slice(0, 5))
   expect(clocks).toEqual(['09:14', '17:00', '01:00', '09:14'])
+})
+
+test('a line with its own scale is stretched to the first, and keeps its gaps', () => {
+  const { plotted, secondTop } = fitToScales(
+    {
+      times: [1, 2],
+      values: [
+        [5, 40],
+        [null, 3072],
+      ],
+    },
+    { max: 100 },
+    { isBinary: true },
+  )
+  expect([plotted.values[1], secondTop]).toEqual([[null, 75], 4096])
 })

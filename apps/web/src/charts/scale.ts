@@ -11,6 +11,19 @@ export function roundScaleMax({ values }: ChartTable, isBinary: boolean): number
   return isBinary && top >= 1000 ? 1024 * unit : top * unit
 }
 
+type Scale = { max?: number | null | undefined; isBinary?: boolean }
+
+/** The tops of the scales. A second line with a scale of its own is stretched to the first, on which all is plotted. */
+export function fitToScales(table: ChartTable, first: Scale, second: Scale | undefined) {
+  const topOf = (values: ChartTable['values'], { max, isBinary = false }: Scale) =>
+    max || roundScaleMax({ ...table, values }, isBinary)
+  if (!second) return { plotted: table, top: topOf(table.values, first), secondTop: 0 }
+  const [left = [], right = []] = table.values
+  const [top, secondTop] = [topOf([left], first), topOf([right], second)]
+  const stretched = right.map((value) => value && (value / secondTop) * top)
+  return { plotted: { ...table, values: [left, stretched] }, top, secondTop }
+}
+
 const hour = 3600
 
 /** Four times to label: both ends, and round ones near the thirds. */

@@ -20,6 +20,9 @@ const synonyms: Readonly<Record<string, string>> = {
   'create-import': 'vmware esxi virtualbox ova vmdk qcow2 导入 固件',
   'create-vm': 'new add install iso windows 11 win11 virtual machine vm 新建 安装 虚拟机',
   delete: 'delete destroy 移除',
+  // The words of a phrase are joined, so that "network" or "boot" alone still finds its own result first.
+  diagnose:
+    'slow why-is-it-slow broken unreachable troubleshoot no-internet no-network does-not-boot not-working page-does-not-open permission-denied 慢 很慢 缓慢 卡顿 断网 没有网络 无法上网 上不了网 无法启动 无法引导 开不了机 网页打不开 没有权限 权限不足 拒绝访问 排查',
   disk: 'resize grow enlarge extend expand 扩容 扩大 调整大小',
   disks: 'smart ssd hdd nvme wearout 健康 磨损',
   domains: 'ldap openid oidc sso 单点登录',

@@ -13,16 +13,14 @@ type Props = {
   name: string
   /** `link`: in a narrow column. */
   variant: 'plain' | 'primary' | 'link'
-  /** Opens a plan as a page, with all its checks, instead of a dialog. */
-  fullPlan?: boolean
 }
 
 /** Opens a plan, a form or a page, and never changes anything by itself. */
-export function RepairButton({ repair, name, variant, fullPlan = false }: Props) {
+export function RepairButton({ repair, name, variant }: Props) {
   const { locale } = useLocale()
   const cluster = useClusterId()
   const label = repair.label[locale]
-  if (repair.kind !== 'plan' || fullPlan)
+  if (repair.kind !== 'plan')
     return variant === 'link' ? (
       <Link {...repairLinkOf(repair, cluster)} className="tap link-action">
         {label}

@@ -24,6 +24,8 @@ export const paths = {
   guests: (cluster: string) => ({ to: '/c/$cluster/guests', params: { cluster } }) as const,
   guest: (cluster: string, vmid: string, tab?: GuestTab) =>
     ({ to: '/c/$cluster/guests/$vmid/{-$tab}', params: { cluster, vmid, tab: segmentOf(tab) } }) as const,
+  diagnose: (cluster: string, vmid: string) =>
+    ({ to: '/c/$cluster/guests/$vmid/diagnose', params: { cluster, vmid } }) as const,
   console: (cluster: string, vmid: string) =>
     ({ to: '/c/$cluster/guests/$vmid/console', params: { cluster, vmid } }) as const,
   shell: (cluster: string, node: string) =>

@@ -26,8 +26,10 @@ export const firstBackupSearch = picked('storage', 'vmid')
 /** `path`: a directory in the backup, in base64. */
 export const backupFilesSearch = pickedUpTo(5500)('node', 'volume', 'path')
 export const findingsSearch = picked('q', 'severity', 'state', 'area', 'id')
-/** `edit`: the setting whose row is open. `do=diagnose` asks why the guest does not react. */
+/** `edit`: the setting whose row is open. `do=diagnose` is the former address of the Diagnose page. */
 export const guestSearch = picked('tab', 'span', 'days', 'edit', 'do', 'from', 'port')
+/** `at`: the past time (Unix seconds) at which the guest was slow. */
+export const diagnoseSearch = picked('symptom', 'at', 'timeframe')
 /** `unit` and `q` belong to the log, `at` (Unix seconds) to the log and the charts. `replace` names a disk. */
 export const nodeSearch = picked('tab', 'span', 'days', 'unit', 'q', 'at', 'show', 'replace')
 /** `view`: `screen`, `text` or a serial port. */

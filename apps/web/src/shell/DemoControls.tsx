@@ -15,6 +15,13 @@ const hintMs = 15_000
 /** In the simulated home lab, the waiting update of paperless breaks its web service. */
 const guestWithBadUpdate = 104
 
+/** PVE reports no error for these troubles, so the visitor is taken to the guest that suffers. */
+const sufferingGuests: Partial<Record<DemoTrouble, string>> = {
+  'wrong-vlan': '107',
+  'refuse-boot': '150',
+  'flood-disk': '103',
+}
+
 /** `onDone`: given when this is shown in the More menu, which closes after a choice. */
 type Props = { demo: DemoInfo; onDone?: () => void }
 
@@ -28,7 +35,8 @@ export function DemoControls({ demo, onDone }: Props) {
     setCaused(trouble)
     setTimeout(() => setCaused((now) => (now === trouble ? null : now)), hintMs)
     onDone?.()
-    await router.navigate(paths.overview(demo.scenario))
+    const vmid = sufferingGuests[trouble]
+    await (vmid ? router.navigate(paths.guest(demo.scenario, vmid)) : router.navigate(paths.overview(demo.scenario)))
   })
   const breakUpdate = useSubmit(async () => {
     const params = { cluster: demo.scenario }

@@ -69,8 +69,10 @@ export function CodeBlock({ text, label }: { text: string; label: string }) {
   )
 }
 
-/** `short`: only the icon, beside a value. `link`: only the word, in a list of links. */
-export function CopyButton({ text, short = false, link = false }: { text: string; short?: boolean; link?: boolean }) {
+type CopyProps = { text: string; short?: boolean; link?: boolean; label?: string }
+
+/** `short`: only the icon, beside a value. `link`: only the word or `label`, in a list of links. */
+export function CopyButton({ text, short = false, link = false, label }: CopyProps) {
   const t = useT()
   const [state, setState] = useState<'copy' | 'copied' | 'copyNot'>('copy')
   const copy = () => {
@@ -83,7 +85,7 @@ export function CopyButton({ text, short = false, link = false }: { text: string
   if (link)
     return (
       <button type="button" className="link-action tap" aria-live="polite" onClick={copy}>
-        {t(state)}
+        {state === 'copy' && label ? label : t(state)}
       </button>
     )
   if (short && state !== 'copyNot')

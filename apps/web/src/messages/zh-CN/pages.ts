@@ -9,6 +9,7 @@ import { certificate } from './pages/certificate.ts'
 import { clusters } from './pages/clusters.ts'
 import { console } from './pages/console.ts'
 import { copy } from './pages/copy.ts'
+import { diagnose } from './pages/diagnose.ts'
 import { disks } from './pages/disks.ts'
 import { firewall } from './pages/firewall.ts'
 import { guestUpdates } from './pages/guest-updates.ts'
@@ -56,6 +57,7 @@ export const pages = {
   causes,
   reinstalled,
   ownData,
+  diagnose,
   disks,
   firewall,
   guests,

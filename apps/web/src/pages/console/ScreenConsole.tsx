@@ -1,4 +1,4 @@
-import { type ReactNode, useRef, useState } from 'react'
+import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { FormError } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { Button } from '../../ui/index.ts'
@@ -37,6 +37,27 @@ export function ScreenConsole({ cluster, open, isOn }: ConsoleProps) {
           }}
         />
       )}
+    </div>
+  )
+}
+
+/** The screen without keyboard and mouse. A closed connection is opened again when `retryKey` changes. */
+export function ScreenView({ cluster, open, isOn, retryKey }: ConsoleProps & { retryKey: unknown }) {
+  const { place, state, error, again } = useVncScreen(cluster, open, true)
+  // A quick restart ends the connection, although the VM is never seen stopped.
+  const tried = useRef(retryKey)
+  useEffect(() => {
+    if (tried.current !== retryKey && state === 'closed' && !error) again()
+    tried.current = retryKey
+  }, [retryKey, state, error, again])
+  return (
+    <div className="flex h-full flex-col gap-2">
+      {/* noVNC would keep a finger or the wheel from scrolling the page. */}
+      <div ref={place} className="pointer-events-none min-h-0 flex-1 overflow-hidden rounded-md bg-[#111]" />
+      <FormError error={error} />
+      <div className="flex items-center gap-2">
+        <ConnectionStatus state={state} isOn={isOn} onAgain={again} />
+      </div>
     </div>
   )
 }

@@ -1,2 +1,3 @@
+export { LazyScreenView } from './LazyScreenView.ts'
 export { TerminalKeys } from './TerminalKeys.tsx'
 export { useTerminal } from './use-terminal.ts'

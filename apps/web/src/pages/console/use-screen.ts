@@ -18,7 +18,7 @@ const keys = {
 export type SpecialKey = keyof typeof keys
 
 /** Connects a noVNC screen to the element, and reports the connection state. */
-export function useVncScreen(cluster: string, open: () => Promise<ConsoleReply>) {
+export function useVncScreen(cluster: string, open: () => Promise<ConsoleReply>, isViewOnly = false) {
   const place = useRef<HTMLDivElement>(null)
   const screen = useRef<Rfb | null>(null)
   const [state, setState] = useState<ConnectionState>('connecting')
@@ -43,10 +43,12 @@ export function useVncScreen(cluster: string, open: () => Promise<ConsoleReply>)
         const address = socketAddress(cluster, id)
         shown = new Rfb(target, address, { credentials: { username: '', password, target: '' }, shared: true })
         shown.scaleViewport = true
+        shown.viewOnly = isViewOnly
+        shown.focusOnClick = !isViewOnly
         shown.background = 'transparent'
         shown.addEventListener('connect', () => {
           setState('connected')
-          shown?.focus()
+          if (!isViewOnly) shown?.focus()
         })
         shown.addEventListener('disconnect', () => {
           if (isOver) return
@@ -65,7 +67,7 @@ export function useVncScreen(cluster: string, open: () => Promise<ConsoleReply>)
       isOver = true
       leave()
     }
-  }, [cluster, open, round, leave])
+  }, [cluster, open, round, leave, isViewOnly])
 
   const again = useCallback(() => {
     setError(null)

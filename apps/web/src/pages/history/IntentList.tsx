@@ -106,7 +106,7 @@ function IntentRow({ row, offersUndo }: { row: ActivityRow; offersUndo: boolean 
       <span className="relative max-w-1/3 flex-none empty:hidden">
         {run && offersUndo && <RunFollowUp run={run} />}
         {row.diagnoses !== undefined && (
-          <Link {...paths.guest(cluster, row.diagnoses)} search={{ do: 'diagnose' }} className="link-action tap">
+          <Link {...paths.diagnose(cluster, row.diagnoses)} className="link-action tap">
             {t('actions:diagnose')}
           </Link>
         )}

@@ -18,6 +18,7 @@ import { ResultGuestTable } from './result/ResultGuestTable.tsx'
 import { SignInDetails } from './result/SignInDetails.tsx'
 import { SuccessDetails } from './result/SuccessDetails.tsx'
 import { useResultGuests } from './result/use-result-guests.ts'
+import { useReturnToDiagnosis } from './result/use-return-to-diagnosis.ts'
 import { RunCrumbs } from './RunCrumbs.tsx'
 import { RunDetails } from './RunDetails.tsx'
 import { RunGuests } from './RunGuests.tsx'
@@ -76,6 +77,7 @@ function OneRun({ id }: { id: string }) {
 const isTidyingUp = ({ runbook }: NextRun) => runbook === 'storage-file-delete'
 
 function Shown({ run }: { run: RunReply }) {
+  useReturnToDiagnosis(run)
   const guests = useResultGuests(run)
   const next = useNextRuns(run)
   const isFinished = isRunFinished(run)

@@ -25,7 +25,7 @@ export type PlanPlace = {
 
 const pages: Record<Extract<WayOut, { kind: 'page' }>['page'], (cluster: string, id: string) => LinkOptions> = {
   guest: (cluster, id) => paths.guest(cluster, id),
-  'guest-diagnose': (cluster, id) => ({ ...paths.guest(cluster, id), search: { do: 'diagnose' } }),
+  'guest-diagnose': (cluster, id) => ({ ...paths.diagnose(cluster, id), search: { symptom: 'stuck' } }),
   'guest-hardware': (cluster, id) => paths.guest(cluster, id, 'hardware'),
   'guest-snapshots': (cluster, id) => paths.guest(cluster, id, 'snapshots'),
   'guest-backups': (cluster, id) => paths.guest(cluster, id, 'backups'),

@@ -3,7 +3,13 @@ import { Icon } from '../graphics/Icon.tsx'
 import { StatusIcon, type StatusIconName } from '../graphics/StatusIcon.tsx'
 import { Section } from './Section.tsx'
 
-export type ResultLine = { text: string; small?: string | undefined; mark?: StatusIconName; action?: ReactNode }
+export type ResultLine = {
+  text: string
+  small?: string | undefined
+  mark?: StatusIconName
+  action?: ReactNode
+  below?: ReactNode
+}
 
 export const ResultColumns = ({ children }: { children: ReactNode }) => (
   <div className="grid gap-x-10 md:grid-cols-3">{children}</div>
@@ -15,13 +21,14 @@ export function ResultColumn({ label, lines }: { label: string; lines: readonly 
   return (
     <Section label={label} bare>
       <ul className="text-sm leading-[1.4]">
-        {lines.map(({ text, small, mark, action }) => (
+        {lines.map(({ text, small, mark, action, below }) => (
           <li key={`${text} ${small}`} className="flex items-start gap-2 border-t border-line py-2 *:[svg]:mt-1">
             {mark === 'ok' ? <Icon name="check" size={12} /> : mark && <StatusIcon name={mark} />}
-            <span className="min-w-0 flex-1 wrap-anywhere">
+            <div className="min-w-0 flex-1 wrap-anywhere">
               {text}
               {small !== undefined && <span className="block pt-0.5 text-xs text-ink-3">{small}</span>}
-            </span>
+              {below}
+            </div>
             {action}
           </li>
         ))}

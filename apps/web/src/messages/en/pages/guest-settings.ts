@@ -15,7 +15,6 @@ export const guestSettings = {
   lastBackup: 'Last backup',
   failedSince: 'failed; last good one: {{good}}',
   notKnown: 'not known',
-  whyWaiting: 'Why does the guest not stop?',
   editTags: 'Edit tags',
   startsAtBoot: 'starts at boot',
   startsByHand: 'does not start at boot',

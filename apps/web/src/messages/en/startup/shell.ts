@@ -157,6 +157,12 @@ export const shell = {
   'trouble-lose-boot-disk': 'The boot disk died',
   'caused-lose-boot-disk': 'cedar has a new boot disk with an empty PVE, and is booting',
   demoPassword: 'In the demo, each certificate is the right one. Root’s password:',
+  'trouble-wrong-vlan': 'Set a wrong VLAN',
+  'caused-wrong-vlan': 'vaultwarden runs, but has no network. Press Diagnose.',
+  'trouble-refuse-boot': 'Import a VM that does not boot',
+  'caused-refuse-boot': 'haos-test runs, but does not boot. Press Diagnose.',
+  'trouble-flood-disk': 'Slow a guest down',
+  'caused-flood-disk': 'jellyfin has become slow. Press Diagnose.',
   'trouble-break-guest': 'Break a guest',
   'caused-break-guest': 'frigate no longer starts. Steward will find out why in a moment.',
 } as const

@@ -17,7 +17,6 @@ export const guestSettings = translationOf<typeof english>()({
   lastBackup: '最近备份',
   failedSince: '失败；上次成功：{{good}}',
   notKnown: '未知',
-  whyWaiting: '客户机为什么没有停止？',
   editTags: '编辑标签',
   startsAtBoot: '开机自启动',
   startsByHand: '不随开机启动',

@@ -153,6 +153,12 @@ export const shell = translationOf<typeof english>()({
   'trouble-lose-boot-disk': '引导磁盘坏了',
   'caused-lose-boot-disk': 'cedar 已换上新的引导磁盘并装好空白的 PVE，正在启动',
   demoPassword: '演示中的证书都是正确的。root 的密码：',
+  'trouble-wrong-vlan': '设置错误的 VLAN',
+  'caused-wrong-vlan': 'vaultwarden 在运行，但没有网络。请点按“诊断”。',
+  'trouble-refuse-boot': '导入无法引导的虚拟机',
+  'caused-refuse-boot': 'haos-test 在运行，但无法引导。请点按“诊断”。',
+  'trouble-flood-disk': '让客户机变慢',
+  'caused-flood-disk': 'jellyfin 变慢了。请点按“诊断”。',
   'trouble-break-guest': '让客户机出故障',
   'caused-break-guest': 'frigate 无法启动了，Steward 很快就会查明原因。',
 })

@@ -4,17 +4,11 @@ import { Link } from '@tanstack/react-router'
 import { GuestActions } from '../../../actions/index.ts'
 import { GuestAddress, GuestWebPage } from '../../../addresses/index.ts'
 import { apiQuery, useSeesOnlyOwnGuests, useNow } from '../../../api/index.ts'
-import {
-  isOnUnreachableNode,
-  pendingShutdownTaskOf,
-  useClusterId,
-  useGuestState,
-  useTasks,
-} from '../../../cluster/index.ts'
+import { isOnUnreachableNode, useClusterId, useGuestState } from '../../../cluster/index.ts'
 import { formatDuration } from '../../../format/index.ts'
 import { osTypeLabel } from '../../../guest-config/index.ts'
 import { useLocale, useT } from '../../../messages/index.ts'
-import { paths, useUrlSearch } from '../../../routes/index.ts'
+import { paths } from '../../../routes/index.ts'
 import {
   Badge,
   buttonClass,
@@ -90,17 +84,21 @@ function TrueState({ guest }: { guest: GuestRow }) {
   const { t, locale } = useLocale()
   const now = useNow()
   const { mark, tone, word, reason, since } = useGuestState(guest)
-  const shutdown = pendingShutdownTaskOf(useTasks().rows, guest.id)
-  const isDiagnosed = useUrlSearch().search.do === 'diagnose'
-  // The diagnosis has the shutdown's age, as of its last reading.
-  const hasAge = since !== null && !(shutdown && isDiagnosed)
-  const said = hasAge ? t('guestSettings:stateFor', { state: word, age: formatDuration(now - since, locale) }) : word
+  const cluster = useClusterId()
+  const hasOwnGuests = useSeesOnlyOwnGuests(cluster)
+  const said =
+    since === null ? word : t('guestSettings:stateFor', { state: word, age: formatDuration(now - since, locale) })
   return (
     <p className="flex flex-wrap items-center gap-x-3 gap-y-1">
       <StatusLabel mark={mark} tone={tone}>
         <UntrustedText text={said} max={80} />
       </StatusLabel>
       {reason !== null && <UntrustedText text={reason} max={160} />}
+      {!guest.template && !hasOwnGuests && (
+        <Link {...paths.diagnose(cluster, guest.id)} className="link-action tap text-sm">
+          {t('actions:diagnose')}
+        </Link>
+      )}
       {guest.runsSteward && <Badge kind="ok">{t('guests:stewardWhy')}</Badge>}
     </p>
   )

@@ -1,72 +1,53 @@
 import type { GuestRow, StuckReply } from '@steward/contracts'
-import { useQuery } from '@tanstack/react-query'
-import { apiQuery, toApiError } from '../../../api/index.ts'
 import {
-  ErrorNotice,
   translateStuckString,
   stuckGuide,
   stuckGuideTitle,
-  useClusterId,
   useTasks,
   withFormattedDuration,
 } from '../../../cluster/index.ts'
 import { formatClock } from '../../../format/index.ts'
 import { useLocale, useT } from '../../../messages/index.ts'
-import { RepairButtons } from '../../../repairs/index.ts'
-import { Card, CodeLine, KeyValues, Loading, Notice, UntrustedText, Section } from '../../../ui/index.ts'
+import { Card, CodeLine, KeyValues, Notice, UntrustedText } from '../../../ui/index.ts'
 import { PrecedingChanges } from '../../../versions/index.ts'
+import { CheckPath } from './CheckPath.tsx'
 import { startsFailingSince } from './failing-since.ts'
-import { StuckChain } from './StuckChain.tsx'
 
-/**
- * The "Why is it stuck?" section. `isLive`: something is blocking the guest, so the diagnosis is refreshed
- * periodically.
- */
-export function StuckSection({ guest, isLive }: { guest: GuestRow; isLive: boolean }) {
-  const t = useT()
-  const cluster = useClusterId()
-  const query = useQuery({
-    ...apiQuery('readStuck', { params: { cluster, vmid: guest.id } }),
-    refetchInterval: isLive ? 10_000 : false,
-  })
-  return (
-    <Section
-      label={translateStuckString(t, 'title')}
-      small={
-        query.data ? translateStuckString(t, 'checked', { time: formatClock(query.data.checkedAt, true) }) : undefined
-      }
-    >
-      {query.error ? (
-        <ErrorNotice error={toApiError(query.error)} onAgain={() => void query.refetch()} />
-      ) : query.data ? (
-        <Answer reply={query.data} guest={guest} />
-      ) : (
-        <Loading rows={3} />
-      )}
-    </Section>
-  )
-}
+const checkStates = {
+  fine: 'ok',
+  'not-needed': 'not-in-use',
+  'not-in-use': 'not-in-use',
+  held: 'affected',
+  cause: 'failed',
+  'not-checked': 'not-checked',
+} as const
 
-function Answer({ reply, guest }: { reply: StuckReply; guest: GuestRow }) {
+/** What blocks a guest, and the way out. The verdict and its repairs are in the page's head. */
+export function StuckDetails({ reply, guest }: { reply: StuckReply; guest: GuestRow }) {
   const { t, locale } = useLocale()
   const tasks = useTasks().rows
-  const params = withFormattedDuration(reply.params, locale)
   const failingSince = startsFailingSince(tasks, guest.id)
   const holds = reply.verdict !== 'not-stuck'
   return (
     <div className="grid content-start gap-4">
-      <div>
-        <h3 className="max-w-[56ch] text-xl leading-snug font-medium tracking-snug text-balance zh:max-w-[34em]">
-          {translateStuckString(t, `verdict-${reply.verdict}`, params)}
-        </h3>
-        <p className="text-sm text-ink-2">{translateStuckString(t, `more-${reply.verdict}`, params)}</p>
-      </div>
+      <CheckPath
+        links={reply.stations.map(({ name, state, say, params }) => ({
+          id: name,
+          state: checkStates[state],
+          label: translateStuckString(t, `station-${name}`),
+          result: translateStuckString(
+            t,
+            say === 'not-checked' ? say : `${name}-${say}`,
+            withFormattedDuration(params, locale),
+          ),
+          note: state === 'held' ? translateStuckString(t, `state-${state}`) : null,
+        }))}
+      />
       <PrecedingChanges
         about={`guest/${guest.id}`}
         since={failingSince}
         rule={failingSince === null ? undefined : 'guest-start-failed'}
       />
-      <StuckChain stations={reply.stations} />
       {reply.missing.length > 0 && (
         <p className="text-sm text-ink-2">
           {translateStuckString(t, 'missing')}:{' '}
@@ -114,7 +95,6 @@ function NextStep({ fix, guest, reply }: { fix: string; guest: GuestRow; reply: 
     <Card variant="next">
       <p className="text-sm font-medium">{translateStuckString(t, 'next')}</p>
       <p className="font-medium">{stuckGuideTitle(t, fix)}</p>
-      <RepairButtons fullPlan repairs={reply.repairs} name={guest.name ?? guest.id} variant="primary" />
       {stuckGuide(t, fix, commandNames(guest, reply)).map((line) =>
         line.startsWith('$ ') ? (
           <CodeLine key={line} command={line.slice(2)} />

@@ -1,0 +1,3 @@
+import { lazy } from 'react'
+
+export const LazyScreenView = lazy(async () => ({ default: (await import('./ScreenConsole.tsx')).ScreenView }))
