@@ -46,6 +46,8 @@ type Stage = 'nothing' | 'partitions' | 'loader' | 'kernel'
 
 /** PVE does not say whether a system has booted, but each one writes to its disk. Boot loaders write a few sectors. */
 const bootedBytes = 256 * 1024
+/** On a busy node, a loaded kernel can take this long to its first write. */
+const kernelStartSec = 120
 /** A firmware that asks for a network boot sends less. */
 const networkBootBytesPerSec = 100
 
@@ -84,7 +86,10 @@ export function hasBooted(facts: SymptomFacts): boolean | undefined {
     (status.diskread ?? 0) - read > 8 * mib ||
     // A migration or a resume starts the counters again, but the balloon driver keeps reporting.
     (status.ballooninfo?.total_mem !== undefined && (read < 8 * mib || !isAgentEnabled(guest.config['agent'])))
-  return mayRunElsewhere || hasJustStarted(facts) ? undefined : false
+  const isLoading =
+    trafficOf({ ...facts, status: facts.later?.status }).read > read + bootedBytes ||
+    (read >= 8 * mib && uptimeOf(facts) < kernelStartSec)
+  return mayRunElsewhere || isLoading || hasJustStarted(facts) ? undefined : false
 }
 
 function checkStorage({ guest, topology }: SymptomFacts): Outcome {

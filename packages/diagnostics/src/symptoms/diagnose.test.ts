@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import { now } from '../testing/inputs.ts'
 import { card, factsOf, mac, mib, neighborWith, off, other, type Situation } from '../testing/symptoms.ts'
 import { diagnoseSymptoms } from './diagnose.ts'
+import { needsNodeReport } from './network/index.ts'
 import { forecastNetworkFaults } from './forecast.ts'
 
 const diagnose = (situation: Situation) => diagnoseSymptoms(factsOf(situation))
@@ -28,6 +29,10 @@ test.each<[string, Situation]>([
     { ct: { net0: card('ip=dhcp') }, interfaces: [{ name: 'eth0' }], status: { uptime: 9 } },
   ],
   ['a VM that has just started', { vm: {}, status: { ...unwritten, uptime: 20 } }],
+  [
+    'a kernel that is still starting',
+    { vm: { cpu: 'host', scsihw: 'pvscsi' }, status: { uptime: 90, blockstat: { scsi0: { rd_bytes: 2e7 } } } },
+  ],
   ['a VM that runs from memory', { vm: {}, status: { ...unwritten, netout: 1e8 } }],
   ['a VM after a migration', { vm: {}, status: { ...unwritten, ballooninfo: { total_mem: 1e9 } } }],
   ['a VM that shows a login prompt', { vm: {}, status: unwritten, screen: 'login' }],
@@ -72,6 +77,28 @@ test('a setting that may be on purpose comes after a measured cause, and claims 
     ['web: no gateway is set', true],
     ['web may be slow: a CPU limit of 1', true],
   ])
+})
+
+// Recorded on PVE 9.2 with Debian 13, about 130 s after the start.
+test.each([
+  ['boot-order', { boot: 'order=net0' }, 0, 0, 6600],
+  ['boot-firmware', {}, 5120, 10, 0],
+  ['boot-firmware', { bios: 'ovmf', efidisk0: 'local:e,pre-enrolled-keys=0' }, 43_520, 52, 0],
+  ['boot-secure-boot', { bios: 'ovmf', efidisk0: 'local:e,pre-enrolled-keys=1' }, 790_016, 48, 0],
+  ['boot-controller', { scsihw: 'lsi' }, 22_946_816, 1397, 0],
+])('%s follows from the counters of a real VM with %j', (id, vm, bytes, reads, netout) => {
+  const blockstat = { scsi0: { rd_bytes: bytes, rd_operations: reads } }
+  expect(idsOf({ vm, status: { uptime: 130, netout, blockstat } })).toEqual([id])
+})
+
+test('the node is only asked for a report while nothing shows that the network works', () => {
+  const situations = [
+    {},
+    { inside: {} },
+    { page: { status: 500 } },
+    { inside: {}, page: { failure: 'timeout' } },
+  ] as const
+  expect(situations.map((situation) => needsNodeReport(factsOf(situation)))).toEqual([true, false, false, true])
 })
 
 test('the screen confirms or replaces a likely cause', () => {

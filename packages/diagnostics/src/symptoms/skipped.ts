@@ -86,7 +86,10 @@ export function skippedChecksOf(facts: SymptomFacts): SkippedCheck[] {
       'ports',
       ['network'],
       ['Cables and bridge ports', '网线和网桥端口'],
-      ['Needs a new system report of the node', '需要节点的最新系统报告'],
+      [
+        'Needs a new system report, for which Diagnose asks unless the node is overloaded',
+        '需要最新的系统报告；节点未过载时，“诊断”会请求该报告',
+      ],
     )
   if (row.webPage !== null && !facts.page)
     add(

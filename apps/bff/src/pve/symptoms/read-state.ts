@@ -1,3 +1,4 @@
+import type { ClusterState } from '@steward/cluster-state'
 import { hasBooted, isMissingInput, needsNodeReport, readingOf, type SymptomFacts } from '@steward/diagnostics'
 import { PveError, readPath } from '@steward/pve-client'
 import { baseTemplateVmid, isAgentEnabled, parseDisks, systemDisk } from '@steward/pve-format'
@@ -94,12 +95,17 @@ const readDiskUse: Reader = async ({ api }, facts) => {
   }
 }
 
+/** A report that times out pauses all slow calls to its node, also those of a repair. */
+function canReport(state: ClusterState, node: string): boolean {
+  const { load, cpuMax } = state.nodes.get(node) ?? {}
+  return (load ?? 0) < 2 * (cpuMax ?? 1) && findHangingStorage(state, node) === null
+}
+
 const readReport: Reader = async ({ reports, inspect, api, permissions, clusterView }, facts) => {
   const { node } = facts.guest
   const known = facts.topology.nodes.get(node)
   if (!reports || !known || !hasPrivilegeAt(permissions, `/nodes/${node}`, 'Sys.Audit')) return
-  const isWanted =
-    inspect && needsNodeReport(facts) && findHangingStorage(clusterView.poller.clusterState(), node) === null
+  const isWanted = inspect && needsNodeReport(facts) && canReport(clusterView.poller.clusterState(), node)
   facts.report =
     (isWanted ? await reports.refresh(node, api).catch(ignoreFailure) : undefined) ?? (await reports.known(node))
   const nodes = new Map(facts.topology.nodes).set(node, { ...known, links: facts.report?.links ?? null })

@@ -31,5 +31,13 @@ export function checkNetwork(facts: SymptomFacts): Checks {
 export function needsNodeReport(facts: SymptomFacts): boolean {
   const card = mainCardOf(addressedCardsOf(facts.guest.config))
   if (!card || card.isDisconnected || facts.guest.state !== 'ok') return false
-  return !observeNetwork(facts, card).isReached
+  const seen = observeNetwork(facts, card)
+  if (seen.isReached || seen.faults.some(({ id }) => id === 'vlan-not-on-bridge' || id === 'bridge-missing'))
+    return false
+  return (
+    !seen.gatewayAnswers ||
+    seen.dnsAnswers === false ||
+    facts.page !== undefined ||
+    facts.inside?.internet?.result === 'unreachable'
+  )
 }
