@@ -70,6 +70,13 @@ test('what follows from the first broken link is no further cause', () => {
   ).toBe('failed,not-checked,not-checked,affected,not-checked,not-checked')
 })
 
+test('a router that answers ARP on the wrong bridge does not clear that bridge', () => {
+  const ct = { net0: card(undefined, 'vmbr1') }
+  const inside = { nameservers: [{ address: '10.0.0.53', answers: false }] }
+  expect(idsOf({ ct, inside, page: { failure: 'no-route' } })).toEqual(['subnet-elsewhere'])
+  expect(idsOf({ ct, inside })).toEqual(['subnet-elsewhere'])
+})
+
 test('a setting that may be on purpose comes after a measured cause, and claims no symptom', () => {
   const { causes } = diagnose({ ct: { net0: card('ip=10.0.0.50/24'), cpulimit: '1' }, page: { status: 500 } })
   expect(causes.map(({ headline, mayBeIntended }) => [headline.en, mayBeIntended])).toEqual([

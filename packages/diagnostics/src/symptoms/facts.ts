@@ -15,6 +15,7 @@ export type InspectionObstacle =
   | 'needs-ssh'
   | 'needs-switch'
   | 'script-outdated'
+  | 'node-busy'
   | 'unsupported'
   | 'failed'
 

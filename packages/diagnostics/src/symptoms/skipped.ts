@@ -21,6 +21,7 @@ const obstacles: Record<InspectionObstacle, [Translations, ...RepairBuilder[]]> 
   'needs-ssh': [['Needs SSH access to the node', '需要节点的 SSH 访问'], setUpSsh],
   'needs-switch': [['SSH access does not allow diagnosis inside containers', 'SSH 访问未允许在容器内诊断'], setUpSsh],
   'script-outdated': [['The script for SSH access needs an update', 'SSH 访问的脚本需要更新'], setUpSsh],
+  'node-busy': [['The node has not answered an earlier call', '节点尚未响应之前的调用']],
   unsupported: [['Needs a Linux system that allows commands', '需要允许运行命令的 Linux 系统']],
   failed: [['The guest did not return a result', '客户机未返回结果']],
 }

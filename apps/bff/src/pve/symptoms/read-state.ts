@@ -5,6 +5,7 @@ import { baseTemplateVmid, isAgentEnabled, parseDisks, systemDisk } from '@stewa
 import { findFirewallTarget, readFirewallConfig } from '@steward/runbooks'
 import { cardsOf, isSwitchOn, type FirewallConfig } from '@steward/verdicts/firewall'
 import { hasPrivilegeAt } from '../permissions/visibility.ts'
+import { CallPausedError } from '../readers/scheduler/hang-guard.ts'
 import { fillableFileSystems } from '../readers/sources/agent.ts'
 import { findHangingStorage } from '../saved-settings/read-settings.ts'
 import { callOptions, ignoreFailure, tryCall, type DiagnosisRequest } from './context.ts'
@@ -45,7 +46,10 @@ const readInside: Reader = async ({ api, inspect }, facts) => {
   const { node, vmid } = facts.guest
   if (facts.agentAnswers === false) facts.insideObstacle = 'no-agent'
   else if (inspect) {
-    const result = (await inspect(facts.row).catch(ignoreFailure)) ?? { skipped: 'failed' }
+    const result = await inspect(facts.row).catch((error: unknown) => {
+      ignoreFailure(error)
+      return { skipped: error instanceof CallPausedError ? 'node-busy' : 'failed' } as const
+    })
     if ('skipped' in result) facts.insideObstacle = result.skipped
     else facts.inside = result
   } else facts.insideObstacle = 'not-requested'

@@ -106,7 +106,9 @@ export function checkBridge(facts: NetworkFacts): Outcome {
   const { guest, card, report, passesPackets, isReached } = facts
   const values = { node: guest.node, bridge: card.bridge ?? '', tag: card.tag ?? '' }
   const causes = [
-    ...settingCauses(facts, ['bridge-missing', 'vlan-not-on-bridge', 'subnet-elsewhere'], passesPackets),
+    ...settingCauses(facts, ['bridge-missing', 'vlan-not-on-bridge'], passesPackets),
+    // A Linux router answers ARP for each of its addresses on all its cards.
+    ...settingCauses(facts, ['subnet-elsewhere'], isReached || (facts.dnsAnswers !== false && passesPackets)),
     ...detachedPortCauses(facts),
   ]
   // ARP still passes, so a gateway that answers does not refute this.
