@@ -10,7 +10,7 @@ export const dispatcherHistory: readonly (readonly [digest: string, ...adds: Ssh
   ['68c41ac7be9b', 'interrupted-updates'],
   ['65629d7d89af', 'space'],
   ['137a2e3ae7aa', 'node-files', 'scrub'],
-  ['c08f86ccaa89', 'container-inspection'],
+  ['bac4a4db39ed', 'container-inspection'],
 ]
 
 /** What the current dispatcher adds to the oldest of these. An unknown one counts as older than all others. */

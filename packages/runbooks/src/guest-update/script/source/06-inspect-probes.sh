@@ -40,6 +40,12 @@ probe_nameserver() {
   fi
 }
 
+# A busy guest can use up any time limit, so only a socket that is still in SYN_SENT counts as timed out.
+connect_by_bash='{ sleep 3 >/dev/null 2>&1; grep -qs ":$(printf %04X "$1") 02 " /proc/net/tcp /proc/net/tcp6 && echo timed out && kill $$; } &
+: <>"/dev/tcp/$0/$1"
+status=$?
+kill $!
+exit $status'
 # probe_internet HOST PORT: opens one connection, and sends nothing.
 probe_internet() {
   to=$1
@@ -54,9 +60,8 @@ probe_internet() {
     ;;
   esac
   if has bash; then
-    out=$(timeout 4 bash -c ': <>"/dev/tcp/$0/$1"' "$to" "$2" 2>&1)
+    out=$(timeout 6 bash -c "$connect_by_bash" "$to" "$2" 2>&1)
     status=$?
-    case $status in 124 | 143) out='timed out' ;; esac
   else
     out=$(timeout 4 nc -w 3 "$to" "$2" 2>&1 >/dev/null)
     status=$?
