@@ -121,6 +121,7 @@ const cases: Record<CauseId, [Situation, RegExp?]> = {
   'gateway-outside-subnet': [net('ip6=fd00::5/64,gw6=fd01::1'), /hardware/],
   'gateway-unlike-neighbors': [net('ip=10.0.0.50/24,gw=10.0.0.254'), /10.0.0.1/],
   'gateway-guest-down': [{ others: [other(1, off)] }, /Start guest1/],
+  'link-silent': [{ inside: silent, ...timeout }, /net0|card/],
   'gateway-silent': [{ inside: silent }, /hardware/],
   'route-missing': [{ inside: noRoute }, /Reboot/],
   'internet-unreachable': [{ inside: { internet: { target: 'a.test:443', result: 'unreachable' } } }],

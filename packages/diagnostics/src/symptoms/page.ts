@@ -174,7 +174,9 @@ function checkService(facts: SymptomFacts, page: Page | undefined): Outcome {
   )
     return failedOr([cause('page-loopback-only', 'certain', { port, address: sockets[0].address }, more)], healthy)
   if (sockets.length > 0)
-    return failure === 'tls' ? healthy : failedOr([cause('page-unanswered', 'likely', { port }, more)], healthy)
+    return failure === 'tls' || inside.gateways?.some(({ answers }) => answers === false)
+      ? healthy
+      : failedOr([cause('page-unanswered', 'likely', { port }, more)], healthy)
   if (causes.length > 0 || hasJustStarted(facts)) return failedOr(causes, notChecked())
   const ports = [
     ...new Set(inside.listeners.filter(({ address }) => !isLoopback(address)).map((socket) => socket.port)),

@@ -1,4 +1,4 @@
-import { openConsole, plan, rebootGuest, setCardAddress } from '@steward/causes/repairs'
+import { openConsole, plan, rebootGuest, replugCard, setCardAddress } from '@steward/causes/repairs'
 import { addressedCardsOf, isSameAddress, nameserversOf, serviceAt } from '@steward/verdicts/dependencies'
 import { hasJustStarted, uptimeOf } from '../facts.ts'
 import {
@@ -15,8 +15,8 @@ import {
   type Outcome,
 } from '../result.ts'
 import { nameOf, text } from '../text.ts'
-import { guestsOnSegment } from './link.ts'
-import { settingCauses, type NetworkFacts } from './observations.ts'
+import { guestsOnSegment, hasFreshReport } from './link.ts'
+import { isOwnPage, settingCauses, type NetworkFacts } from './observations.ts'
 import { editAddress, gatewayRepairs, nameserverRepairs } from './setting-faults.ts'
 
 const enableNesting = plan(['Enable nesting and reboot', '启用 nesting 并重启'], 'guest-features', ({ vmid }) => ({
@@ -140,6 +140,11 @@ export function checkGateway(facts: NetworkFacts): Outcome {
     const repairs = repairsFor(guest, configured ? [rebootGuest, openConsole] : [openConsole])
     causes.push(cause('route-missing', configured ? 'certain' : 'setting', {}, { evidence, repairs }))
   }
+  const isCutOff = gatewayAnswers === false && facts.page?.source && isOwnPage(facts) && !facts.passesPackets
+  if (causes.length === 0 && isCutOff && !hasFreshReport(facts))
+    causes.push(
+      cause('link-silent', 'likely', { card: card.key }, { evidence, repairs: replugCard(guest.vmid, card.key) }),
+    )
   if (causes.length === 0 && gateway && gatewayAnswers === false) {
     const repairs = provider ? diagnoseOther(provider) : gatewayRepairs(facts, card, gateway.includes(':') ? 6 : 4)
     causes.push(cause('gateway-silent', 'certain', { gateway }, { evidence, repairs }))

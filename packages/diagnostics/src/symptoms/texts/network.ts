@@ -284,6 +284,18 @@ export const networkTexts = {
     detail: ['That guest does not run, or its card is disconnected.', '该客户机未运行，或其网卡已断开。'],
     remedy: ['Bring the router back. This guest needs no change.', '请恢复路由器，此客户机无需更改。'],
   },
+  'link-silent': {
+    impact: 'network',
+    title: ['no packets pass {{card}}', '没有数据包通过 {{card}}'],
+    detail: [
+      'Neither its gateway nor Steward, in the same subnet, gets through. The port may have left its bridge.',
+      '其网关和同一子网中的 Steward 都无法与之通信。端口可能已脱离网桥。',
+    ],
+    remedy: [
+      'Attaches the port again. If that does not help, check the node’s cable.',
+      '重新接入端口。若无效，请检查节点的网线。',
+    ],
+  },
   'gateway-silent': {
     impact: 'outside',
     title: ['the gateway {{gateway}} does not answer', '网关 {{gateway}} 无响应'],
