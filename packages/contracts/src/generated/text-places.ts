@@ -29,6 +29,7 @@ export const replyTextPlaces: Partial<Record<RouteName, TextPlaces>> = {
   planSchedule: {"title":"message","checks.*":"check","checks.*.waysOut.*.label":"message"},
   readDisks: {"disks.*.obstacle":"message"},
   readFirewall: {"builtIn.*":"message"},
+  readGuestDiagnosis: {"stuck":"stuck-verdict","stuck.stations.*":"stuck-station","stuck.forecast":"stuck-forecast"},
   readGuestUpdates: {"obstacle":"message","last.says":"message","history.*.says":"message"},
   readHistory: {"problems.*":"problem"},
   readImageNews: {"trouble":"message"},
@@ -42,4 +43,5 @@ export const replyTextPlaces: Partial<Record<RouteName, TextPlaces>> = {
   resumeNodeSchedules: {"broken.*.title":"message","broken.*.reason":"message","paused.*.title":"message"},
   saveSchedule: {"title":"message","paused.reason":"message","results.*.says":"message","problem":"message"},
   sendFile: {"problem":"message"},
+  startGuestDiagnosis: {"stuck":"stuck-verdict","stuck.stations.*":"stuck-station","stuck.forecast":"stuck-forecast"},
 }
