@@ -215,10 +215,10 @@ function bootFailureCause(facts: SymptomFacts, disk: string): Cause | null {
 }
 
 function checkSystem(facts: SymptomFacts, isBooted: boolean | undefined): Outcome {
-  const { guest, row } = facts
+  const { guest } = facts
   if (guest.isStopped) {
     const more = { evidence: ['status: stopped'], repairs: repairsFor(guest, [startGuest]) }
-    return failed(text('stopped', '已停止'), cause('guest-stopped', row.offOnPurpose ? 'setting' : 'certain', {}, more))
+    return failed(text('stopped', '已停止'), cause('guest-stopped', 'certain', {}, more))
   }
   if (isBooted) return ok(guest.kind === 'lxc' ? text('running', '运行中') : text('has booted', '已引导'))
   if (isBooted === undefined) return notChecked(hasJustStarted(facts) ? text('still starting', '仍在启动') : undefined)

@@ -116,6 +116,12 @@ test('the screen confirms or replaces a likely cause', () => {
   ])
 })
 
+test('a rounded live rate does not hide a limit that is reached', () => {
+  const row = { ...factsOf({}).row, netIn: 1e7 }
+  const { causes } = diagnose({ row, ct: { net0: card('ip=dhcp,rate=13') }, load: { netin: 13 * mib } })
+  expect(causes).toMatchObject([{ id: 'rate-limit', certainty: 'certain' }])
+})
+
 test('a past time gets its own cause and episode, and none from today’s settings', () => {
   const situation = { ct: { cpulimit: '1' }, load: { pressurememoryfull: 38 } }
   const { causes, chart } = diagnose({ ...situation, at: now - 120 })

@@ -71,7 +71,10 @@ const toGuestCause = (found: Placed, facts: SymptomFacts): GuestCause => ({
   symptom: found.symptom,
   check: found.check,
   certainty: found.strength === 'certain' ? 'certain' : 'likely',
-  mayBeIntended: ranks[found.strength] >= ranks.setting || found.check === 'limits' || found.id === 'card-disconnected',
+  mayBeIntended:
+    ranks[found.strength] >= ranks.setting ||
+    found.check === 'limits' ||
+    ['card-disconnected', 'guest-stopped'].includes(found.id),
   headline: headlineOf(found, facts),
   title: found.title,
   detail: found.detail,

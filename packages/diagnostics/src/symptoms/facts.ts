@@ -52,6 +52,8 @@ export type SymptomFacts = {
   page?:
     | {
         url: string
+        host: string
+        port: number
         opens: boolean
         status: number | null
         failure: PageFailure | null

@@ -25,7 +25,7 @@ import {
 import { moreMemory } from './slow/memory.ts'
 import { mib, nameOf, percentOf, text, type Translations } from './text.ts'
 
-type Page = NonNullable<SymptomFacts['page']> & { host: string; port: number; evidence: string[] }
+type Page = NonNullable<SymptomFacts['page']> & { evidence: string[] }
 
 const failureTexts: Record<PageFailure, Translations> = {
   'name-not-found': ['name not found', '无法解析名称'],
@@ -205,8 +205,7 @@ function checkResponse(facts: SymptomFacts, { opens, status, failure, port, evid
 
 /** Follows the path from the page's name to its response. Without a page, it still looks for faults inside. */
 export function checkPage(facts: SymptomFacts): Checks {
-  const url = facts.page && URL.parse(facts.page.url)
-  if (!facts.page || !url)
+  if (!facts.page)
     return [
       ['space', checkSpace(facts)],
       ['service', checkService(facts, undefined)],
@@ -214,9 +213,7 @@ export function checkPage(facts: SymptomFacts): Checks {
     ]
   const page: Page = {
     ...facts.page,
-    host: url.hostname,
-    port: Number(url.port || (url.protocol === 'https:' ? 443 : 80)),
-    evidence: [`GET ${url.href}: ${facts.page.status ?? facts.page.failure}`],
+    evidence: [`GET ${facts.page.url}: ${facts.page.status ?? facts.page.failure}`],
   }
   const firewall = checkFirewall(facts, page)
   return withoutConsequences([

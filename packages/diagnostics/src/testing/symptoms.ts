@@ -114,6 +114,8 @@ export function factsOf({ inside, page, report, status, ...given }: Situation): 
     inside: inside && { ...healthyInside, ...inside },
     page: page && {
       url: 'http://web.lan/',
+      host: 'web.lan',
+      port: 80,
       opens: false,
       status: null,
       failure: null,

@@ -70,8 +70,9 @@ test('a stopped DNS guest is named to those who may see it, and its repair ends 
   const hidden = await kim.call('readGuestDiagnosis', of(754))
   expect(hidden.causes).toMatchObject([{ title: { en: 'the DNS server, another guest, is down' }, repairs: [] }])
   expect(JSON.stringify(hidden)).not.toContain('resolver')
-  const [repair] = (await root.call('readGuestDiagnosis', of(754))).causes[0].repairs
-  await world.run(repair.runbook, repair.input)
+  const repair = (await root.call('readGuestDiagnosis', of(754))).causes[0]?.repairs[0]
+  if (repair?.kind !== 'plan') throw new Error('no plan is offered')
+  await world.run(repair.runbook, Object(repair.input))
   expect((await root.call('readGuestDiagnosis', of(754))).causes).toEqual([])
 })
 

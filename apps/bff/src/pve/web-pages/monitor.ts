@@ -83,11 +83,20 @@ export async function createPageMonitor(deps: Deps): Promise<PageMonitor> {
         failure = null,
       } = known ? { ...known, isRefused: false } : await requestPage(url, access, proxy)
       if (isRefused) return undefined
-      const host = URL.parse(url)?.hostname ?? ''
+      const { hostname: host, port, protocol } = new URL(url)
       // The names of a simulated network are in no DNS.
       const isUnresolved = failure === 'name-not-found' || (proxy !== null && normalizeAddress(host) === null)
       const address = isUnresolved ? null : await resolveHost(host)
-      return { url, opens: isAnswer(status), status, failure, address, source: address && onLinkSourceOf(address) }
+      return {
+        url,
+        host,
+        port: Number(port || (protocol === 'https:' ? 443 : 80)),
+        opens: isAnswer(status),
+        status,
+        failure,
+        address,
+        source: address && onLinkSourceOf(address),
+      }
     },
     resolvers: { value: proxy ? [] : getServers(), readAt: unixSeconds(clock), call: '/etc/resolv.conf' },
     resultOf: (id) => checker.resultOf(id),

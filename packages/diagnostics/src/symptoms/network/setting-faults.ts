@@ -103,7 +103,12 @@ export function describeNetworkFault(fault: NetworkFault, place: Place): Cause {
       const address = card.ip[0].cidr ?? card.ip[1].cidr ?? guest.addresses[0] ?? ''
       const usual = usualSegmentOf(address, neighborsOf(guest, topology)) ?? { bridge: card.bridge, tag: null }
       const more = withRepairs(moveCard(guest, card, usual), repairsFor(guest, [editNetwork]))
-      return cause(fault.id, 'certain', { ...values, vids: bridge?.bridge_vids ?? '' }, more)
+      return cause(
+        fault.id,
+        'certain',
+        { ...values, vids: bridge?.bridge_vids?.replaceAll(/[\s,;]+/g, ', ') ?? '' },
+        more,
+      )
     }
     case 'subnet-elsewhere': {
       const places = { cidr: fault.cidr, own: segmentName(card), usual: segmentName(fault.usual) }

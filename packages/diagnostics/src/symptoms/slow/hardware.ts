@@ -25,7 +25,7 @@ export function checkLink(facts: SlowFacts): Outcome {
   const { guest, load, nodeLoad, topology } = facts
   const card = mainCardOf(addressedCardsOf(guest.config))
   const mbit = card && uplinkSpeedOf(facts, card)
-  if (!card || !mbit) return notChecked()
+  if (!card || !mbit) return notChecked(text('link speed not known', '链路速率未知'))
   const speed = formatSpeed(mbit)
   // Traffic between guests of one node does not use the link, and the node's figure adds up all its cards.
   const share = (trafficOf(nodeLoad) * 8) / (mbit * 1e6)

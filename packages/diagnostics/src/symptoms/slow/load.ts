@@ -1,5 +1,5 @@
 import type { GuestRow, LocalizedText } from '@steward/contracts'
-import type { RrdPoint } from '@steward/pve-format'
+import { formatDisplaySize, type RrdPoint } from '@steward/pve-format'
 import type { NeighborMetrics, SymptomFacts } from '../facts.ts'
 import { text } from '../text.ts'
 
@@ -31,7 +31,11 @@ export const percentText = (percent: number | undefined): LocalizedText =>
   percent === undefined ? notMeasured : text(`${Math.round(percent)} %`)
 
 export const loadLines = (load: Load, ...keys: string[]): string[] =>
-  keys.flatMap((key) => (load[key] === undefined ? [] : `${key}: ${Number(load[key].toFixed(2))}`))
+  keys.flatMap((key) =>
+    load[key] === undefined
+      ? []
+      : `${key}: ${load[key] > 1024 ? formatDisplaySize(load[key]) : Number(load[key].toFixed(2))}`,
+  )
 
 export const stepOf = (points: readonly RrdPoint[]): number =>
   points[1] && points[0] ? points[1].time - points[0].time : 60
@@ -53,16 +57,17 @@ const liveLoadOf = (row: GuestRow): Load => ({
 })
 
 /**
- * The present load is what has lasted for a minute and still lasts: the lower of the charts' and the live value. So a
- * spike is no cause, and a repair shows within seconds.
+ * The present load is what has lasted for a minute and still lasts: the charts' value, unless the live one is clearly
+ * lower. So a spike is no cause, and a repair shows within seconds.
  */
 function loadOf({ at, now }: SymptomFacts, points: readonly RrdPoint[], live: Load): Load {
   if (at !== undefined) return pointAt(points, at) ?? {}
   const recent = recentPoints(points, now)
   const load: Record<string, number | undefined> = { ...recent.at(-1) }
   for (const [key, value] of Object.entries(live)) {
-    const charted = recent.flatMap((point) => point[key] ?? [])
-    if (value !== undefined && charted.length > 0) load[key] = Math.min(value, Math.max(...charted))
+    const charted = Math.max(...recent.flatMap((point) => point[key] ?? []))
+    // The rates in a guest's row are rounded to one digit.
+    if (value !== undefined && charted >= 0) load[key] = value < charted * 0.65 ? value : charted
   }
   return load
 }
@@ -88,9 +93,9 @@ export function measure(facts: SymptomFacts): SlowFacts {
     neighbors: (metrics?.neighbors ?? []).map((other) => ({
       ...other,
       load:
-        at === undefined
+        at === undefined && other.points.length === 0
           ? { ...liveLoadOf(other.row), maxcpu: other.row.cpuMax ?? undefined }
-          : loadOf(facts, other.points, {}),
+          : loadOf(facts, other.points, liveLoadOf(other.row)),
     })),
   }
 }

@@ -25,7 +25,7 @@ export function BootScreenSection({
   return (
     <div className="-mb-5 grid gap-x-10 lg:grid-cols-[minmax(0,2fr)_minmax(0,1fr)]">
       <Section bare label={t('diagnose:screenOf', { name: sanitizeInlineName(guest.name ?? guest.id, 63) })}>
-        <div className="h-80 max-sm:h-60">
+        <div className="aspect-[10/7] min-h-60 w-full">
           <Suspense>
             <LazyScreenView cluster={cluster} open={open} isOn={guest.state === 'running'} retryKey={diagnosis?.id} />
           </Suspense>
