@@ -95,22 +95,6 @@ export function createWebClient(settings: WebClientOptions = {}): WebClient {
     return url
   }
 
-  /**
-   * Every resolved address is checked at connection time, so that DNS cannot change between the check and the
-   * connection.
-   */
-  const lookupFor =
-    (host: string): LookupFunction =>
-    (name, options, done) =>
-      resolve(name, { ...options, all: true }, (error, found) => {
-        const allowed = error ? [] : found.filter(({ address }) => isOpen(host, address))
-        const [first] = allowed
-        if (error) done(error, [])
-        else if (!first) done(new ExternalError('private', host, `${name} is a private address`), [])
-        else if (options.all) done(null, allowed)
-        else done(null, first.address, first.family)
-      })
-
   const connectTo = (goal: Goal) => (proxy ? throughProxy(proxy, goal) : direct(goal))
 
   async function ask(
@@ -129,7 +113,7 @@ export function createWebClient(settings: WebClientOptions = {}): WebClient {
       agent: false,
       lookup(name, lookupOptions, done) {
         isResolving = true
-        lookupFor(url.hostname)(name, lookupOptions, (...result) => {
+        lookupFor(url.hostname, isOpen)(name, lookupOptions, (...result) => {
           isResolving = false
           done(...result)
         })
@@ -242,6 +226,22 @@ export function createWebClient(settings: WebClientOptions = {}): WebClient {
     },
   }
 }
+
+/**
+ * Every resolved address is checked at connection time, so that DNS cannot change between the check and the
+ * connection.
+ */
+const lookupFor =
+  (host: string, isOpen: (host: string, address: string) => boolean): LookupFunction =>
+  (name, options, done) =>
+    resolve(name, { ...options, all: true }, (error, found) => {
+      const allowed = error ? [] : found.filter(({ address }) => isOpen(host, address))
+      const [first] = allowed
+      if (error) done(error, [])
+      else if (!first) done(new ExternalError('private', host, `${name} is a private address`), [])
+      else if (options.all) done(null, allowed)
+      else done(null, first.address, first.family)
+    })
 
 /** Reads a body until it ends, or until at least `enoughBytes` have arrived. */
 async function readUntil(reply: IncomingMessage, host: string, enoughBytes: number): Promise<Buffer> {
