@@ -118,13 +118,17 @@ export function openSimulator(options: Partial<WorldOptions>): Promise<Simulator
 }
 
 /** Starts Steward in demo mode, connected to the simulator. A worker has one at a time. */
-export async function openServer(simulator: Simulator): Promise<Omit<Server, 'output'>> {
+export async function openServer(
+  simulator: Simulator,
+  env: Record<string, string> = {},
+): Promise<Omit<Server, 'output'>> {
   const dataDir = mkdtempSync(join(tmpdir(), 'steward-e2e-'))
   return {
     url: await sendToHost({
       ...settings(dataDir),
       STEWARD_DEMO_CONTROL_URL: simulator.control,
       STEWARD_SOURCE_ADDRESS: '192.168.1.20',
+      ...env,
     }),
     async stop() {
       await sendToHost({})
@@ -162,6 +166,8 @@ export async function collectPageErrors(page: Page): Promise<string[]> {
 }
 
 type World = WorldOptions & {
+  /** Further settings of the server. */
+  serverEnv: Record<string, string>
   simulator: Simulator
   /** Steward in demo mode, connected to the simulator. */
   server: Pick<Server, 'url'>
@@ -185,8 +191,9 @@ export const test = base.extend<World>({
     await use(simulator)
     await simulator.stop()
   },
-  server: async ({ simulator }, use) => {
-    const server = await openServer(simulator)
+  serverEnv: [{}, { option: true }],
+  server: async ({ simulator, serverEnv }, use) => {
+    const server = await openServer(simulator, serverEnv)
     await use(server)
     await server.stop()
   },

@@ -125,6 +125,10 @@ test.describe('in the demo', () => {
     await page.getByRole('button', { name: 'Create board' }).click()
     await expect(page.getByText('API token missing')).toBeVisible()
     await page.getByRole('button', { name: 'Household board' }).click()
-    await expect(page.getByRole('button', { name: /what can be done/ })).toBeVisible()
+    await page
+      .getByRole('button', { name: /what can be done/ })
+      .first()
+      .click()
+    await expect(page.getByRole('button', { name: 'Restart' })).toBeVisible()
   })
 })

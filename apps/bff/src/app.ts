@@ -146,6 +146,7 @@ function periodicJobsOf(services: Services): PeriodicJob[] {
     { everyMs: minute, work: () => services.signIn.keepAlive() },
     { everyMs: 4 * second, quietMs: idleIntervalMs, work: () => services.ownData.check() },
     { everyMs: 4 * second, quietMs: idleIntervalMs, work: () => services.pages.checkDue() },
+    { everyMs: 4 * second, quietMs: idleIntervalMs, work: () => services.boards.followReports() },
     { everyMs: minute, work: () => services.ownData.nightly.runIfDue() },
     { everyMs: minute, work: () => certificate?.look() },
     { everyMs: 10 * minute, work: () => services.ownData.removeAbandonedFolders() },

@@ -10,6 +10,7 @@ import { settingsCopyInput } from './pve/saved-settings/copy.ts'
 import type { PageMonitor } from './pve/web-pages/monitor.ts'
 import type { Clock } from './runtime/clock.ts'
 import type { BoardDeviceService } from './users/boards/devices.ts'
+import type { ReportLog } from './users/boards/report-log.ts'
 
 type OwnSources = {
   clock: Clock
@@ -20,6 +21,7 @@ type OwnSources = {
   devices: BoardDeviceService
   pages: PageMonitor
   pageDiagnoses: (cluster: Cluster | null) => InternalRuleInput['pageDiagnoses']
+  reportLog: ReportLog
   runs: Runs
   updateTasks: UpdateTaskService
 }
@@ -36,6 +38,7 @@ export const ownInput =
     runs,
     pages,
     pageDiagnoses,
+    reportLog,
     updateTasks,
   }: OwnSources) =>
   (cluster: string, isHome: boolean): Omit<InternalRuleInput, 'overload' | 'installations'> => ({
@@ -45,6 +48,7 @@ export const ownInput =
     resolvers: pages.resolvers,
     pageDiagnoses: pageDiagnoses(findCluster(cluster)),
     tilePages: isHome ? pages.ruleInput() : emptyInternalInput.tilePages,
+    tileReports: reportLog.ruleInput(cluster),
     ownData: isHome ? ownData.ruleInput() : emptyInternalInput.ownData,
     settingsCopy: settingsCopyInput(findCluster(cluster), ownData.externalCopies(), clock),
     unfinishedSetup: updateTasks.ruleInput(cluster),

@@ -167,6 +167,7 @@ export const routes = {
   // boards: requests of shared tablets, and their administration
   openBoard: { method: 'POST', path: '/api/board' },
   readBoard: { method: 'GET', path: '/api/board' },
+  reportTile: { method: 'POST', path: '/api/board/report' },
   pressTile: { method: 'POST', path: '/api/board/press' },
   readEmbed: { method: 'GET', path: '/api/embeds/:embed' },
   listBoards: { method: 'GET', path: '/api/boards' },

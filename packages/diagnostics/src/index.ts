@@ -50,3 +50,4 @@ export { isConsoleTask, isGuestTask, isStartTask } from './helpers/task-kinds.ts
 export { isGoodBackupEntry } from './helpers/newest-backups.ts'
 export { listOf, nodeSettingsOf, readingOf, topologyOf } from './helpers/topology.ts'
 export * from './symptoms/index.ts'
+export { problemIdOfReport, type TileReport } from './helpers/tile-reports.ts'

@@ -8,6 +8,7 @@ import { releaseStore } from '../data/store/tables/releases.ts'
 import { runSignInStore } from '../data/store/tables/run-sign-ins.ts'
 import { sessionStore } from '../data/store/tables/sessions.ts'
 import { createSettingsAuditor } from '../data/store/tables/settings-auditor.ts'
+import { jsonSetting } from '../data/store/tables/settings.ts'
 import { sshAccessStore } from '../data/store/tables/ssh-access.ts'
 import { versionStore } from '../data/store/tables/versions.ts'
 import { runsInContainerEngine } from '../installation.ts'
@@ -20,6 +21,7 @@ import { createClusterRemoval } from '../runtime/cluster-removal.ts'
 import { findServerAddress } from '../runtime/server-address.ts'
 import { createWebClient, type WebClient } from '../runtime/web-client.ts'
 import { createBoardDeviceService, type BoardDeviceService } from '../users/boards/devices.ts'
+import { createReportLog } from '../users/boards/report-log.ts'
 import { createSessions } from '../users/sessions/sessions.ts'
 import { build, version } from '../version.ts'
 import type { AppDeps, Later } from './deps.ts'
@@ -73,6 +75,7 @@ export async function wireCore(deps: AppDeps, later: Later) {
     proxy: config.playedOutside,
   })
   const storedBoards = householdBoardStore(database, seal)
+  const reportLog = await createReportLog(jsonSetting(database, 'board-reports'), onClusterRemoved)
   const devices: BoardDeviceService = createBoardDeviceService({
     clock,
     seal,
@@ -112,6 +115,7 @@ export async function wireCore(deps: AppDeps, later: Later) {
     onClusterRemoved,
     ownData,
     releases,
+    reportLog,
     sessions,
     storedBoards,
     versions,

@@ -4,8 +4,9 @@ import { useCallback, useEffect, useLayoutEffect, useRef, useState } from 'react
 import { fitBoard } from './fit-board.ts'
 import { boardHeadline } from './headline.ts'
 import { Notices } from './Notices.tsx'
+import { ReportNotes } from './ReportNotes.tsx'
 import { type BoardStrings, daysAgo, formatBoardTime, boardStringsFor } from './strings.ts'
-import { type TileActionSender, TileDialog } from './TileDialog.tsx'
+import { type TileActionSender, TileDialog, type TileReportSender } from './TileDialog.tsx'
 import { TilePicture } from './TilePicture.tsx'
 
 type Props = {
@@ -14,6 +15,7 @@ type Props = {
   staleSince: number | null
   /** Absent for a read-only board. */
   press?: TileActionSender
+  sendReport?: TileReportSender
   /** The time to display, because a wall screen doubles as a clock (Unix milliseconds). */
   clock?: number
   /** In a preview, the board's headline is not the page's heading. */
@@ -25,6 +27,7 @@ export function BoardFace({
   board: { locale, notices, isMaintained, photos, tiles },
   staleSince,
   press,
+  sendReport,
   clock,
   isPreview = false,
 }: Props) {
@@ -33,7 +36,8 @@ export function BoardFace({
   const shown = staleSince === null ? tiles : tiles.map(forgotten)
   const [face, list] = useFit()
   const [opened, setOpened] = useState<string | null>(null)
-  const openTile = press && shown.find(({ id, actions }) => id === opened && actions.length > 0)
+  const isPressable = press !== undefined && sendReport !== undefined && staleSince === null
+  const openTile = shown.find(({ id }) => id === opened)
   return (
     <div ref={face} className="board-face" lang={locale}>
       <header className="board-header">
@@ -45,6 +49,7 @@ export function BoardFace({
           {clock !== undefined && <time className="board-clock">{formatBoardTime(clock / 1000, locale)}</time>}
         </p>
       </header>
+      {isPressable && tiles.length > 0 && <p className="board-invite board-muted">{strings.invite}</p>}
       <Notices notices={notices} isMaintained={isMaintained} locale={locale} strings={strings} />
       <ul ref={list} className="board-tiles">
         {shown.map((tile) => (
@@ -54,13 +59,20 @@ export function BoardFace({
             photo={photos?.[tile.id]}
             strings={strings}
             locale={locale}
-            onOpen={press && (() => setOpened(tile.id))}
+            onOpen={isPressable ? () => setOpened(tile.id) : undefined}
           />
         ))}
       </ul>
       {tiles.length === 0 && <p className="board-muted">{strings.nothing}</p>}
-      {press && openTile && (
-        <TileDialog tile={openTile} strings={strings} locale={locale} press={press} onClose={() => setOpened(null)} />
+      {isPressable && openTile && (
+        <TileDialog
+          tile={openTile}
+          strings={strings}
+          locale={locale}
+          press={press}
+          sendReport={sendReport}
+          onClose={() => setOpened(null)}
+        />
       )}
     </div>
   )
@@ -74,6 +86,7 @@ const forgotten = (tile: TileView): TileView => ({
   since: null,
   actions: [],
   pressed: null,
+  report: undefined,
 })
 
 /** Colour is never the only signal: each state also has a label and a distinct sign. */
@@ -88,17 +101,18 @@ type TileProps = {
 }
 
 function Tile({ tile, photo, strings, locale, onOpen }: TileProps) {
-  const { name, picture, since, help, backupAt, actions, pressed } = tile
+  const { name, picture, since, help, backupAt, pressed, report } = tile
+  const isReported = report?.fixedAt === null
   const state = pressed?.state === 'running' ? 'cared-for' : tile.state
   const hasTrouble = state !== 'works' && state !== 'unknown'
   const says = pressed?.state === 'running' ? strings.doing[pressed.action] : strings[state]
-  const isSince = hasTrouble && !pressed && since !== null
+  const isSince = hasTrouble && !pressed && !isReported && since !== null
   const isHelped = state !== 'works' && help !== ''
   const backupDays = backupAt === null ? null : daysAgo(new Date(backupAt * 1000))
   // Nobody fears for the data of the internet or the heating, so only a late copy is news there.
   const showsBackup = backupDays !== null && (backupDays > 1 || (picture !== 'internet' && picture !== 'heating'))
   return (
-    <li className="board-tile" data-state={state}>
+    <li className="board-tile" data-state={state} data-reported={isReported || undefined}>
       <div className="board-tile-text">
         <p className="board-tile-name">
           <TilePicture name={picture} photo={photo} />
@@ -112,13 +126,17 @@ function Tile({ tile, photo, strings, locale, onOpen }: TileProps) {
         </p>
         <div className="board-tile-notes">
           {pressed?.state === 'failed' && <p>{strings.failed[pressed.action]}</p>}
+          {isReported && <ReportNotes report={report} strings={strings} locale={locale} />}
+          {report && report.fixedAt !== null && state === 'works' && (
+            <p className="board-reported">{strings.fixed(formatBoardTime(report.fixedAt, locale))}</p>
+          )}
           {isSince && <p>{strings.since(formatBoardTime(since, locale))}</p>}
           {tile.isOutOfReach && <p>{strings.outOfReach}</p>}
           {isHelped && <p className="board-two-lines">{help}</p>}
-          {!isHelped && showsBackup && <p>{strings.backup(backupDays)}</p>}
+          {!isHelped && !report && showsBackup && <p>{strings.backup(backupDays)}</p>}
         </div>
       </div>
-      {onOpen && actions.length > 0 && (
+      {onOpen && (
         <button type="button" className="board-tile-button" aria-label={strings.openTile(name)} onClick={onOpen}>
           <span>⋯</span>
         </button>

@@ -1,21 +1,24 @@
-import type { BoardView, PressReply, TileAction, TileView } from '@steward/contracts'
+import type { BoardView, PressReply, TileAction, TileComplaint, TileReportReply, TileView } from '@steward/contracts'
 import { useState } from 'react'
 import { Modal } from './Modal.tsx'
 import { PinPad } from './PinPad.tsx'
+import { ReportNotes } from './ReportNotes.tsx'
 import { formatBoardTime, type BoardStrings } from './strings.ts'
 
 /** Sends a tile action. If `pin` is null, the remembered PIN is used; resolves to null if there is none. */
 export type TileActionSender = (tile: string, action: TileAction, pin: string | null) => Promise<PressReply | null>
+export type TileReportSender = (tile: string, complaint: TileComplaint) => Promise<TileReportReply>
 type Props = {
   tile: TileView
   strings: BoardStrings
   locale: BoardView['locale']
   press: TileActionSender
+  sendReport: TileReportSender
   onClose: () => void
 }
 
-/** The actions of a tile: one press, and the PIN unless it was typed recently. */
-export function TileDialog({ tile, strings, locale, press, onClose }: Props) {
+/** The actions of a tile: one press, and the PIN unless it was typed recently. A report needs no PIN. */
+export function TileDialog({ tile, strings, locale, press, sendReport, onClose }: Props) {
   const [chosen, setChosen] = useState<TileAction | null>(null)
   const [isBusy, setBusy] = useState(false)
   const [outcome, setOutcome] = useState('')
@@ -30,6 +33,46 @@ export function TileDialog({ tile, strings, locale, press, onClose }: Props) {
     setChosen(needsPin ? action : null)
     if (reply) setOutcome(sayReply(reply, { strings, locale }))
   }
+  const report = async (complaint: TileComplaint) => {
+    setBusy(true)
+    const reply = await sendReport(tile.id, complaint).catch(() => ({ result: 'no-answer' }) as const)
+    setBusy(false)
+    if (reply.result === 'reported') onClose()
+    else setOutcome(sayReply(reply, { strings, locale }))
+  }
+  // Starting or restarting helps at once, and a report only when somebody reads it.
+  const isDown = tile.state === 'broken' || tile.state === 'off'
+  const actions = tile.actions.map((action) => (
+    <button
+      key={action}
+      type="button"
+      disabled={isBusy}
+      className={isDown ? 'board-button' : 'board-button board-minor'}
+      onClick={() => void ask(action, null)}
+    >
+      {strings.actions[action]}
+    </button>
+  ))
+
+  const reporting =
+    tile.report?.fixedAt === null ? (
+      <ReportNotes report={tile.report} strings={strings} locale={locale} />
+    ) : (
+      <>
+        <p className="board-muted">{strings.whatIsWrong}</p>
+        {(['slow', 'broken'] as const).map((complaint) => (
+          <button
+            key={complaint}
+            type="button"
+            disabled={isBusy}
+            className="board-button"
+            onClick={() => void report(complaint)}
+          >
+            {strings.complaints[complaint]}
+          </button>
+        ))}
+      </>
+    )
   return (
     <Modal label={strings.openTile(tile.name)} onClose={onClose}>
       <h2 className="board-title">{tile.name}</h2>
@@ -40,17 +83,11 @@ export function TileDialog({ tile, strings, locale, press, onClose }: Props) {
         {isBusy ? strings.sending : outcome}
       </p>
       {chosen === null ? (
-        tile.actions.map((action) => (
-          <button
-            key={action}
-            type="button"
-            disabled={isBusy}
-            className="board-button"
-            onClick={() => void ask(action, null)}
-          >
-            {strings.actions[action]}
-          </button>
-        ))
+        <>
+          {isDown && actions}
+          {reporting}
+          {!isDown && actions}
+        </>
       ) : (
         <PinPad strings={strings} isBusy={isBusy} onPin={(pin) => void ask(chosen, pin)} />
       )}
@@ -61,7 +98,7 @@ export function TileDialog({ tile, strings, locale, press, onClose }: Props) {
   )
 }
 
-type PressResult = PressReply | { result: 'no-answer' }
+type PressResult = PressReply | TileReportReply | { result: 'no-answer' }
 
 function sayReply(reply: PressResult, { strings, locale }: Pick<Props, 'strings' | 'locale'>): string {
   switch (reply.result) {
@@ -69,6 +106,8 @@ function sayReply(reply: PressResult, { strings, locale }: Pick<Props, 'strings'
       return strings.wrongPin(reply.triesLeft)
     case 'pin-locked':
       return strings.pinLocked(formatBoardTime(reply.until, locale))
+    case 'too-many':
+      return strings.tooMany
     case 'paused':
       return strings.paused
     case 'no-answer':

@@ -30,11 +30,14 @@ test.each([
   expect(screen.queryByText(/^Safety copy/) !== null).toBe(isShown)
 })
 
+const tooMany = async () => ({ result: 'too-many' }) as const
 const asksForPin: TileActionSender = async (_tile, _action, pin) => (pin === null ? null : new Promise(() => {}))
 
 test('the dialog says that it waits while the PIN is checked', async () => {
   const strings = boardStringsFor('en')
-  render(<TileDialog tile={tile} strings={strings} locale="en" press={asksForPin} onClose={() => {}} />)
+  render(
+    <TileDialog tile={tile} strings={strings} locale="en" press={asksForPin} sendReport={tooMany} onClose={() => {}} />,
+  )
   fireEvent.click(screen.getByText(strings.actions.restart))
   const digit = await screen.findByText('1')
   expect(screen.getByRole('status').textContent).toBe('')
@@ -42,3 +45,39 @@ test('the dialog says that it waits while the PIN is checked', async () => {
   fireEvent.click(screen.getByText('OK'))
   expect(screen.getByRole('status').textContent).toBe('One moment…')
 })
+
+const boardWith = (more: Partial<TileView>) => ({ locale: 'en', notices: [], tiles: [{ ...tile, ...more }] }) as never
+const senders = { press: asksForPin, sendReport: tooMany }
+const report = { complaint: 'slow', at: 1, isSent: false, isServerBusy: false, fixedAt: null } as const
+
+function openTile(more: Partial<TileView>) {
+  render(<BoardFace board={boardWith(more)} staleSince={null} {...senders} />)
+  fireEvent.click(screen.getByRole('button'))
+}
+
+test.each<[Partial<TileView>, string]>([
+  [{}, 'Slow,Does not work,Restart,Close'],
+  [{ state: 'broken' }, 'Restart,Slow,Does not work,Close'],
+  [{ actions: [] }, 'Slow,Does not work,Close'],
+  [{ report }, 'Restart,Close'],
+])('a tile with %j offers %s', (more, buttons) => {
+  openTile(more)
+  expect([...screen.getByRole('dialog').querySelectorAll('button')].map(({ textContent }) => textContent).join()).toBe(
+    buttons,
+  )
+  expect(screen.queryByText('Message sent')).toBeNull()
+})
+
+test('a refused report says why', async () => {
+  openTile({})
+  fireEvent.click(screen.getByText('Slow'))
+  expect(await screen.findByText(/^Too many reports/)).toBeDefined()
+})
+
+test.each([{ staleSince: null }, { staleSince: 1, ...senders }])(
+  'a read-only or offline board has no buttons: %j',
+  (props) => {
+    render(<BoardFace board={boardWith({})} {...props} />)
+    expect(screen.queryByRole('button')).toBeNull()
+  },
+)

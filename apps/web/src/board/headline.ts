@@ -9,6 +9,8 @@ export function boardHeadline(tiles: readonly TileView[], strings: BoardStrings)
   if (first) return strings.oneBroken(first.name)
   const doing = tiles.find(({ pressed }) => pressed?.state === 'running')
   if (doing?.pressed) return strings.doingHead[doing.pressed.action](doing.name)
+  const reported = tiles.find(({ report }) => report?.fixedAt === null)
+  if (reported) return strings.reportedHead(reported.name)
   if (tiles.some(({ state }) => state === 'unknown')) return strings.unknownHead
   const caredFor = tiles.find(({ state }) => state === 'cared-for')
   if (caredFor) return strings.careHead(caredFor.name)

@@ -7,6 +7,7 @@ import * as memory from './board-cache.ts'
 import { BoardFace } from './BoardFace.tsx'
 import { Pairing } from './Pairing.tsx'
 import { boardStringsFor } from './strings.ts'
+import type { TileReportSender } from './TileDialog.tsx'
 import { useTileActionSender } from './use-tile-action.ts'
 import { abortPendingRequests, withTimeout } from './with-timeout.ts'
 
@@ -26,6 +27,11 @@ const wasPaired = memory.readCachedBoard() !== null
 function BoardPage({ begin }: { begin: Heard }) {
   const { reply, heardAt, isFromMemory, isGone, poll } = useBoard(begin)
   const press = useTileActionSender(poll)
+  const sendReport: TileReportSender = async (tile, complaint) => {
+    const answer = await withTimeout((signal) => api.reportTile({ body: { tile, complaint } }, signal))
+    poll()
+    return answer
+  }
   const now = useTicks(everyMs)
   useAwake()
   useNight(now)
@@ -46,7 +52,7 @@ function BoardPage({ begin }: { begin: Heard }) {
           <BoardFace
             board={reply.board}
             staleSince={isStale ? heardAt : null}
-            {...(embed === undefined && { press, clock: now })}
+            {...(embed === undefined && { press, sendReport, clock: now })}
           />
         )
       )}

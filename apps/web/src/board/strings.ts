@@ -1,4 +1,4 @@
-import type { Board, TileAction } from '@steward/contracts'
+import type { Board, TileAction, TileComplaint } from '@steward/contracts'
 
 /** The board's strings, written for household members who know nothing about PVE. */
 const en = {
@@ -49,6 +49,19 @@ const en = {
   } satisfies Record<TileAction, string>,
   openTile: (name: string) => `${name}: what can be done`,
   ifBroken: (help: string) => `If it does not work: ${help}`,
+  invite: 'Something wrong? Press its name.',
+  whatIsWrong: 'Report what is wrong',
+  complaints: { slow: 'Slow', broken: 'Does not work' } satisfies Record<TileComplaint, string>,
+  reported: {
+    slow: (when: string) => `Reported as slow at ${when}`,
+    broken: (when: string) => `Reported as not working at ${when}`,
+  },
+  reportedHead: (name: string) => `${name} has been reported`,
+  sent: 'Message sent',
+  notSent: 'No message has gone out yet',
+  serverBusy: 'The server is busy with other work. A restart will not help.',
+  fixed: (when: string) => `Fixed at ${when}`,
+  tooMany: 'Too many reports from this screen. Try again in an hour.',
   close: 'Close',
   pin: 'PIN',
   digitBack: 'Delete last digit',
@@ -100,6 +113,16 @@ const zhCN: BoardStrings = {
   failed: { start: '未能启动', restart: '未能重启', shutdown: '未能关闭' },
   openTile: (name) => `${name}：可用操作`,
   ifBroken: (help) => `如果无法使用：${help}`,
+  invite: '有问题？点一下名称。',
+  whatIsWrong: '报告遇到的问题',
+  complaints: { slow: '很慢', broken: '无法使用' },
+  reported: { slow: (when) => `${when} 已报告很慢`, broken: (when) => `${when} 已报告无法使用` },
+  reportedHead: (name) => `已报告${name}的问题`,
+  sent: '消息已发送',
+  notSent: '消息尚未发出',
+  serverBusy: '服务器正忙于其他工作，重启没有帮助。',
+  fixed: (when) => `已于 ${when} 修复`,
+  tooMany: '此屏幕报告次数过多，请一小时后再试。',
   close: '关闭窗口',
   pin: 'PIN',
   digitBack: '删除最后一位',

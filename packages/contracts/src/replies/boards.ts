@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { tileActions, tilePictures } from '../boards.ts'
+import { tileActions, tileComplaints, tilePictures } from '../boards.ts'
 import { CallResult, PlannedCall } from './connections.ts'
 
 export const TileSubject = z
@@ -101,6 +101,16 @@ export const TileView = BoardTile.pick({ id: true, name: true, picture: true, he
       .object({ action: z.enum(tileActions), at: z.number(), state: z.enum(['running', 'failed']) })
       .nullable()
       .describe('The last action started from this tile. A failure is shown for a while.'),
+    report: z
+      .object({
+        complaint: z.enum(tileComplaints),
+        at: z.number(),
+        isSent: z.boolean().describe('A notification target has accepted the message about the open report.'),
+        isServerBusy: z.boolean().describe('The cause is other work on the node, so a restart will not help.'),
+        fixedAt: z.number().nullable().describe('When the cause was found to be gone; null while the report is open.'),
+      })
+      .optional()
+      .describe('The open report of this tile, or one that was fixed in the last hour. Never in embeds and previews.'),
   })
   .describe('Everything that a device is told about a tile.')
 export type TileView = z.infer<typeof TileView>
@@ -167,6 +177,13 @@ export const UrlTestReply = z
       'it first.',
   )
 export type UrlTestReply = z.infer<typeof UrlTestReply>
+
+export const TileReportReply = z
+  .object({ result: z.enum(['reported', 'too-many', 'not-now']) })
+  .describe(
+    '`reported`: the tile has an open report, which may be an earlier one. `too-many`: from this device in an hour.',
+  )
+export type TileReportReply = z.infer<typeof TileReportReply>
 
 export const PressReply = z
   .discriminatedUnion('result', [

@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { tileActions, tilePictures } from '../boards.ts'
+import { tileActions, tileComplaints, tilePictures } from '../boards.ts'
 import { cluster, clusterId, clientGeneratedId, emptyResponse, type Routes } from './fields.ts'
 
 const webAddress = z.url({ protocol: /^https?$/ }).max(500)
@@ -106,6 +106,12 @@ export const boards = {
       key: clientGeneratedId,
     }),
     response: (r) => r.PressReply,
+  },
+  reportTile: {
+    summary: 'Report that a tile is slow or does not work',
+    access: 'board',
+    body: z.object({ tile: clientGeneratedId, complaint: z.enum(tileComplaints) }),
+    response: (r) => r.TileReportReply,
   },
   tryUrl: {
     summary: 'Test a URL for a tile',

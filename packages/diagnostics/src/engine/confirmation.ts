@@ -82,6 +82,7 @@ const kinds: Readonly<Record<InputName, 'lasting' | 'passing' | 'context'>> = {
   strangers: 'passing',
   resolvers: 'lasting',
   pageDiagnoses: 'passing',
+  tileReports: 'passing',
   tilePages: 'passing',
 }
 

@@ -41,6 +41,7 @@ import type {
 } from '@steward/pve-format'
 import type { DiskHistory, DiskLayout } from '@steward/verdicts/disks'
 import type { FirewallConfig } from '@steward/verdicts/firewall'
+import type { TileReport } from '../helpers/tile-reports.ts'
 
 /** Re-exports the types of PVE's replies, so that rules can import them together with their inputs. */
 export type * from '@steward/pve-format'
@@ -310,6 +311,7 @@ export type RuleInput = {
   resolvers: InputReading<readonly string[]>
   /** By VMID. */
   pageDiagnoses: InputReading<ReadonlyMap<string, PageDiagnosis>>
+  tileReports: InputReading<readonly TileReport[]>
   /** URLs on boards that are no guest's own page. `isOff`: a guest of the tile does not run. */
   tilePages: InputReading<readonly { tile: string; name: string; url: string; check: PageCheck; isOff: boolean }[]>
   /** `reinstalledAt` is set until the node is rebuilt. `failure`: of saving its settings. */
@@ -392,6 +394,7 @@ export type InternalRuleInput = Pick<
   | 'resolvers'
   | 'pageDiagnoses'
   | 'tilePages'
+  | 'tileReports'
   | 'installations'
   | 'lockedDevices'
   | 'ownData'

@@ -13,6 +13,7 @@ import { backupsOnSameDisk } from './backup/backups-on-same-disk.ts'
 import { ballooningOverMemory } from './guest/ballooning-over-memory.ts'
 import { boardDeviceLocked } from './steward/board-device-locked.ts'
 import { boardPageDown } from './steward/board-page-down.ts'
+import { boardTileReported } from './steward/board-tile-reported.ts'
 import { bondMemberMissing } from './network/bond-member-missing.ts'
 import { bootMirrorIncomplete } from './storage/boot-mirror-incomplete.ts'
 import { bootOrderDeviceMissing } from './guest/disks/boot-order-device-missing.ts'
@@ -241,6 +242,7 @@ export const rules: readonly AnyRule[] = [
   ballooningOverMemory,
   boardDeviceLocked,
   boardPageDown,
+  boardTileReported,
   bondMemberMissing,
   bootMirrorIncomplete,
   bootOrderDeviceMissing,

@@ -136,6 +136,7 @@ export function inputsOf(values: Partial<RuleInput>): RuleInputs {
     'resolvers',
     'pageDiagnoses',
     'tilePages',
+    'tileReports',
     'installations',
     'lockedDevices',
     'ownData',

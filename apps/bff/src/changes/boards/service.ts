@@ -10,6 +10,8 @@ import type {
   CreateBoardTokenReply,
   PressReply,
   TileAction,
+  TileComplaint,
+  TileReportReply,
   TileState,
 } from '@steward/contracts'
 import type { PveApi } from '@steward/pve-client'
@@ -25,7 +27,8 @@ import type { BoardEmbedService } from '../../users/boards/embeds.ts'
 import { hashPin, verifyPin } from '../../users/boards/pin.ts'
 import { bindTilesToCurrentGuests, markReplacedGuests, type GuestSince } from '../../users/boards/replaced-guests.ts'
 import { createBoardViews, photosOf, type BoardInput, type BoardViewDeps } from './board-views.ts'
-import { tileCauseOf } from '../../users/boards/tiles.ts'
+import { createTileReports, type TileReportDeps } from './tile-reports.ts'
+import { tileCauseOf, tileStateOf } from '../../users/boards/tiles.ts'
 import type { BoardTokens } from '../../users/boards/tokens.ts'
 
 type Saved = BoardInput & { id: string; version: number; pin?: string | undefined }
@@ -37,6 +40,9 @@ export type BoardService = {
   /** `photos`: the version of the photos that the device already has. */
   read(key: string | undefined, photos?: number): Promise<BoardReply>
   press(key: string | undefined, pressed: Pressed, address: string): Promise<PressReply>
+  report(key: string | undefined, report: { tile: string; complaint: TileComplaint }): Promise<TileReportReply>
+  /** Ends the reports that were repaired or marked as seen. */
+  followReports(): Promise<void>
   list(): Promise<Board[]>
   save(board: Saved, actor: Requester): Promise<Board>
   remove(id: string, actor: Requester, adminOf: (cluster: Cluster) => PveApi | null): Promise<void>
@@ -54,15 +60,16 @@ export type BoardService = {
   removeDevice(id: string, actor: Requester): Promise<void>
 }
 
-type Deps = BoardViewDeps & {
-  auditSettings: SettingsAuditor
-  store: HouseholdBoardStore
-  devices: BoardDeviceService
-  build: string
-  guestSince: GuestSince
-  tokens: BoardTokens
-  embeds: BoardEmbedService
-}
+type Deps = BoardViewDeps &
+  TileReportDeps & {
+    auditSettings: SettingsAuditor
+    store: HouseholdBoardStore
+    devices: BoardDeviceService
+    build: string
+    guestSince: GuestSince
+    tokens: BoardTokens
+    embeds: BoardEmbedService
+  }
 
 const maxBoards = 30
 
@@ -70,10 +77,26 @@ const maxBoards = 30
 const isAllowed = ({ actions }: Pick<BoardTile, 'actions'>, action: TileAction) =>
   actions.includes(action) || (action === 'start' && actions.includes('restart'))
 
+const shown = ({ pinHash, ...board }: StoredBoard): Board => ({ ...board, hasPin: pinHash !== null })
+const shownDevice = ({ id, name, board, lastSeenAt, isLocked }: StoredDevice): BoardDevice => ({
+  id,
+  name,
+  board: board ?? '',
+  lastSeenAt,
+  isLocked,
+})
+
+function boardOf({ isLocked, board }: StoredDevice): string {
+  if (isLocked || board === null) throw new AppError('signed-out', 'This device shows no board.')
+  return board
+}
+
 export function createBoardService(deps: Deps): BoardService {
   const { auditSettings, store, devices, build, pages, tokens, presses, embeds, guestSince } = deps
   const { view, questionFor } = createBoardViews(deps)
   const readBoards = async () => (await store.list()).map((board) => markReplacedGuests(board, guestSince))
+  const stateOf = async (tile: BoardTile) => tileStateOf(tile, await questionFor([tile]))
+  const reports = createTileReports(deps, { readBoards, stateOf })
 
   async function find(id: string | null): Promise<StoredBoard> {
     const board = (await readBoards()).find((candidate) => candidate.id === id)
@@ -84,9 +107,10 @@ export function createBoardService(deps: Deps): BoardService {
   async function replyTo(device: StoredDevice, photos?: number): Promise<BoardReply> {
     if (device.isLocked) return { build, state: 'locked' }
     const board = (await readBoards()).find(({ id }) => id === device.board)
-    return board
-      ? { build, state: 'shown', board: await view(board, board, photos) }
-      : { build, state: 'waiting', code: device.code }
+    if (!board) return { build, state: 'waiting', code: device.code }
+    const face = await view(board, board, photos)
+    for (const tile of face.tiles) tile.report = await reports.shown(board.id, tile.id)
+    return { build, state: 'shown', board: face }
   }
 
   async function known(key: string | undefined): Promise<StoredDevice> {
@@ -94,15 +118,6 @@ export function createBoardService(deps: Deps): BoardService {
     if (!device) throw new AppError('signed-out', 'This device is not paired any more.')
     return device
   }
-
-  const shown = ({ pinHash, ...board }: StoredBoard): Board => ({ ...board, hasPin: pinHash !== null })
-  const shownDevice = ({ id, name, board, lastSeenAt, isLocked }: StoredDevice): BoardDevice => ({
-    id,
-    name,
-    board: board ?? '',
-    lastSeenAt,
-    isLocked,
-  })
 
   return {
     async view(board) {
@@ -122,8 +137,7 @@ export function createBoardService(deps: Deps): BoardService {
     read: async (key, photos) => replyTo(await known(key), photos),
     async press(key, { tile: id, action, pin, key: press }, address) {
       const device = await known(key)
-      if (device.isLocked || device.board === null) throw new AppError('signed-out', 'This device shows no board.')
-      const board = await find(device.board)
+      const board = await find(boardOf(device))
       const { pinHash } = board
       const tile = board.tiles.find((candidate) => candidate.id === id)
       if (pinHash === null || !tile || !isAllowed(tile, action)) return { result: 'not-now' }
@@ -140,6 +154,13 @@ export function createBoardService(deps: Deps): BoardService {
       await auditSettings('board-pressed', by, detail, { outcome: result === 'started' ? 'done' : 'refused' })
       return { result }
     },
+    async report(key, { tile: id, complaint }) {
+      const device = await known(key)
+      const board = await find(boardOf(device))
+      const tile = board.tiles.find((candidate) => candidate.id === id)
+      return tile ? reports.add({ board: board.id, tile, device, complaint }) : { result: 'not-now' }
+    },
+    followReports: () => reports.followAll(),
     list: async () => (await readBoards()).map(shown),
     async save({ pin, ...board }, actor) {
       const all = await store.list()
@@ -181,8 +202,8 @@ export function createBoardService(deps: Deps): BoardService {
     },
     async readEmbed(id, key, photos) {
       const board = await find(await embeds.boardOf(id, key))
-      const shown = { ...(await view(board, null)), version: board.version }
-      return { build, board: { ...shown, photos: photos === board.version ? null : photosOf(board) } }
+      const face = { ...(await view(board, null)), version: board.version }
+      return { build, board: { ...face, photos: photos === board.version ? null : photosOf(board) } }
     },
     async summary(id, key) {
       const { tiles } = await view(await find(await embeds.boardOf(id, key)), null)

@@ -2,6 +2,7 @@ import type { Runs } from '../runs/area.ts'
 import type { HouseholdBoardStore } from '../../data/store/tables/boards.ts'
 import type { SettingsAuditor } from '../../data/store/tables/settings-auditor.ts'
 import type { ClusterRegistry } from '../../pve/clusters/registry.ts'
+import { diagnoseUnattended } from '../../pve/symptoms/unattended.ts'
 import type { PageMonitor } from '../../pve/web-pages/monitor.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import type { Log } from '../../runtime/log.ts'
@@ -9,6 +10,8 @@ import { backupStatusOf } from '../../users/boards/backups.ts'
 import type { BoardClusterState } from '../../users/boards/cluster-state.ts'
 import type { BoardDeviceService } from '../../users/boards/devices.ts'
 import { createBoardEmbedService } from '../../users/boards/embeds.ts'
+import type { ReportLog } from '../../users/boards/report-log.ts'
+import type { TileReportDeps } from './tile-reports.ts'
 import { createBoardService } from './service.ts'
 import { createTileActionService } from './tile-actions.ts'
 import type { BoardTokens } from '../../users/boards/tokens.ts'
@@ -25,7 +28,12 @@ type Deps = {
   runs: Runs
   devices: BoardDeviceService
   tokens: BoardTokens
+  reportLog: ReportLog
+  notifications: { notifier: Pick<TileReportDeps, 'wasSent'> }
 }
+
+/** For the diagnosis of a report. The node of a slow guest often answers slowly too. */
+const limitMs = 60_000
 
 /** Creates the services for household boards: their content, and the actions on their tiles. */
 export function createBoardServices(deps: Deps) {
@@ -49,6 +57,11 @@ export function createBoardServices(deps: Deps) {
     tokens,
     guestSince: (cluster, vmid) => registry.find(cluster)?.identities.originOf(vmid).since ?? 0,
     pages: deps.pages,
+    log,
+    registry,
+    reportLog: deps.reportLog,
+    wasSent: deps.notifications.notifier.wasSent,
+    diagnose: (cluster, vmid) => diagnoseUnattended({ cluster, clock, pages: deps.pages, limitMs }, vmid),
     backups: (id) => backupStatusOf(registry.find(id)?.sharedPoller() ?? null, unixSeconds(clock)),
     presses: createTileActionService({
       clock,

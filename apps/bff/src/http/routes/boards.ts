@@ -13,6 +13,7 @@ type Names =
   | 'openBoard'
   | 'readBoard'
   | 'pressTile'
+  | 'reportTile'
   | 'listBoards'
   | 'saveBoard'
   | 'removeBoard'
@@ -46,7 +47,7 @@ export function installBoardSummary(app: FastifyInstance, boards: BoardService) 
   )
 }
 
-/** Handlers for boards. The first three serve tablets, which have a device key instead of a session. */
+/** Handlers for boards. The first four serve tablets, which have a device key instead of a session. */
 export function boardHandlers({ requestAuth, registry, cookies, boards, embeds }: Deps): Pick<Handlers, Names> {
   const admin = (request: FastifyRequest) => requireAdminOfAllGuests(requestAuth, request)
   return {
@@ -57,6 +58,7 @@ export function boardHandlers({ requestAuth, registry, cookies, boards, embeds }
     },
     readBoard: ({ query }, { request }) => boards.read(cookies.board(request), query.photos),
     pressTile: ({ body }, { request }) => boards.press(cookies.board(request), body, request.ip),
+    reportTile: ({ body }, { request }) => boards.report(cookies.board(request), body),
     listBoards(_args, { request }) {
       admin(request)
       return boards.list()

@@ -32,6 +32,13 @@ export function notificationTranslator(locale: Locale): Promise<RuleTranslator> 
   return known
 }
 
+/** A report leads to its guest's diagnosis, which shows the load and measures it again after the repair. */
+function pathOf({ id, rule, subject, repairs = [] }: FindingRow): string {
+  const isReport = rule === 'board-tile-reported' && subject.kind === 'guest'
+  const diagnosis = isReport ? repairs.find((repair) => repair.kind === 'page') : undefined
+  return diagnosis?.path ?? `findings?id=${encodeURIComponent(id)}`
+}
+
 export async function composeNotification(
   due: DueNotifications,
   locale: Locale,
@@ -74,7 +81,7 @@ export async function composeNotification(
         cluster,
       ],
       severity: first.severity,
-      link: page && `${page}?id=${encodeURIComponent(first.id)}`,
+      link: page && `${place.origin}/c/${place.id}/${pathOf(first)}`,
     }
   if (over && problems.length + resolved.length === 1)
     return {

@@ -24,6 +24,8 @@ export type Notifier = {
   failing(): InternalRuleInput['failingTargets']
   /** The status of the open problems at each target. */
   fates(): Promise<ProblemGroup[]>
+  /** Whether any target has accepted a message about this open problem. */
+  wasSent: (cluster: string, problem: string) => Promise<boolean>
   /** Resolves when all messages under way have ended. */
   settled(): Promise<void>
   isBusy(): boolean
@@ -184,6 +186,10 @@ export async function createNotifier(deps: Deps): Promise<Notifier> {
       }
     },
     fates,
+    async wasSent(cluster, problem) {
+      for (const recipient of recipients) if ((await knownProblems(recipient, cluster)).has(problem)) return true
+      return false
+    },
     settled,
     isBusy: () => inFlight.size > 0,
     async stop() {

@@ -43,6 +43,7 @@ export const emptyInternalInput: InternalRuleInput = {
   resolvers: { value: [], readAt: 0, call: 'asked by Steward' },
   pageDiagnoses: { value: new Map(), readAt: 0, call: 'asked by Steward' },
   tilePages: { value: [], readAt: 0, call: 'asked by Steward' },
+  tileReports: { value: [], readAt: 0, call: 'seen by Steward' },
   lockedDevices: { value: [], readAt: 0, call: 'seen by Steward' },
   settingsCopy: { value: null, readAt: 0, call: 'seen by Steward' },
   ownData: { value: { fullFolder: null, backupFailure: null, rolledBackAt: null }, readAt: 0, call: 'seen by Steward' },

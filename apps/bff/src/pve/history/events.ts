@@ -5,7 +5,7 @@ import { belongsToCurrentObject } from '../clusters/guest-identities.ts'
 import { timeSeriesFromBlocks } from '../../data/store/tables/history-blocks.ts'
 import type { HistoryDeps } from './read-history.ts'
 import { storageHistoryId } from './track-objects.ts'
-import { withoutPastPackages } from '../permissions/visibility.ts'
+import { withoutPastSecrets } from '../permissions/visibility.ts'
 
 const maxChanges = 200
 const maxStorages = 5
@@ -44,7 +44,7 @@ export async function listEvents(
     changes: changes.slice(0, maxChanges),
     more: Math.max(0, changes.length - maxChanges),
     problems: clusterView.view.access.seesAll
-      ? withoutPastPackages(clusterView.view.access, await store.problems(cluster, since)).filter(isNews)
+      ? withoutPastSecrets(clusterView.view.access, await store.problems(cluster, since)).filter(isNews)
       : null,
     storages: await growthOf({ store, cluster, sees, since, now }),
   }

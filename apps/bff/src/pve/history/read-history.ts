@@ -8,7 +8,7 @@ import type { ClusterView } from '../clusters/views.ts'
 import { availabilityOf, maxReadingGapSec } from './availability.ts'
 import { timeSeriesFromBlocks } from '../../data/store/tables/history-blocks.ts'
 import { storageHistoryId } from './track-objects.ts'
-import { withoutPastPackages } from '../permissions/visibility.ts'
+import { withoutPastSecrets } from '../permissions/visibility.ts'
 
 /** The cluster data that a user may see in the history. */
 export type VisibleHistory = {
@@ -53,7 +53,7 @@ export async function readHistory({ clock, store, cluster, clusterView }: Histor
       .toReversed()
       .slice(0, maxStates),
     series: series.flatMap((metric) => seriesOf(metric, { from, to, isGone: subject.goneAt !== null })),
-    problems: problems && withoutPastPackages(clusterView.view.access, problems),
+    problems: problems && withoutPastSecrets(clusterView.view.access, problems),
   } satisfies ObjectHistory
 }
 

@@ -1,7 +1,7 @@
 import { explain } from '@steward/causes'
 import type { FindingRow, LogSource } from '@steward/contracts'
 import { expect, test } from 'vitest'
-import { fullAccess, withoutPastPackages, accessFilterOf } from './visibility.ts'
+import { fullAccess, withoutPastSecrets, accessFilterOf } from './visibility.ts'
 
 const task = (user: string): LogSource => ({
   kind: 'task',
@@ -35,6 +35,6 @@ test.each([
 test('past problems name packages only to users from whom nothing is hidden', () => {
   const problems = [{ params: { packages: 'openssl' } }]
   const access = accessFilterOf('lena@pve', { '/': auditor }, new Set())
-  expect(withoutPastPackages(access, problems)).toMatchObject([{ params: { packages: '…' } }])
-  expect(withoutPastPackages(fullAccess, problems)).toEqual(problems)
+  expect(withoutPastSecrets(access, problems)).toMatchObject([{ params: { packages: '…' } }])
+  expect(withoutPastSecrets(fullAccess, problems)).toEqual(problems)
 })

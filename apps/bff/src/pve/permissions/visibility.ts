@@ -10,6 +10,7 @@ import type {
   TaskRow,
 } from '@steward/contracts'
 import { withoutForbiddenEvidence } from './log-evidence.ts'
+import { isTileReport, withoutPastReportCause, withoutReportCause } from './report-causes.ts'
 
 /** `/access/permissions`: path → privilege → propagate (0 or 1). The key's presence is the grant. */
 export type PermissionMap = Record<string, Record<string, number>>
@@ -66,7 +67,8 @@ export function accessFilterOf(user: string, permissions: PermissionMap, denied:
     user: audit ? null : user,
     may: (path: string, privilege: string) => hasPrivilegeAt(permissions, path, privilege),
   }
-  const withoutSecrets = (row: FindingRow) => withoutForbiddenEvidence(withoutPackages(permissions, row), viewer)
+  const withoutSecrets = (row: FindingRow) =>
+    withoutForbiddenEvidence(withoutPackages(permissions, withoutReportCause(row)), viewer)
   if (everything && [...denied].every(isOutdatedGuestDenyKey)) {
     // Before PVE 9, the role PVEAuditor does not include the agent.
     const seesAgents = guestAgentPrivileges.some((privilege) => coversAllBelow(permissions, '/vms', privilege))
@@ -89,7 +91,9 @@ export function accessFilterOf(user: string, permissions: PermissionMap, denied:
       nodes: (row) => (hasPrivilegeAt(permissions, `/nodes/${row.name}`, 'Sys.Audit') ? row : bareNode(row, audit)),
       storages: (row) => (seesStorage(permissions, denied, row) ? row : null),
       tasks: (row) => (audit || ownsTask(user, row) ? row : null),
-      findings: (row) => (seesSubject(permissions, denied, row) ? withoutSecrets(withoutGuestNames(row)) : null),
+      // The names of tiles and devices are only for users who see all guests, as the boards are.
+      findings: (row) =>
+        !isTileReport(row) && seesSubject(permissions, denied, row) ? withoutSecrets(withoutGuestNames(row)) : null,
     },
     cluster: (whole) => {
       const clusterStatus = withoutErrorMessages(whole)
@@ -275,12 +279,14 @@ function seesSubject(
 const ownsTask = (user: string, task: TaskRow) => task.user === user
 
 /** Past problems keep their parameters, but no longer say whose permissions apply. */
-export const withoutPastPackages = <Problem extends Pick<FindingRow, 'params'>>(
+export const withoutPastSecrets = <Problem extends Pick<FindingRow, 'params'>>(
   access: AccessFilter,
   problems: Problem[],
 ): Problem[] =>
-  problems.map((problem) =>
-    access === fullAccess || !('packages' in problem.params)
-      ? problem
-      : { ...problem, params: { ...problem.params, ...hiddenPackages } },
-  )
+  access === fullAccess
+    ? problems
+    : problems.map((problem) =>
+        'packages' in problem.params
+          ? { ...problem, params: { ...problem.params, ...hiddenPackages } }
+          : withoutPastReportCause(problem),
+      )

@@ -8,12 +8,12 @@ import { callOptions } from './context.ts'
 import { startDiagnosis } from './diagnose-guest.ts'
 
 /** Leaves time to send a notification that waits ten seconds. */
-const limitMs = 8000
+const defaultLimitMs = 8000
 
-type Sources = { cluster: Cluster; pages: Pick<PageMonitor, 'probeGuest'>; clock: Clock }
+type Sources = { cluster: Cluster; pages: Pick<PageMonitor, 'probeGuest'>; clock: Clock; limitMs?: number }
 
 /**
- * Diagnoses a guest with Steward's token, and so runs nothing inside. Returns what is known after eight seconds; null
+ * Diagnoses a guest with Steward's token, and so runs nothing inside. Returns what is known after `limitMs`; null
  * without a token. `access` decides which other objects the result may name.
  */
 export async function diagnoseUnattended(
@@ -21,7 +21,7 @@ export async function diagnoseUnattended(
   vmid: string,
   access: AccessFilter = fullAccess,
 ): Promise<GuestDiagnosis | null> {
-  const { cluster, clock } = sources
+  const { cluster, clock, limitMs = defaultLimitMs } = sources
   const [clusterView, { token }] = [cluster.clusterViewWith(fullAccess), cluster.record]
   if (!clusterView || !token) return null
   const api = cluster.api({ kind: 'token', token })

@@ -1,5 +1,9 @@
 const entries = [
-  { version: '0.17.0', steps: ['stepSshScript'], keys: ['newSymptoms', 'newDependencies', 'newLimitFields'] },
+  {
+    version: '0.17.0',
+    steps: ['stepSshScript'],
+    keys: ['newSymptoms', 'newBoardReports', 'newDependencies', 'newLimitFields'],
+  },
   { version: '0.16.2', keys: ['newKeptEdits', 'newKeptTemplateNotes', 'newKeptNodeNotes', 'newNextTry'] },
   { version: '0.16.1', keys: ['newSafeRetry', 'newUntestedRemoval'] },
   {

@@ -44,6 +44,8 @@ export const guidesGuest = {
   'check-tile-page.title': 'Restart the service',
   'check-tile-page.steps':
     'Restart the service behind this address.\nIf the page has moved, change its address in the settings of the household board.',
+  'check-tile-report.title': 'Check the service',
+  'check-tile-report.steps': 'Try the service yourself, and diagnose its guest.\nIf it works, mark the report as seen.',
   'free-container-disk.title': 'Free up space or increase the disk size',
   'free-container-disk.steps':
     'Find the largest directories:\n$ pct exec {{guest}} -- du -xh -d 2 /\nDelete files that are not needed, or increase the disk size:\n$ pct resize {{guest}} rootfs +4G',

@@ -39,6 +39,8 @@ export const guidesGuest = {
   'allow-page-checks.steps_approval': '以管理员身份打开客户机，在链接旁选择“批准检查”',
   'check-tile-page.title': '重启服务',
   'check-tile-page.steps': '重启此地址对应的服务。\n如果网页地址已变更，请在家庭看板的设置中修改。',
+  'check-tile-report.title': '检查服务',
+  'check-tile-report.steps': '亲自试用该服务，并诊断其客户机。\n如果一切正常，请将报告标记为已读。',
   'free-container-disk.title': '释放空间或增加磁盘大小',
   'free-container-disk.steps':
     '查找最大的目录：\n$ pct exec {{guest}} -- du -xh -d 2 /\n删除不需要的文件，或增加磁盘大小：\n$ pct resize {{guest}} rootfs +4G',

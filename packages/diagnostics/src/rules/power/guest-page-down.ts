@@ -1,10 +1,10 @@
 import { diagnoseGuest, plan, showBlockingRule, when } from '@steward/causes/repairs'
-import type { Explanation, GuestCause } from '@steward/contracts'
 import { endOfOutage } from '../../engine/absence.ts'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { isMissingInput } from '../../engine/rule-input.ts'
 import { findPageBlock, firewallInputs } from '../../helpers/firewall.ts'
+import { explanationOf } from '../../helpers/guest-causes.ts'
 import { guestParams, guestsDownFor, guestSubject } from '../../helpers/guests.ts'
 import { pageEvidence, pageParams } from '../../helpers/web-pages.ts'
 
@@ -25,13 +25,6 @@ const rebootIfUnexplained = when(
     context === 'silent' && cause === 'page-refused' && failure !== 'name-not-found' && failure !== 'tls',
   reboot,
 )
-
-/** Without the cause's detail, which may repeat what only some users may see. */
-function explanationOf({ id, title, certainty, remedy, repairs }: GuestCause): Explanation {
-  const clause = certainty === 'certain' ? title : { en: `${title.en} (likely)`, 'zh-CN': `${title['zh-CN']}（可能）` }
-  const cause = { id, title: clause, isConclusive: true, detail: null, remedy, commands: [], isGone: false }
-  return { cause, lines: [], source: null, ruledOut: [], repairs: repairs.filter(({ kind }) => kind !== 'page') }
-}
 
 /** PVE calls a guest running although the application in it has stopped. Its confirmed web page shows the difference. */
 export const guestPageDown = defineRule({

@@ -35,6 +35,8 @@ export const about = {
   newDependencies:
     'Plans name the guests that lose their DNS server, gateway or NAS, and warn about faulty network settings',
   newLimitFields: 'Disks have fields for limits, and backup jobs for bandwidth and fleecing',
+  newBoardReports:
+    'On a board, the household reports “Slow” or “Does not work” in two presses, and you are notified of the cause',
   newKeptEdits:
     'More changes stop instead of overwriting an edit made since their plan: retries after a refusal, the notes of backups, snapshots and a node that is being rebuilt, and the storages and HA rules of a node that is being removed',
   newKeptTemplateNotes: 'Converting a VM to a template keeps notes that were edited in the meantime',

@@ -194,6 +194,7 @@ export const findings = {
   'part-overload': 'Steward’s limits',
   'part-installations': 'saved settings',
   'part-tilePages': 'web pages on household boards',
+  'part-tileReports': 'reports from household boards',
   'part-lockedDevices': 'Devices of household boards',
   'part-failingTargets': 'Notification targets',
   'part-unfinishedSetup': 'Set-up of Steward',

@@ -33,6 +33,7 @@ export const about = translationOf<typeof english>()({
   newSymptoms: '诊断可以说明客户机为何无法引导、没有网络、网页打不开或运行缓慢，并提供修复',
   newDependencies: '执行计划会列出将失去 DNS 服务器、网关或 NAS 的客户机，并对有误的网络设置发出警告',
   newLimitFields: '磁盘新增限速字段，备份任务新增带宽和 fleecing 字段',
+  newBoardReports: '家人在看板上点两下即可报告“很慢”或“无法使用”，你会收到包含原因的通知',
   newKeptEdits:
     '更多操作在会覆盖执行计划之后的修改时停止：被拒绝后的重试、备份、快照和正在重建的节点的备注，以及正在移除的节点的存储和 HA 规则',
   newKeptTemplateNotes: '将虚拟机转换为模板时，会保留在此期间修改过的备注',
