@@ -18,6 +18,7 @@ export const GuestCause = z
     symptom: Symptom,
     check: z.string().describe('The ID of the check that has found it.'),
     certainty: z.enum(['certain', 'likely']).describe('`likely`: two signs agree, without proof.'),
+    explainsSymptom: z.boolean().describe('False for a setting or fault whose effect was not seen.'),
     mayBeIntended: z.boolean().describe('It is a setting that may be on purpose.'),
     headline: LocalizedText.describe('The guest, the symptom and the cause.'),
     title: LocalizedText.describe('The cause alone.'),

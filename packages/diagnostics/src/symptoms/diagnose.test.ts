@@ -122,6 +122,14 @@ test('a rounded live rate does not hide a limit that is reached', () => {
   expect(causes).toMatchObject([{ id: 'rate-limit', certainty: 'certain' }])
 })
 
+test('a storage is not blamed while a neighbor’s load is unknown', () => {
+  const { guest, row } = neighborWith({})
+  const neighbors = [{ guest, row: { ...row, diskRead: null, diskWrite: null }, points: [] }]
+  const status = { status: 'running', blockstat: { scsi0: { wr_operations: 130, wr_total_time_ns: 3e10 } } }
+  const slow = { vm: {}, agentAnswers: true, status: unwritten, later: { afterSec: 3, status } }
+  expect(symptomOf({ ...slow, neighbors }, 'slow')?.state).toBe('unexplained')
+})
+
 test('a past time gets its own cause and episode, and none from today’s settings', () => {
   const situation = { ct: { cpulimit: '1' }, load: { pressurememoryfull: 38 } }
   const { causes, chart } = diagnose({ ...situation, at: now - 120 })

@@ -71,6 +71,7 @@ const toGuestCause = (found: Placed, facts: SymptomFacts): GuestCause => ({
   symptom: found.symptom,
   check: found.check,
   certainty: found.strength === 'certain' ? 'certain' : 'likely',
+  explainsSymptom: isExplanation(found),
   mayBeIntended:
     ranks[found.strength] >= ranks.setting ||
     found.check === 'limits' ||

@@ -2,12 +2,12 @@ import type { GuestCause } from '@steward/contracts'
 import { expect, test } from 'vitest'
 import { causeOfComplaint, isCauseGone } from './report-causes.ts'
 
-const load = { symptom: 'slow', check: 'disk', certainty: 'likely', mayBeIntended: false } as GuestCause
+const load = { symptom: 'slow', check: 'disk', explainsSymptom: true } as GuestCause
 
 test.each([
   [{}, 'slow', true],
-  [{ mayBeIntended: true }, 'slow', false],
-  [{ mayBeIntended: true, certainty: 'certain' }, 'slow', true],
+  [{ explainsSymptom: false }, 'slow', false],
+  [{ id: 'guest-stopped', symptom: 'boot' }, 'slow', true],
   [{ symptom: 'network' }, 'slow', false],
   [{ symptom: 'network' }, 'broken', true],
 ] as const)('a cause with %j explains "%s": %s', (more, complaint, explains) => {

@@ -9,7 +9,7 @@ import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import type { Log } from '../../runtime/log.ts'
 import { isReplacedGuest } from '../../users/boards/replaced-guests.ts'
 import type { ReportLog, StoredReport } from '../../users/boards/report-log.ts'
-import { causeOfComplaint, isCauseGone, isOtherWork, stoppedCause, stoppedCauseId } from './report-causes.ts'
+import { causeOfComplaint, isCauseGone, isOtherWork, stoppedCauseId } from './report-causes.ts'
 
 const hourSec = 3600
 const maxPerDeviceAndHour = 5
@@ -71,9 +71,7 @@ export function createTileReports(deps: TileReportDeps, { readBoards, stateOf }:
       guestsOf(tile).map(async (guest) => {
         const found = await diagnose(guest)
         const row = rowOf(guest)
-        const cause =
-          (found && causeOfComplaint(found, report.complaint)) ??
-          (row?.state === 'stopped' && row.unknown === null ? stoppedCause(row) : null)
+        const cause = found && causeOfComplaint(found, report.complaint)
         return { guest, cause, isComplete: found?.isComplete === true && row?.unknown === null }
       }),
     )

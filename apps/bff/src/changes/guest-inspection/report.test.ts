@@ -81,7 +81,9 @@ const isHarmless = (leaf: unknown) =>
 test('whatever a guest prints, text is short and printable, and numbers are finite', () => {
   const noise = fc.oneof(
     fc.string({ unit: 'binary-ascii', maxLength: 8 }),
-    fc.string({ unit: fc.constantFrom('\u001b[2J', '\u202e', '\ud83d', '\\u001b', '\\n', '\n@end', ' ', '9'.repeat(400), '😀') }),
+    fc.string({
+      unit: fc.constantFrom('\u001b[2J', '\u202e', '\ud83d', '\\u001b', '\\n', '\n@end', ' ', '9'.repeat(400), '😀'),
+    }),
   )
   fc.assert(
     fc.property(noise, fc.nat(), (inserted, seed) => {

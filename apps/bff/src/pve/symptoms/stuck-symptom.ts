@@ -38,6 +38,7 @@ export async function describeStuck(
     symptom: 'stuck',
     check: blockers[0]?.name ?? 'stuck',
     certainty: missing.length === 0 ? 'certain' : 'likely',
+    explainsSymptom: true,
     mayBeIntended: verdict === 'hibernated' || verdict === 'paused',
     headline: title,
     title,

@@ -105,6 +105,11 @@ function storageCause(
     : null
 }
 
+/** Right after Steward's start, a busy neighbor has no rate yet, and would leave the blame to the storage. */
+const knowsNeighbors = ({ metrics, neighbors }: SlowFacts): boolean =>
+  metrics !== undefined &&
+  neighbors.every(({ guest, load }) => (diskRateOf(load) ?? Infinity) < (guest.config ? Infinity : busyBytesPerSec))
+
 /** Pressure alone never blames a disk: some QEMU releases report it for an idle one. */
 export function checkDisk(facts: SlowFacts): Outcome {
   const { guest, load, nodeLoad, topology } = facts
@@ -134,9 +139,11 @@ export function checkDisk(facts: SlowFacts): Outcome {
     storageCause(facts, waiting) ??
     (rate !== undefined && rate >= 2 * busyBytesPerSec
       ? cause('own-disk-load', 'likely', { waiting, rate: formatRate(rate) }, { repairs: repairs.toReversed() })
-      : slowest && cause('storage-slow', 'likely', { storage: slowest.storage, waiting }, { repairs }))
+      : slowest &&
+        knowsNeighbors(facts) &&
+        cause('storage-slow', 'likely', { storage: slowest.storage, waiting }, { repairs }))
   const result = slowest || pressure === undefined ? waiting : text(`waits ${percent} %`, `等待 ${percent} %`)
-  if (!found) return guest.kind === 'qemu' ? notChecked(result) : failed(result)
+  if (!found) return guest.kind === 'qemu' && !slowest ? notChecked(result) : failed(result)
   return failed(result, {
     ...found,
     evidence: [...found.evidence, ...loadLines(load, 'pressureiofull', 'diskread', 'diskwrite')],
