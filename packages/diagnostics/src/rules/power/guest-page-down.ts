@@ -21,8 +21,8 @@ const rebootStoppedApplication = when(
 
 /** The service may have stopped, but only a look inside shows that. */
 const rebootIfUnexplained = when(
-  ({ values: { context, cause = 'page-refused', failure } }) =>
-    context === 'silent' && cause === 'page-refused' && failure !== 'name-not-found' && failure !== 'tls',
+  ({ values: { context = 'silent', status, cause = 'page-refused', failure } }) =>
+    !status && context === 'silent' && cause === 'page-refused' && failure !== 'name-not-found' && failure !== 'tls',
   reboot,
 )
 

@@ -103,7 +103,7 @@ test('the first check reads everything that users wait for at once, without usin
   // From now on one at a time, as far as the budget allows.
   const before = calls.length
   for (let step = 0; step < 20; step += 1) await schedule.quick()
-  expect(calls.slice(before)).toEqual(['nodeHosts', 'lxcSnapshots', 'lxcSnapshots'])
+  expect(calls.slice(before)).toEqual(['nodeHosts', 'nodeDns', 'lxcSnapshots', 'lxcSnapshots'])
 })
 
 test('when thousands of guests cannot be read, that is reported without listing all of them after each failure', async () => {
