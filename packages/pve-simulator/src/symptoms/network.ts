@@ -41,6 +41,7 @@ export function currentAddresses(world: World, guest: Guest): readonly string[] 
   if (fixed === undefined && hasNoNetwork(world, guest))
     return guest.faults.lease === 'link-local' ? [`169.254.7.${1 + (guest.vmid % 250)}`] : []
   if (guest.type === 'qemu') return guest.addresses
+  if (guest.config.net0 !== undefined && !/\bip6?=/.test(String(guest.config.net0))) return []
   return [fixed ?? guest.addresses[0] ?? '192.168.1.50', ...guest.addresses.slice(1)]
 }
 

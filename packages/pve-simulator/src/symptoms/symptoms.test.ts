@@ -37,6 +37,11 @@ test('a fixed address needs no lease', async () => {
   expect(await addressOf(102)).toBe('192.168.1.2/24')
 })
 
+test('a container without address settings has no address', async () => {
+  await event('guest-card-set', { vmid: 102, options: { ip: null } })
+  expect(await addressOf(102)).toBeUndefined()
+})
+
 test('the report shows a missing carrier, and a loose port until it is plugged in again', async () => {
   await event('cable-unplug', { node: 'cedar', port: 'enp2s0' })
   await event('guest-faults-set', { vmid: 106, faults: { loosePort: true } })
