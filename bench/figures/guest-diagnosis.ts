@@ -56,9 +56,9 @@ export const guestDiagnosisBenchmark: Benchmark = {
   async run() {
     const [small, large] = [await measureWith(1), await measureWith(500)]
     return [
-      resultWithMaximum('diagnosis.first-seconds', Math.max(small.seconds, large.seconds), 1),
-      resultWithMaximum('diagnosis.calls', small.calls, 30),
-      resultWithMaximum('diagnosis.calls-500', large.calls, small.calls),
+      resultWithMaximum('diagnosis.first-seconds', Math.max(small.seconds, large.seconds), 1, 's'),
+      resultWithMaximum('diagnosis.calls', small.calls, 30, 'calls'),
+      resultWithMaximum('diagnosis.calls-500', large.calls, small.calls, 'calls'),
     ]
   },
 }
