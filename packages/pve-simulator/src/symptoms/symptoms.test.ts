@@ -38,8 +38,8 @@ test('a fixed address needs no lease', async () => {
 })
 
 test('a container without address settings has no address', async () => {
-  await event('guest-card-set', { vmid: 102, options: { ip: null } })
-  expect(await addressOf(102)).toBeUndefined()
+  await event('guest-card-set', { vmid: 107, options: { ip: null } })
+  expect(await addressOf(107)).toBeUndefined()
 })
 
 test('the report shows a missing carrier, and a loose port until it is plugged in again', async () => {
