@@ -85,12 +85,13 @@ test('SSH access is set up by hand, and a container’s leftover lock is removed
   await expect(probes.getByText('failed', { exact: true })).toHaveCount(0)
   expect(await accessibilityViolations(page)).toEqual([])
 
-  await navigate(page, '/c/stale-locks/guests/108')
-  await page.getByRole('link', { name: 'Unlock' }).click()
+  await navigate(page, '/c/stale-locks/guests/108/diagnose')
+  await page.getByRole('button', { name: 'Unlock', exact: true }).click()
   await openDetails(page)
   await page.getByRole('button', { name: 'Show commands' }).click()
   await expect(page.getByText('Run by Steward on attic by SSH')).toBeVisible()
   await page.getByRole('button', { name: 'Unlock ct-backup' }).click()
+  await page.getByRole('link', { name: 'Details' }).click()
   await expect(headline(page)).toHaveText('ct-backup was unlocked')
 
   // Disconnecting the cluster names the nodes that keep SSH access, with the commands.
@@ -119,8 +120,8 @@ test('a changed host key is refused with advice, and a run waits for a user agai
   await expect(attic.getByText('the connection may be intercepted', { exact: false })).toBeVisible()
   expect(await accessibilityViolations(page)).toEqual([])
 
-  await navigate(page, '/c/stale-locks/guests/108')
-  await page.getByRole('link', { name: 'Unlock' }).click()
+  await navigate(page, '/c/stale-locks/guests/108/diagnose')
+  await page.getByRole('button', { name: 'Unlock', exact: true }).click()
   await page.getByRole('button', { name: 'Unlock ct-backup' }).click()
   await expect(headline(page)).toHaveText('Run one command on attic to continue')
   await page.getByRole('link', { name: 'set up SSH access' }).click()

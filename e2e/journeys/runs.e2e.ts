@@ -78,7 +78,9 @@ test.describe('locks', () => {
     { tag: '@main' },
     async ({ page, openSignedIn, simulator }) => {
       await openSignedIn(page, '/c/stale-locks/guests/101', 'lena@pve')
-      await page.getByRole('link', { name: 'Unlock' }).click()
+      await page.getByRole('link', { name: 'Diagnose' }).click()
+      await expect(headline(page)).toHaveText('Stale lock, no task owns it')
+      await page.getByRole('button', { name: 'Unlock', exact: true }).click()
       await expect(page.getByText('Stale lock (backup): no running task on this node owns it')).toBeVisible()
       await expect(page.getByText('Some steps need root@pam.', { exact: false })).toBeVisible()
       const start = page.getByRole('button', { name: 'Unlock backup-killed' })
@@ -89,6 +91,7 @@ test.describe('locks', () => {
       const root = simulator.accounts.find(({ username }) => username === 'root@pam')
       await page.getByLabel('Password of root@pam').fill(root?.password ?? '')
       await start.click()
+      await page.getByRole('link', { name: 'Details' }).click()
       await expect(headline(page)).toHaveText('backup-killed was unlocked')
       await page.getByRole('button', { name: /^Details/ }).click()
       await expect(page.getByText('PUT /nodes/attic/qemu/101/config')).toBeVisible()
