@@ -113,7 +113,8 @@ export const guestRepairBoot = defineRunbook<Input, Readings>({
         if (storage === null) return []
         return [
           { path: guestAclPath(input), privilege: 'VM.Config.Disk' },
-          { path: `/storage/${storage}`, privilege: 'Datastore.AllocateSpace' },
+          // A VM may attach its own volume without it (pve-storage: src/PVE/Storage.pm, check_volume_access).
+          ...(key === 'efidisk0' ? [{ path: `/storage/${storage}`, privilege: 'Datastore.AllocateSpace' }] : []),
         ]
       }),
   ],
