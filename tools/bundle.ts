@@ -39,7 +39,7 @@ const chunkGroups = [
   { name: 'buffers', test: /node_modules\/(?:safer-buffer|safe-buffer|string_decoder)\// },
   {
     name: 'utilities',
-    test: /(?:bff|cli|runbooks)\/src\/(?:.*\/)?(?:say|usage|clock|printable-text|ssh-failure|allowed-addresses|file-errors|change\/decisions|change\/exit-status)\.ts$/,
+    test: /(?:bff|cli|runbooks)\/src\/(?:.*\/)?(?:say|usage|clock|printable-text|catalogues|ssh-failure|allowed-addresses|file-errors|change\/decisions|change\/exit-status)\.ts$/,
   },
   {
     name: 'stored-secrets',
