@@ -27,6 +27,9 @@ export async function diagnoseGuestOnce(
       status: () => source.clusterState(),
     },
   })
+  // The clock's sleep between two samples does not keep a process alive.
+  const keepAlive = setInterval(() => undefined, 60_000)
   await diagnosis.finished
+  clearInterval(keepAlive)
   return diagnosis.read()
 }
