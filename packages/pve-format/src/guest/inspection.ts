@@ -4,8 +4,11 @@ export type GuestInspection = {
   interfaces: { name: string; mac: string | null; isUp: boolean; addresses: string[] }[] | null
   /** The default routes. `answers`: the gateway has replied to ARP or neighbour discovery. */
   gateways: { address: string | null; device: string; answers: boolean | null }[] | null
-  /** For systemd-resolved, its upstream servers. `answers`: it has replied to a query, even with an error. */
-  nameservers: { address: string; answers: boolean | null }[] | null
+  /**
+   * For systemd-resolved, its upstream servers. `answers`: it has replied to a query, even with an error. `device`:
+   * where its route leads, which a node's older script does not report.
+   */
+  nameservers: { address: string; answers: boolean | null; device?: string | undefined }[] | null
   /** TCP sockets. `0.0.0.0` and `::` stand for all addresses. */
   listeners: { address: string; port: number }[] | null
   /** Services that have failed or keep restarting, each with its own last error. `signal` is a number: 4 is SIGILL. */

@@ -15,7 +15,8 @@ const sample = {
   'file-systems': '4096 100 0 0 0 /srv/my data',
   memory: 'MemTotal: 8 kB\nMemAvailable: 2 kB',
   'cloud-init-result': '{"v1": {"errors": ["runcmd failed"]}}',
-  probes: 'gateway 192.0.2.1 eth0 no\ngateway fe80::1 eth0 yes\nnameserver 192.0.2.53 no\ninternet connected',
+  probes:
+    'gateway 192.0.2.1 eth0 no\ngateway fe80::1 eth0 yes\nnameserver 192.0.2.53 no\nroute 192.0.2.53 wg0\ninternet connected',
 }
 function parse(sections: Record<string, string>) {
   const body = Object.entries(sections).map(([name, text]) => `@${name}\n|${text.replaceAll('\n', '\n|')}\n`)
@@ -32,7 +33,7 @@ test('a report is read', () => {
     ],
     nameservers: [
       { address: '192.0.2.5', answers: null },
-      { address: '192.0.2.53', answers: false },
+      { address: '192.0.2.53', answers: false, device: 'wg0' },
     ],
     listeners: [
       { address: '127.0.0.1', port: 80 },

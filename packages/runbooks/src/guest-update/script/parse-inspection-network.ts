@@ -57,7 +57,10 @@ export function parseGateways(frame: Frame): GuestInspection['gateways'] {
 export const parseNameservers = (frame: Frame): GuestInspection['nameservers'] =>
   parseAll(frame.section('nameservers'), (line) => {
     const address = /^([\da-f.:]{2,45})(?:%\S+)?$/i.exec(line)?.[1]
-    return address ? { address: address.toLowerCase(), answers: answers(frame, `nameserver ${line}`) } : null
+    const device = probeResult(frame, `route ${line}`)?.match(/^[\w.-]{1,15}$/)?.[0]
+    return address
+      ? { address: address.toLowerCase(), answers: answers(frame, `nameserver ${line}`), ...(device && { device }) }
+      : null
   })
 
 /** /proc/net/tcp has an address as little-endian words of 32 bits. */

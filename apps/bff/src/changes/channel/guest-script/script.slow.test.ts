@@ -74,14 +74,14 @@ describe.each(['/bin/sh', '/bin/bash'])('under %s', (shell) => {
     write('run/systemd/resolve/resolv.conf', 'nameserver 127.0.0.3\nnameserver -x\n')
     program(
       'ip',
-      `case "$*" in 'route show') echo default via 127.0.0.2 dev lo ;; *neigh*) echo 127.0.0.2 dev lo ${neighbour} ;; esac`,
+      `case "$*" in 'route show') echo default via 127.0.0.2 dev lo ;; 'route get 127.0.0.3') echo 127.0.0.3 dev wg0 table 52 ;; *neigh*) echo 127.0.0.2 dev lo ${neighbour} ;; esac`,
     )
     program('bash', `case "$2" in *version*) echo '${reply}' ;; esac`)
     for (const name of ['ping', 'sleep']) program(name, 'false')
     program('date', 'echo 0')
     expect(parseGuestInspection(run(['inspect']).stdout)).toMatchObject({
       gateways: [{ address: '127.0.0.2', answers }],
-      nameservers: [{ address: '127.0.0.3', answers }],
+      nameservers: [{ address: '127.0.0.3', answers, device: 'wg0' }],
     })
   })
 

@@ -390,6 +390,8 @@ export const guestScript: string = [
   "done",
   "echo timed out'",
   "probe_nameserver() {",
+  "  # A VPN keeps its routes in a table of its own, which `ip route show` leaves out.",
+  "  ip route get \"$1\" | sed -En \"1s/.* dev ([[:alnum:]._-]+)( .*)?\\$/route $1 \\1/p\"",
   "  if has bash; then ask bash -c \"$dns_by_bash\" \"$1\"; else ask nslookup -type=a localhost. \"$1\"; fi",
   "  if mentions \"^answered|^Name:|an't find\"; then echo \"nameserver $1 yes\"",
   "  elif mentions 'timed out|is unreachable|No route to host|Connection refused'; then echo \"nameserver $1 no\"",
