@@ -24,8 +24,7 @@ const andReboot = ([en, zh]: Translations): Translations => [
 ]
 const configAndReboot: typeof config = (label, input, values) =>
   config(andReboot(label), { ...input, reboot: true }, values)
-/** A container takes memory and cores while it runs. */
-const resize = (kind: GuestKind) => (kind === 'qemu' ? configAndReboot : config)
+const resize = (reboot: boolean) => (reboot ? configAndReboot : config)
 
 export const connectCard = (vmid: number, key: string): Repair[] =>
   card(['Connect {{key}}', '连接 {{key}}'], { vmid, nic: key, connect: true }, { key })
@@ -94,15 +93,15 @@ export function limitDisk(vmid: number, name: string, key: string, mibPerSec: nu
   return disk(['Limit {{name}}', '限制 {{name}}'], { vmid, disk: key, mbpsRead: limit, mbpsWrite: limit }, { name })
 }
 
-export const setGuestMemory = (vmid: number, mib: number, kind: GuestKind): Repair[] =>
-  resize(kind)(['Set memory to {{mib}} MiB', '将内存设为 {{mib}} MiB'], { vmid, memory: mib }, { mib })
+export const setGuestMemory = (vmid: number, mib: number, reboot: boolean): Repair[] =>
+  resize(reboot)(['Set memory to {{mib}} MiB', '将内存设为 {{mib}} MiB'], { vmid, memory: mib }, { mib })
 
 export const setMinimumMemory = (vmid: number, mib: number): Repair[] =>
   config(['Set minimum memory to {{mib}} MiB', '将最小内存设为 {{mib}} MiB'], { vmid, minMemory: mib }, { mib })
 
-/** For a VM, `cores` counts per socket. */
+/** For a VM, `cores` counts per socket. A container takes them while it runs. */
 export const setGuestCores = (vmid: number, cores: number, kind: GuestKind): Repair[] =>
-  resize(kind)(['Set cores to {{cores}}', '将核心数设为 {{cores}}'], { vmid, cores }, { cores })
+  resize(kind === 'qemu')(['Set cores to {{cores}}', '将核心数设为 {{cores}}'], { vmid, cores }, { cores })
 
 export function setCpuType(vmid: number, type: NonNullable<BootRepair['cpuType']>, isBooted: boolean): Repair[] {
   const label: Translations = ['Use CPU type {{type}}', '改用 CPU 类型 {{type}}']

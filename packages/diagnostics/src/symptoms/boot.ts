@@ -164,6 +164,19 @@ function templateCause(facts: SymptomFacts): Cause | null {
   return cause('boot-unlike-template', 'likely', { setting, own, wanted, template: template.name }, { repairs })
 }
 
+const showBackups = page(['Show backups', '查看备份'], 'guests/{{vmid}}/backups')
+
+/** For a Linux kernel that was loaded, if no setting explains why it has stopped. */
+const unmountedDiskCause = (facts: SymptomFacts, disk: string): Cause | null =>
+  isWindows(facts)
+    ? null
+    : cause(
+        'boot-root-not-mounted',
+        'likely',
+        { disk },
+        { repairs: repairsFor(facts.guest, [openConsole, showBackups]) },
+      )
+
 function controllerCause(facts: SymptomFacts, disk: string, stage: Stage): Cause | null {
   const { vmid, config } = facts.guest
   const controller = disk.startsWith('scsi') ? (config['scsihw'] ?? 'lsi') : disk.replace(/\d+$/, '')
@@ -173,6 +186,8 @@ function controllerCause(facts: SymptomFacts, disk: string, stage: Stage): Cause
   const isSuspect =
     stage === 'kernel' ? isVirtio === isWindows(facts) : stage === 'nothing' && disk.startsWith('scsi') && !isVirtio
   if (!isSeen && !isSuspect) return null
+  const template = facts.template?.config
+  if (!isSuspect && template?.[disk] && template['scsihw'] === config['scsihw']) return unmountedDiskCause(facts, disk)
   const repairs = isVirtio
     ? attachDiskAsSata(vmid, disk)
     : disk.startsWith('scsi')
@@ -217,11 +232,12 @@ function bootFailureCause(facts: SymptomFacts, disk: string): Cause | null {
   }
   const known = templateCause(facts) ?? controllerCause(facts, disk, stage)
   if (known) return known
-  if (!findsNothing) return hasKeys ? secureBoot : stage === 'kernel' && isBaselineCpu(type) ? oldCpu : null
+  if (!findsNothing && hasKeys) return secureBoot
+  if (!findsNothing) return stage !== 'kernel' ? null : isBaselineCpu(type) ? oldCpu : unmountedDiskCause(facts, disk)
   // The wrong firmware would have read the partition table.
   if (stage === 'nothing' && !screen) return hasKeys ? secureBoot : null
   const [firmware, other] = isUefi ? (['OVMF (UEFI)', 'SeaBIOS'] as const) : (['SeaBIOS', 'OVMF (UEFI)'] as const)
-  const restore = repairsFor(guest, [page(['Show backups', '查看备份'], 'guests/{{vmid}}/backups')])
+  const restore = repairsFor(guest, [showBackups])
   const change = setFirmware(guest.vmid, isUefi ? 'seabios' : 'ovmf')
   // A clone with its template's firmware is more likely damaged.
   return cause(

@@ -73,6 +73,7 @@ const cases: Record<CauseId, [Situation, RegExp?]> = {
   'boot-secure-boot': [{ vm: { bios: 'ovmf', efidisk0: 'local:e,pre-enrolled-keys=1' }, ...read(mib) }, /Secure Boot/],
   'boot-firmware': [{ vm: { bios: 'ovmf' }, ...read(20_000) }, /BIOS/],
   'boot-controller': [{ vm: { ostype: 'win11' }, ...read(9e7) }, /SATA/],
+  'boot-root-not-mounted': [{ vm: {}, ...read(2e7) }, /Console/],
   'boot-memory': [{ vm: { memory: '96' }, ...read(2e7) }, /512 MiB/],
   'boot-cpu-type': [{ vm: { cpu: '' }, ...read(9e7) }, /x86-64-v3/],
   'cloud-init-failed': [{ vm: cloudInit, inside: { cloudInit: { state: 'failed', errors: ['bad'] } } }, /Console/],
@@ -194,7 +195,10 @@ const cases: Record<CauseId, [Situation, RegExp?]> = {
   'inodes-exhausted': [{ page: { status: 500 }, inside: root(5e8, 0) }, /disk/],
   'service-failed': [{ ...refused, inside: { listeners: [], ...service('nginx') } }, /Console/],
   'service-needs-nesting': [{ inside: service('docker') }, /nesting/],
-  'service-out-of-memory': [{ inside: service('db', { log: ["Failed with result 'oom-kill'."] }) }, /memory/],
+  'service-out-of-memory': [
+    { inside: service('db', { log: ["Failed with result 'oom-kill'."] }) },
+    /memory.* and reboot/,
+  ],
   'service-needs-cpu-feature': [
     { vm: {}, page: { status: 502 }, inside: service('mongod', { signal: 4 }) },
     /x86-64-v3/,

@@ -340,3 +340,64 @@ test('a DNS server that only the node can use says nothing about forwarding', ()
   })
   expect(ids).toEqual(['dns-unusable'])
 })
+
+test.each([
+  ['tailscale0', ['vpn-route']],
+  ['eth0', ['dns-silent']],
+  [undefined, ['dns-silent', 'vpn-route']],
+])('a silent DNS server whose route leads to %s gives %j', (device, ids) => {
+  const interfaces = [
+    { name: 'eth0', mac, isUp: true, addresses: ['10.0.0.50/24'] },
+    { name: 'tailscale0', mac: null, isUp: true, addresses: ['100.64.0.5/32'] },
+  ]
+  const nameservers = [{ address: '10.0.0.53', answers: false, device }]
+  expect(idsOf({ inside: { interfaces, nameservers } })).toEqual(ids)
+})
+
+test('a controller that the template also has is not blamed', () => {
+  const status = { blockstat: { scsi0: { rd_bytes: 12_133_376, rd_operations: 737 } } }
+  const stuck = { vm: {}, status, screen: 'no-root-device' } as const
+  const template = { name: 'base', config: factsOf(stuck).guest.config }
+  expect(idsOf({ ...stuck, template })).toEqual(['boot-root-not-mounted'])
+  expect(idsOf(stuck)).toEqual(['boot-controller'])
+})
+
+test.each([
+  [5, 'ok'],
+  [18, 'not-checked'],
+  [22, 'failed'],
+])('a disk for which a VM waits, at %i ms per request, is %s', (ms, state) => {
+  const status = { status: 'running', blockstat: { scsi0: { wr_operations: 129, wr_total_time_ns: ms * 129e6 } } }
+  const waiting = { vm: {}, agentAnswers: true, status: { blockstat: { scsi0: {} } }, load: { pressureiofull: 40 } }
+  const slow = symptomOf({ ...waiting, later: { afterSec: 3, status } }, 'slow')
+  expect(slow?.checks.find(({ id }) => id === 'disk')?.state).toBe(state)
+})
+
+test('a link by IPv6 address gets the new IPv6 address', () => {
+  const { causes } = diagnose({
+    inside: { interfaces: [{ name: 'eth0', mac, isUp: true, addresses: ['10.0.0.50/24', 'fd00::50/64'] }] },
+    page: { url: 'http://[fd00::77]:81/a', host: '[fd00::77]', address: 'fd00::77', failure: 'no-route' },
+  })
+  expect(causes[0]?.repairs[0]).toMatchObject({ input: { url: 'http://[fd00::50]:81/a' } })
+})
+
+test('a node that does not forward IPv6 is named, but IPv6 needs no NAT', () => {
+  const routed = (answers: boolean) =>
+    idsOf({
+      ct: { net0: card('ip6=fd00::50/64,gw6=fd00::2'), nameserver: '' },
+      bridge: { bridge_ports: '', cidr6: 'fd00::2/64' },
+      node: { nameservers: ['fd09::1'] },
+      report: {},
+      inside: {
+        interfaces: [{ name: 'eth0', mac, isUp: true, addresses: ['fd00::50/64'] }],
+        gateways: [{ address: 'fd00::2', device: 'eth0', answers: true }],
+        nameservers: [{ address: 'fd09::1', answers }],
+      },
+    })
+  expect([routed(false), routed(true)]).toEqual([['node-not-forwarding'], []])
+})
+
+test('“no route” to an open port does not blame its service', () => {
+  const { causes } = diagnose({ inside: {}, page: { failure: 'no-route' } })
+  expect(causes).toMatchObject([{ id: 'page-no-route', repairs: [] }])
+})

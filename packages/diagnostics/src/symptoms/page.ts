@@ -8,7 +8,13 @@ import {
   showBlockingRule,
 } from '@steward/causes/repairs'
 import type { PageFailure, Repair } from '@steward/contracts'
-import { formatDisplaySize, isPrivateAddress, normalizeAddress, type GuestInspection } from '@steward/pve-format'
+import {
+  canonicalNetwork,
+  formatDisplaySize,
+  isPrivateAddress,
+  normalizeAddress,
+  type GuestInspection,
+} from '@steward/pve-format'
 import { devicesOf, failedResolverOf, guestsAt, isLoopback, isSameAddress } from '@steward/verdicts/dependencies'
 import { endpointAt, evaluateConnection, withoutPrefix } from '@steward/verdicts/firewall'
 import { cpuTypeOf, genericCpuRepairs } from './cpu-type.ts'
@@ -57,11 +63,11 @@ function checkName(facts: SymptomFacts, { host, address, failure, status, eviden
   return failed(result, cause('dns-guest-down', 'certain', { other: nameOf(provider), address: id }, more))
 }
 
-/** Only for a link by IPv4 address: a name has to be corrected on its DNS server. */
+/** Only for a link by address: a name has to be corrected on its DNS server. */
 function linkRepairs({ guest, page }: SymptomFacts, address: string): Repair[] {
-  const host = normalizeAddress(address)
-  if (!page || !/^[\d.]+$/.test(page.host) || !host || host.includes(':') || !isPrivateAddress(host)) return []
-  return setWebPage(guest.vmid, page.url.replace(page.host, host), host)
+  const host = canonicalNetwork(address)
+  if (!page || !normalizeAddress(page.host) || !host || !isPrivateAddress(host)) return []
+  return setWebPage(guest.vmid, page.url.replace(page.host, host.includes(':') ? `[${host}]` : host), host)
 }
 
 function checkRoute(facts: SymptomFacts, { host, address, status, failure, evidence }: Page): Outcome {
@@ -81,7 +87,9 @@ function checkRoute(facts: SymptomFacts, { host, address, status, failure, evide
     isPrivateAddress(address) &&
     !actual.some((mine) => isSameAddress(mine, address))
   ) {
-    const own = withoutPrefix(actual[0])
+    const own = withoutPrefix(
+      actual.find((mine) => mine.includes(':') === address.includes(':') && isPrivateAddress(mine)) ?? actual[0],
+    )
     const more = { evidence, repairs: [...linkRepairs(facts, own), ...repairsFor(guest, [openGuest])] }
     return failed(result, cause('page-address-changed', 'likely', { address, actual: own }, more))
   }
@@ -171,7 +179,12 @@ function serviceCause(
       withRepairs(enableNestingAndReboot(facts.guest.vmid)),
     )
   if (log.some((line) => /oom.kill/i.test(line)))
-    return cause('service-out-of-memory', strength, { service: name }, withRepairs(moreMemory(facts.guest)))
+    return cause(
+      'service-out-of-memory',
+      strength,
+      { service: name },
+      withRepairs(moreMemory(facts.guest, { reboot: true })),
+    )
   const message = log.at(-1) ?? (signal ? `signal ${signal}` : `exit status ${exitStatus ?? '?'}`)
   // A service that was killed from outside starts again; one with an error of its own would only repeat it.
   return cause(
@@ -200,6 +213,8 @@ function checkService(facts: SymptomFacts, page: Page | undefined): Outcome {
     !sockets.some(({ address }) => ['0.0.0.0', '::', page.address].some((any) => isSameAddress(any, address)))
   )
     return failedOr([cause('page-loopback-only', 'certain', { port, address: sockets[0].address }, more)], healthy)
+  // A service that hangs leaves a request unanswered: it does not say "no route".
+  if (sockets.length > 0 && failure === 'no-route') return healthy
   if (sockets.length > 0)
     return failure === 'tls' || inside.gateways?.some(({ answers }) => answers === false)
       ? healthy
@@ -232,12 +247,14 @@ function checkService(facts: SymptomFacts, page: Page | undefined): Outcome {
   )
 }
 
-function checkResponse(facts: SymptomFacts, { opens, status, failure, port, evidence }: Page): Outcome {
+function checkResponse(facts: SymptomFacts, { opens, status, failure, host, port, evidence }: Page): Outcome {
   if (opens) return ok(text('opens', '可以打开'), text(`HTTP ${status}`))
   if (hasJustStarted(facts)) return notChecked(text('still starting', '仍在启动'))
   const more = { evidence, repairs: repairsFor(facts.guest, [openConsole]) }
   if (status !== null) return failed(text(`HTTP ${status}`), cause('page-http-error', 'certain', { status }, more))
   const result = text(...failureTexts[failure ?? 'other'])
+  if (failure === 'no-route' && facts.inside)
+    return failed(result, cause('page-no-route', 'likely', { host }, { evidence }))
   if (failure !== 'refused' && failure !== 'tls') return failed(result)
   return failed(result, cause(failure === 'tls' ? 'page-tls' : 'page-refused', 'certain', { port }, more))
 }

@@ -20,11 +20,15 @@ import { nameserverRepairs } from './setting-faults.ts'
 
 /** The gateway's probe is bound to the card, so it passes a VPN's route that all other packets take. */
 function vpnCauses(facts: NetworkFacts, address: string): Cause[] {
-  const { guest, devices, addresses, gatewayAnswers, isReached, page } = facts
-  const device = devices?.find(({ name, isUp }) => isUp && /^(tailscale|wg|tun|zt|wt)/.test(name))?.name
+  const { guest, devices, addresses, gatewayAnswers, isReached, page, inside } = facts
+  const routed = inside?.nameservers?.[0]?.device
+  const device = devices?.find(
+    ({ name, isUp }) => isUp && (routed ?? name) === name && /^(tailscale|wg|tun|zt|wt)/.test(name),
+  )?.name
   if (!device || !gatewayAnswers || isReached || !addresses.some((own) => isOnLink(address, own))) return []
-  const strength = page?.source && isOwnPage(facts) ? 'likely' : 'setting'
-  return [cause('vpn-route', strength, { device, address }, { repairs: repairsFor(guest, [openConsole]) })]
+  const strength = routed || (page?.source && isOwnPage(facts)) ? 'likely' : 'setting'
+  const evidence = routed ? [`${address} dev ${routed}`] : []
+  return [cause('vpn-route', strength, { device, address }, { evidence, repairs: repairsFor(guest, [openConsole]) })]
 }
 
 /** No symptom is claimed, because some resolvers ask all servers at once, or remember the one that works. */

@@ -140,20 +140,24 @@ export function checkBridge(facts: NetworkFacts): Outcome {
 }
 
 /** For a guest whose gateway is the node itself. */
-function forwardingCauses(facts: NetworkFacts): Cause[] {
+function forwardingCauses(facts: NetworkFacts, { cidr, gateway }: Card['ip'][number]): Cause[] {
   const { guest, card, topology, report, inside, gatewayAnswers, dnsAnswers } = facts
   const internet = inside?.internet?.result
   if (internet === 'connected') return []
+  const isSix = gateway?.includes(':')
+  const setting = isSix ? 'net.ipv6.conf.all.forwarding' : 'net.ipv4.ip_forward'
   const values = { node: guest.node, bridge: card.bridge ?? '' }
   const isWorkingBeyond = ({ address }: { address: string }) =>
     topology.nodes.get(guest.node)?.nameservers?.includes(address) &&
     !facts.faults.some(({ id }) => id === 'dns-unusable') &&
-    isOnLink(address, card.ip[0].cidr ?? '') === false &&
+    address.includes(':') === isSix &&
+    isOnLink(address, cidr ?? '') === false &&
     serviceAt('dns', address, topology).state !== 'failed'
   const isSeen = gatewayAnswers && dnsAnswers === false && inside?.nameservers?.some(isWorkingBeyond)
-  if (report?.hasNat === false && (!isSeen || hasFreshReport(facts)))
+  // The report has only the rules for IPv4.
+  if (!isSix && report?.hasNat === false && (!isSeen || hasFreshReport(facts)))
     return [cause('no-way-out', internet || isSeen ? 'likely' : 'setting', values)]
-  return isSeen ? [cause('node-not-forwarding', 'likely', values)] : []
+  return isSeen ? [cause('node-not-forwarding', 'likely', { ...values, setting })] : []
 }
 
 export function checkUplink(facts: NetworkFacts): Outcome {
@@ -167,8 +171,10 @@ export function checkUplink(facts: NetworkFacts): Outcome {
     repairs: repairsFor(guest, [editNetwork]),
   }
   if (!uplink) {
-    const isRoutedByNode = bridge.cidr && isSameAddress(card.ip[0].gateway, bridge.cidr)
-    const causes = isRoutedByNode ? forwardingCauses(facts).map((found) => ({ ...found, ...more })) : []
+    const causes = card.ip
+      .filter(({ gateway }) => [bridge.cidr, bridge.cidr6].some((own) => own && isSameAddress(gateway, own)))
+      .flatMap((ip) => forwardingCauses(facts, ip))
+      .map((found) => ({ ...found, ...more }))
     return failedOr(causes, notInUse(text('none', '无')))
   }
   const ports = physicalCardsOf(bridge.iface, interfacesOf(facts))

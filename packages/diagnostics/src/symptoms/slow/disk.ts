@@ -119,7 +119,10 @@ export function checkDisk(facts: SlowFacts): Outcome {
       ? text(`IO delay ${percent} %`, `IO 延迟 ${percent} %`)
       : text(`${percent} % of the time`, `${percent} % 的时间`)
   if (!slowest && pressure === undefined && delay === undefined) return notChecked(notMeasured)
-  if (slowest ? slowest.ms < (hasPressure ? slowSsdMs : slowMs) : !hasPressure)
+  const limitMs = hasPressure ? slowSsdMs : slowMs
+  // Samples of one load differ this much, so a value just below the limit must not pass for a repair's success.
+  if (slowest && slowest.ms < limitMs && slowest.ms >= limitMs / 2) return notChecked(waiting)
+  if (slowest ? slowest.ms < limitMs : !hasPressure)
     return ok(slowest || pressure === undefined ? waiting : text(`waits ${percent} %`, `等待 ${percent} %`))
   if (!slowest && guest.kind === 'qemu' && rate === 0) return ok(text('idle', '空闲'))
   const repairs = repairsFor(guest, [moveDisk, openConsole])

@@ -6,11 +6,14 @@ import { cause, failed, failedOr, notChecked, ok, repairsFor, type Cause, type O
 import { formatRate, mib, percentOf, text } from '../text.ts'
 import { loadLines, percentText, pressureOf, waitsFor, type SlowFacts } from './load.ts'
 
-/** Twice the memory that it had, unless it has got that since. */
-export function moreMemory({ vmid, kind, config }: SymptomFacts['guest'], hadBytes?: number): Repair[] {
+/** Twice the memory that it had, unless it has got that since. A container takes it while it runs. */
+export function moreMemory(
+  { vmid, kind, config }: SymptomFacts['guest'],
+  { hadBytes, reboot = kind === 'qemu' }: { hadBytes?: number; reboot?: boolean } = {},
+): Repair[] {
   const present = Number(configuredMemoryMib(config))
   const wanted = Math.max(512, 2 * (hadBytes ? Math.round(hadBytes / mib) : present))
-  return wanted > present ? setGuestMemory(vmid, wanted, kind) : []
+  return wanted > present ? setGuestMemory(vmid, wanted, reboot) : []
 }
 
 export const moveToOtherNode = ({ guest, topology }: SymptomFacts): Repair[] =>
@@ -53,7 +56,10 @@ function containerCause({ guest, load }: SlowFacts): Cause | null {
   const pressure = pressureOf(load, 'memory')
   if (!maxmem || (pressure === undefined ? mem < maxmem * 0.95 : !waitsFor(load, 'memory'))) return null
   const values = { limit: formatDisplaySize(maxmem), waiting: percentText(pressure) }
-  const more = { evidence: loadLines(load, 'pressurememoryfull', 'mem', 'maxmem'), repairs: moreMemory(guest, maxmem) }
+  const more = {
+    evidence: loadLines(load, 'pressurememoryfull', 'mem', 'maxmem'),
+    repairs: moreMemory(guest, { hadBytes: maxmem }),
+  }
   return cause('container-memory-full', pressure === undefined ? 'likely' : 'certain', values, more)
 }
 

@@ -77,6 +77,18 @@ export const bootTexts = {
     ],
     remedy: ['Stops the VM, changes the controller, and starts it.', '停止虚拟机，更换控制器，然后启动。'],
   },
+  'boot-root-not-mounted': {
+    impact: 'boot',
+    title: ['its kernel has not mounted {{disk}}', '内核未挂载 {{disk}}'],
+    detail: [
+      'The kernel was loaded, but no system writes to the disk. It may lack its initramfs or a driver, or wait for a passphrase.',
+      '内核已加载，但没有系统写入磁盘。可能缺少 initramfs 或驱动，或在等待输入密码。',
+    ],
+    remedy: [
+      'The screen shows which. After an update, choose an older kernel in the boot menu, or restore a backup.',
+      '屏幕会显示具体原因。若发生在更新之后，请在引导菜单中选择旧内核，或恢复备份。',
+    ],
+  },
   'boot-memory': {
     impact: 'boot',
     title: ['only {{memory}} MiB of memory', '内存只有 {{memory}} MiB'],

@@ -142,8 +142,8 @@ export const networkTexts = {
       '{{node}} 是 {{bridge}} 的网关且有响应，但节点自己使用的 DNS 服务器对该客户机无响应。',
     ],
     remedy: [
-      'Check net.ipv4.ip_forward and the NAT rule on the node. Unless they are saved, a reboot loses both.',
-      '请检查节点上的 net.ipv4.ip_forward 和 NAT 规则。若未保存，两者都会在重启后丢失。',
+      'Check {{setting}} and any NAT rule on the node. Unless they are saved, a reboot loses both.',
+      '请检查节点上的 {{setting}} 和 NAT 规则。若未保存，两者都会在重启后丢失。',
     ],
   },
   'no-way-out': {

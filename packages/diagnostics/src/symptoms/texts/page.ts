@@ -26,7 +26,10 @@ export const pageTexts = {
   'page-no-route': {
     impact: 'page',
     title: ['Steward has no route to {{host}}', 'Steward 没有到 {{host}} 的路由'],
-    detail: ['The network reports that this address cannot be reached.', '网络报告该地址不可达。'],
+    detail: [
+      'The network reports that this address cannot be reached. So does a firewall that rejects the port, such as firewalld inside the guest.',
+      '网络报告该地址不可达。拒绝该端口的防火墙（如客户机内的 firewalld）也会如此报告。',
+    ],
     remedy: [
       'Open the page from your own device. If it opens, check the route from Steward’s host.',
       '请在自己的设备上打开网页。若能打开，请检查 Steward 所在主机的路由。',
@@ -132,7 +135,10 @@ export const pageTexts = {
     impact: 'page',
     title: ['{{service}} ran out of memory', '{{service}} 内存不足'],
     detail: ['The kernel has ended the service to free memory.', '内核为释放内存终止了该服务。'],
-    remedy: ['Give the guest more memory, then start the service.', '请增加客户机的内存，然后启动服务。'],
+    remedy: [
+      'Gives the guest more memory, and reboots it to start the service.',
+      '增加客户机的内存，并重启以启动服务。',
+    ],
   },
   'service-needs-cpu-feature': {
     impact: 'page',
