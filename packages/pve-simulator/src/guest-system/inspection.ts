@@ -1,5 +1,5 @@
 import { networkCardsOf } from '../guests/network-cards.ts'
-import { currentAddresses, hasNoNetwork, prefixOf } from '../symptoms/network.ts'
+import { currentAddresses, hasNoNetwork, isInOwnSubnet, lacksNat, prefixOf } from '../symptoms/network.ts'
 import { optionOf } from '../symptoms/option.ts'
 import { bootDiskBytes, isRunning, maxMemory, type Guest } from '../world/guest.ts'
 import type { World } from '../world/world.ts'
@@ -12,6 +12,8 @@ export const inspectionReport = (world: World, guest: Guest, target: string | un
     ? ''
     : networkSections(world, guest, target) + serviceSections(guest) + usageSections(guest) + cloudInitSection(guest)
 
+const vpnDevice = 'tailscale0'
+const word = (isTrue: boolean) => (isTrue ? 'yes' : 'no')
 const isSix = (address: string) => address.includes(':')
 const hasCloudInit = ({ config }: Guest) => Object.values(config).some((line) => /[:-]cloudinit\b/.test(String(line)))
 
@@ -45,6 +47,7 @@ function answers(world: World, guest: Guest, host: string): boolean {
   if (guest.system.silentHosts?.includes(host)) return false
   if (host.startsWith('127.') || host === '::1')
     return guest.system.services?.some(({ port, failed }) => port === 53 && !failed) ?? false
+  if (lacksNat(world, guest) && !isInOwnSubnet(world, guest, host)) return false
   const owners = [...world.guests.values()].filter(({ addresses }) => addresses.includes(host))
   const isUp = owners.length === 0 || owners.some((owner) => isRunning(owner) && !hasNoNetwork(world, owner))
   return isUp && !hasNoNetwork(world, guest)
@@ -54,11 +57,11 @@ function networkSections(world: World, guest: Guest, target: string | undefined)
   const cards = cardsOf(world, guest)
   const routes = cards.flatMap(({ name, gateways }) => gateways.map((gateway) => ({ name, gateway })))
   const nameservers = nameserversOf(world, guest)
-  const reaches = (host: string) => answers(world, guest, host)
-  const word = (host: string) => (reaches(host) ? 'yes' : 'no')
+  const takesVpn = (host: string) => guest.faults.vpnRoute && isInOwnSubnet(world, guest, host)
+  const reaches = (host: string) => !takesVpn(host) && answers(world, guest, host)
   const internet = (host: string) => {
     if (/[a-z]/i.test(host) && !nameservers.some(reaches)) return 'name-not-found'
-    return routes.some(({ gateway }) => reaches(gateway)) && reaches(host) ? 'connected' : 'unreachable'
+    return routes.some(({ gateway }) => answers(world, guest, gateway)) && reaches(host) ? 'connected' : 'unreachable'
   }
   const routeLines = (six: boolean) =>
     routes.flatMap(({ name, gateway }) => (isSix(gateway) === six ? `default via ${gateway} dev ${name}` : []))
@@ -66,6 +69,7 @@ function networkSections(world: World, guest: Guest, target: string | undefined)
     ({ name, mac, isConnected }, at) =>
       `${at + 2}: ${name}: <${isConnected ? 'UP,LOWER_UP' : 'NO-CARRIER,UP'}> link/ether ${mac}`,
   )
+  if (guest.faults.vpnRoute) links.push(`${cards.length + 2}: ${vpnDevice}: <UP,LOWER_UP> link/none`)
   const addresses = cards.flatMap((card, at) =>
     card.addresses.map((address) => `${at + 2}: ${card.name} inet${isSix(address) ? 6 : ''} ${address} scope global`),
   )
@@ -76,8 +80,9 @@ function networkSections(world: World, guest: Guest, target: string | undefined)
     section('routes', routeLines(false)),
     section('routes-six', routeLines(true)),
     section('probes', [
-      ...routes.map(({ name, gateway }) => `gateway ${gateway} ${name} ${word(gateway)}`),
-      ...nameservers.map((server) => `nameserver ${server} ${word(server)}`),
+      ...routes.map(({ name, gateway }) => `gateway ${gateway} ${name} ${word(answers(world, guest, gateway))}`),
+      ...nameservers.map((server) => `nameserver ${server} ${word(reaches(server))}`),
+      ...nameservers.map((server) => `route ${server} ${takesVpn(server) ? vpnDevice : (cards[0]?.name ?? 'lo')}`),
       ...(target === undefined ? [] : [`internet ${internet(target.replace(/:\d+$/, ''))}`]),
     ]),
   ].join('')
@@ -87,14 +92,16 @@ function serviceSections(guest: Guest): string {
   const broken = brokenNames(guest, 'crash')
   const services: NonNullable<Guest['system']['services']> = guest.system.services ?? usualServices
   const failed = services.filter((service) => service.failed || broken.includes(service.name))
+  const killed = guest.faults.outOfMemory?.service
   const ports = services
-    .filter((service) => !failed.includes(service))
+    .filter((service) => !failed.includes(service) && service.name !== killed)
     .flatMap(({ port, loopbackOnly }) =>
       port ? `${loopbackOnly ? '0100007F' : '00000000'}:${port.toString(16).toUpperCase().padStart(4, '0')}` : [],
     )
   const units = failed.map(
     ({ name, signal }) => `ExecMainCode=${signal ? 2 : 1}\nExecMainStatus=${signal ?? 1}\nId=${name}.service\n`,
   )
+  if (killed) units.push(`Result=oom-kill\nExecMainCode=2\nExecMainStatus=9\nId=${killed}.service\n`)
   const errors = failed.map(({ name, error = `${name}: cannot open database` }) => `${name}.service ${error}`)
   return section('ports', ports) + section('failed-units', units) + section('errors', errors)
 }
@@ -104,9 +111,11 @@ const blocks = (bytes: number) => Math.max(0, Math.floor(bytes / 4096))
 function usageSections(guest: Guest): string {
   const size = bootDiskBytes(guest)
   const rows = guest.fsinfo ?? [{ mountpoint: '/', 'total-bytes': size, 'used-bytes': size * guest.diskUsed }]
+  // ext4 reserves 5 % for the node's root, which PVE's figure counts as free.
+  const usable = String(guest.config.rootfs).includes('vm-') ? 0.95 : 1
   const fileSystems = rows.map((row) => {
     const total = Number(row['total-bytes'])
-    return `4096 ${blocks(total)} ${blocks(total - Number(row['used-bytes']))} 500000 400000 ${String(row['mountpoint'])}`
+    return `4096 ${blocks(total)} ${blocks(total * usable - Number(row['used-bytes']))} 500000 400000 ${String(row['mountpoint'])}`
   })
   const totalKib = Math.floor(maxMemory(guest) / 1024)
   const availableKib = Math.floor(totalKib * (1 - guest.memoryUse * (1 - (guest.system.cacheShare ?? 0))))

@@ -14,8 +14,8 @@ export function guestFaultOf(world: World, guest: Guest): string | null {
   if (guest.state !== 'running') return guest.state
   if (guest.behaviour === 'frozen-qemu') return 'frozen'
   if (bootFailureOf(guest)) return 'boot'
-  if (brokenNames(guest).length > 0) return 'service'
-  if (hasLostUplink(world, guest) || hasNoNetwork(world, guest)) return 'network'
+  if (brokenNames(guest).length > 0 || guest.faults.outOfMemory) return 'service'
+  if (hasLostUplink(world, guest) || hasNoNetwork(world, guest) || guest.faults.vpnRoute) return 'network'
   return hasUnusableDisk(world, guest) ? 'storage' : null
 }
 

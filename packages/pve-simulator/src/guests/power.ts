@@ -1,5 +1,5 @@
 import type { TaskWorker } from '../tasks/task.ts'
-import { isAgentEnabled, isBooted, isRunning, type Guest } from '../world/guest.ts'
+import { isAgentEnabled, isBooted, isRunning, maxMemory, type Guest } from '../world/guest.ts'
 import type { World } from '../world/world.ts'
 import { simulateGuestBoot } from './identity.ts'
 
@@ -55,7 +55,12 @@ export function handleGuestStart(world: World, guest: Guest): void {
   guest.pid = 2000 + (Math.floor(world.now() / 10) % 60_000)
   guest.agentDevice = isAgentEnabled(guest.config)
   simulateGuestBoot(guest)
-  guest.faults = { ...guest.faults, loosePort: false }
+  const { outOfMemory, ...lasting } = guest.faults
+  guest.faults = {
+    ...lasting,
+    loosePort: false,
+    ...(outOfMemory && maxMemory(guest) < outOfMemory.needs && { outOfMemory }),
+  }
   guest.delayNs = { read: 0, write: 0 }
   Object.assign(guest.counters, { netin: 0, netout: 0, diskread: 0, diskwrite: 0, at: world.now() })
   if (guest.behaviour !== 'powers-off') return

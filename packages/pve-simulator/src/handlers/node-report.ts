@@ -48,7 +48,11 @@ function firewallSection({ firewalls }: World, node: Node): string[] {
     .filter(([scope]) => !scope.startsWith('node/'))
     .map(([scope, own]) => [`/etc/pve/firewall/${scope.split('/')[1] ?? 'cluster'}.fw`, firewallFile(own)] as const)
   const host = firewalls.get(`node/${node.name}`)
-  return [directory('/etc/pve/firewall/.+\\.fw', shared), file('/etc/pve/local/host.fw', host && firewallFile(host))]
+  return [
+    directory('/etc/pve/firewall/.+\\.fw', shared),
+    file('/etc/pve/local/host.fw', host && firewallFile(host)),
+    ...(node.faults.noNat ? [output('iptables-save -c', '*nat\n:POSTROUTING ACCEPT [0:0]\nCOMMIT\n')] : []),
+  ]
 }
 
 function linkLine(number: number, name: string, master: string | undefined, hasCarrier: boolean): string {

@@ -3,7 +3,7 @@ import { serverError } from '../protocol/errors.ts'
 import { activityFactor } from '../sim/activity.ts'
 import { guestMemoryShare, peakUsage } from '../stats/load.ts'
 import { bootFailureOf } from '../symptoms/boot.ts'
-import { nodeWaitingOf, pressureFields, strainOf } from '../symptoms/episodes.ts'
+import { backupCoresOf, nodeWaitingOf, pressureFields, strainOf } from '../symptoms/episodes.ts'
 import { isRunning, maxCpu, bootDiskBytes, maxMemory, type Guest } from '../world/guest.ts'
 import type { Node } from '../world/node.ts'
 import { totalBytesOn, usedBytesOn, volumesOn, type Storage } from '../world/storage.ts'
@@ -54,7 +54,7 @@ function nodeSeries(call: ApiCall): Row[] {
 }
 
 function nodePoint(call: ApiCall, node: Node, guests: readonly Guest[], time: number): Row {
-  let cpu = node.load * node.cpus * activityFactor(node.seed, time)
+  let cpu = node.load * node.cpus * activityFactor(node.seed, time) + backupCoresOf(call.world, node, time)
   let memory = (node.description.ownMemory ?? node.memory * 0.06) + (node.description.arc ?? 0)
   let netin = 0
   let peakDiskRate = 0

@@ -1,6 +1,6 @@
 import { hash } from '../sim/random.ts'
 import { bootFailureOf } from '../symptoms/boot.ts'
-import { strainOf } from '../symptoms/episodes.ts'
+import { backupCoresOf, strainOf } from '../symptoms/episodes.ts'
 import { isCardCutOff } from '../symptoms/network.ts'
 import type { Task } from '../tasks/task.ts'
 import {
@@ -99,7 +99,7 @@ export function publishTasks(world: World, name: string, changed?: Task): void {
 
 export function nodeMetricsOf(world: World, node: Node, now: number): PublishedMetrics['node'] {
   const seconds = now / 1000
-  let cpu = nodeCpuBase(node, seconds) * node.cpus
+  let cpu = nodeCpuBase(node, seconds) * node.cpus + backupCoresOf(world, node, seconds)
   let mem = (node.description.ownMemory ?? node.memory * 0.06) + (node.description.arc ?? 0)
   for (const guest of world.guestsOn(node.name)) {
     if (!isRunning(guest)) continue
@@ -125,7 +125,13 @@ export function advanceIoCounters(world: World, guest: Guest, now: number): Gues
   const seconds = (now - counters.at) / 1000
   counters.at = now
   const failure = bootFailureOf(guest)
-  if (failure) return Object.assign(counters, { netin: 0, netout: 0, diskread: failure.readBytes, diskwrite: 0 })
+  if (failure)
+    return Object.assign(counters, {
+      netin: 0,
+      netout: 0,
+      diskread: failure.readBytes,
+      diskwrite: failure.writtenBytes ?? 0,
+    })
   const active = guest.state === 'running' && guest.behaviour !== 'frozen-qemu'
   if (!active || seconds <= 0) return counters
   const rate = (guestCpu(guest, now / 1000) / Math.max(guest.load, 0.001)) * seconds

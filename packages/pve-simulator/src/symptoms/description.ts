@@ -8,6 +8,10 @@ const BootNeeds = z.strictObject({
   unsigned: z.boolean().exactOptional(),
   /** The system has drivers only for these: `ide`, `sata`, `virtio`, or values of `scsihw`. */
   controllers: z.array(z.string()).exactOptional(),
+  /** An ISO image that comes before the disk in the boot order waits at its menu. */
+  installer: z.boolean().exactOptional(),
+  /** Damage inside, which no setting repairs. */
+  damaged: z.enum(['initramfs', 'fstab']).exactOptional(),
 })
 
 /** A time in which a guest asks for more than usual. */
@@ -28,6 +32,10 @@ export const GuestFaults = z.strictObject({
   lease: z.enum(['none', 'link-local']).exactOptional(),
   /** The port of `net0` is on no bridge, as after a restart of the node's network. */
   loosePort: z.boolean().exactOptional(),
+  /** A VPN has a route to the guest's own subnet, and drops its packets. */
+  vpnRoute: z.boolean().exactOptional(),
+  /** The kernel has killed this service. It runs again after a start with `needs` bytes of memory. */
+  outOfMemory: z.strictObject({ service: z.string(), needs: z.number().positive() }).exactOptional(),
   boot: BootNeeds.exactOptional(),
   /** The VM does not report its memory, as without a system or in Windows without VirtIO drivers. */
   noBalloonDriver: z.boolean().exactOptional(),

@@ -1,5 +1,6 @@
 import { smoothNoise } from '../sim/random.ts'
 import { drivesOf, type Guest, isRunning, maxCpu, maxMemory } from '../world/guest.ts'
+import type { Node } from '../world/node.ts'
 import type { World } from '../world/world.ts'
 import type { EpisodeDescription } from './description.ts'
 import { optionOf } from './option.ts'
@@ -77,8 +78,17 @@ function ownStrain({ resource, demand, guest }: Episode, limit: number, jitter: 
   return { ...memory, readRate: 30 * mib * jitter, memoryWait: guest.type === 'lxc' ? 42 * jitter : 0 }
 }
 
+export function backupCoresOf(world: World, { name, faults: { backupCores } }: Node, seconds: number): number {
+  if (!backupCores) return 0
+  const isBackingUp = world.tasks.byNode
+    .get(name)
+    ?.some(({ type, starttime, endtime = Infinity }) => type === 'vzdump' && starttime <= seconds && seconds < endtime)
+  return isBackingUp ? backupCores : 0
+}
+
 export function strainOf(world: World, guest: Guest, seconds: number): Strain {
-  let strain: Strain = calm
+  const node = world.nodes.get(guest.node)
+  let strain: Strain = node && backupCoresOf(world, node, seconds) >= node.cpus ? { ...calm, cpuWait: 45 } : calm
   for (const episode of episodes.get(world) ?? []) {
     const limit = limitAt(world, episode, seconds)
     if (limit === 0) continue

@@ -4,6 +4,7 @@ import { jsonFieldsOf, stringField } from '../control/input.ts'
 import { logLines } from '../journal/events.ts'
 import { UsageError } from '../usage-error.ts'
 import { addGuest } from '../world/build.ts'
+import { NodeFaults } from '../world/description-node.ts'
 import { Guest } from '../world/description.ts'
 import { liveInterfaces } from '../world/interfaces.ts'
 import { installPackage } from '../world/packages.ts'
@@ -23,6 +24,9 @@ export const symptomEvents: Readonly<Record<string, WorldEvent>> = {
     guest.faults = parse(GuestFaults, body.faults ?? {})
     startEpisodes(world, guest)
   },
+  'node-faults-set': (world, body) => {
+    nodeOf(world, body).faults = parse(NodeFaults, body.faults ?? {})
+  },
   'guest-card-set': (world, body) => {
     const { config } = guestOf(world, body)
     const options = jsonFieldsOf(body.options)
@@ -32,6 +36,11 @@ export const symptomEvents: Readonly<Record<string, WorldEvent>> = {
     const added = Object.keys(options).filter((name) => options[name] !== null)
     config.net0 = [...kept, ...added.map((name) => `${name}=${stringField(options, name)}`)].join(',')
     world.touch()
+  },
+  'bridge-add': (world, body) => {
+    const node = nodeOf(world, body)
+    const { bridge, cidr } = parse(z.object({ bridge: z.string(), cidr: z.cidrv4() }), body)
+    node.network = [...liveInterfaces(node), { iface: bridge, type: 'bridge', method: 'static', autostart: 1, cidr }]
   },
   'bridge-vlans-set': (world, body) => {
     const node = nodeOf(world, body)

@@ -1,3 +1,4 @@
+import { BlockList, isIPv4 } from 'node:net'
 import { networkCardsOf } from '../guests/network-cards.ts'
 import { type ConfigValue, type Guest, isRunning, staticAddressOf } from '../world/guest.ts'
 import { liveInterfaces, portsOf, splitInterfaceList } from '../world/interfaces.ts'
@@ -34,6 +35,23 @@ export function isCardCutOff(world: World, { config: { net0 }, faults, node: nam
 
 export const hasNoNetwork = (world: World, guest: Guest): boolean =>
   isCardCutOff(world, guest) || (guest.faults.lease !== undefined && staticAddressOf(guest.config) === undefined)
+
+export function isInOwnSubnet(world: World, guest: Guest, host: string): boolean {
+  const address = currentAddresses(world, guest).find(isIPv4)
+  if (!address) return false
+  const prefix = optionOf(guest.config.ipconfig0 ?? guest.config.net0, 'ip')?.split('/')[1]
+  const subnet = new BlockList()
+  subnet.addSubnet(address, Number(prefix ?? prefixOf(address)))
+  return subnet.check(host)
+}
+
+/** Whether the guest's gateway is its node, which has lost its NAT rule. */
+export function lacksNat(world: World, { config: { net0, ipconfig0 }, node: name }: Guest): boolean {
+  const node = world.nodes.get(name)
+  if (!node?.faults.noNat) return false
+  const bridge = interfaceOf(node, optionOf(net0, 'bridge'))
+  return String(bridge?.cidr).split('/')[0] === optionOf(ipconfig0 ?? net0, 'gw')
+}
 
 /** The addresses of a guest's first card. Unlike a real lease, a simulated one ends as soon as DHCP is out of reach. */
 export function currentAddresses(world: World, guest: Guest): readonly string[] {

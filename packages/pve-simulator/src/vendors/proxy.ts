@@ -37,7 +37,7 @@ export function serveProxyConnect(world: World, { url = '' }: IncomingMessage, s
       [...candidate.addresses, ...currentAddresses(world, candidate)].includes(address ?? '') &&
       isBooted(candidate, world.now(), world.scheduler.speed),
   )
-  const guest = owners.find((owner) => !hasNoNetwork(world, owner))
+  const guest = owners.find((owner) => !hasNoNetwork(world, owner) && !owner.faults.vpnRoute)
   if (!guest && owners.length > 0) return void socket.end('HTTP/1.1 504 No answer\r\n\r\n')
   if (port === '8123' && String(guest?.config.description).includes('haos'))
     return void socket.end('HTTP/1.1 200 Connected\r\n\r\n')

@@ -123,6 +123,15 @@ export type PackageDescription = ReadonlyInferred<typeof Package>
 /** A node's name, which is also used in certificates and addresses. */
 const nodeName = z.string().regex(/^[a-zA-Z0-9](?:[a-zA-Z0-9-]{0,61}[a-zA-Z0-9])?$/, 'a host name without dots')
 
+/** Faults of a node that only its guests notice. */
+export const NodeFaults = z.strictObject({
+  /** The node forwards nothing for guests whose gateway it is. */
+  noNat: z.boolean().exactOptional(),
+  /** The cores that a backup takes for compression. */
+  backupCores: nonNegativeNumber.exactOptional(),
+})
+export type NodeFaults = ReadonlyInferred<typeof NodeFaults>
+
 export const Node = z.strictObject({
   name: nodeName,
   id: nonNegativeNumber.exactOptional(),
@@ -175,6 +184,7 @@ export const Node = z.strictObject({
   network: z.array(optionValuesSchema).exactOptional(),
   /** Network cards without a cable. */
   noCarrier: z.array(z.string()).exactOptional(),
+  faults: NodeFaults.exactOptional(),
   networkChanges: z.string().exactOptional(),
   updates: z.array(Package).exactOptional(),
   /** Root has allowed Steward's dispatcher to update this node's containers. */

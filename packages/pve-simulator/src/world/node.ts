@@ -1,3 +1,4 @@
+import type { NodeFaults } from './description-node.ts'
 import { makeHardware } from '../disks/build.ts'
 import type { Hardware } from '../disks/model.ts'
 import { meanLoad } from '../sim/activity.ts'
@@ -120,6 +121,7 @@ export interface Node {
   networkChanges: string | undefined
   network: Interface[]
   readonly noCarrier: Set<string>
+  faults: NodeFaults
   /** Cards that were plugged in after pveproxy had read its list. */
   unlistedCards?: string[]
   /** The VNets whose zone includes this node. */
@@ -264,6 +266,7 @@ export function makeNode(given: NodeDescription, place: NodePlacement): Node {
     networkChanges: given.networkChanges,
     network: (given.network ?? []).map((row) => ({ ...row, families: [row.families === '' ? null : 'inet'] })),
     noCarrier: new Set(given.noCarrier),
+    faults: given.faults ?? {},
     vnets: [],
     stagedNetwork: [],
     networkByPve: false,

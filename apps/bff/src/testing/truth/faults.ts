@@ -31,6 +31,8 @@ export const faults = {
   'card is disconnected': inGuest('guest-card-set', vmids, { options: { link_down: '1' } }),
   'port leaves its bridge': inGuest('guest-faults-set', vmids, { faults: { loosePort: true } }),
   'system does not boot': inGuest('guest-faults-set', vms, { faults: { boot: { firmware: 'ovmf' } } }),
+  'boot ends in emergency mode': inGuest('guest-faults-set', vms, { faults: { boot: { damaged: 'fstab' } } }),
+  'VPN takes the subnet': inGuest('guest-faults-set', vmids, { faults: { vpnRoute: true } }),
   async 'VLAN is not carried'(lab, random) {
     for (const node of nodes)
       await lab.world.simulator.event('bridge-vlans-set', { node, bridge: 'vmbr0', vids: '2-20' })

@@ -25,6 +25,11 @@ test.each<[string, Move[], unknown[]]>([
     [{ fault: 'VLAN is not carried' }, { change: 'offered repair' }, { fault: 'system does not boot' }],
     [102],
   ],
+  [
+    'a VPN’s route and emergency mode are outages',
+    [{ fault: 'VPN takes the subnet' }, { fault: 'boot ends in emergency mode' }],
+    [102],
+  ],
   ['a job that succeeds does not hide one that fails', [{ fault: 'job fails' }], ['offsite']],
   [
     'a dead service is an outage everywhere',

@@ -72,14 +72,20 @@ const support = {
   'query-bitmap-info': true,
 }
 
-const hasBalloonDriver = (guest: Guest): boolean => !bootFailureOf(guest) && !guest.faults.noBalloonDriver
+/** A system loads the driver once it has mounted its disk, so also in emergency mode. */
+function hasBalloonDriver(guest: Guest): boolean {
+  const failure = bootFailureOf(guest)
+  return (!failure || failure.writtenBytes !== undefined) && !guest.faults.noBalloonDriver
+}
 
 /** Values that come from QMP. They are missing if QEMU's process does not answer. */
 function monitorFields(call: ApiCall, guest: Guest): Row {
   const { world } = call
   const counters = advanceIoCounters(world, guest, world.now())
   const disks = drivesOf(guest.config).filter((drive) => !/^(?:unused|efidisk|tpmstate)/.test(drive.key))
-  const systemDisk = disks.find(({ cdrom }) => !cdrom) ?? disks[0]
+  const installer = bootFailureOf(guest)?.drive
+  const bootDrive = disks.find(({ key, cdrom }) => (installer ? key === installer : !cdrom)) ?? disks[0]
+  const probedBytes = installer ? 0 : Math.min(512, counters.diskread)
   return {
     diskread: counters.diskread,
     diskwrite: counters.diskwrite,
@@ -94,10 +100,7 @@ function monitorFields(call: ApiCall, guest: Guest): Row {
     blockstat: Object.fromEntries(
       disks.map((drive) => [
         drive.key,
-        blockStat(
-          guest,
-          drive === systemDisk ? counters : { ...counters, diskread: Math.min(512, counters.diskread), diskwrite: 0 },
-        ),
+        blockStat(guest, drive === bootDrive ? counters : { ...counters, diskread: probedBytes, diskwrite: 0 }),
       ]),
     ),
     ...nicsOf(guest, counters),
