@@ -33,6 +33,9 @@ export const about = {
   newUndoIfUnreachable: 'A change of a guest’s network can be undone automatically if the guest no longer answers',
   newSilentFaults:
     'New problems: a network port without link, a VM that runs a replaced QEMU, and a VM that may not have booted',
+  newRoutesAndKernels:
+    'Diagnose finds a VPN’s route, a kernel that does not mount its disk, and IPv6 that a node does not forward',
+  newMemoryRepair: 'The repair for a service that ran out of memory also reboots its container',
   newMoreSymptoms:
     'Diagnose finds a lost NAT rule, a dead first DNS server and a backup that takes the CPU, and attaches an imported disk',
   newSafeBootRepair:

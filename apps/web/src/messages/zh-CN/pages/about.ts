@@ -32,6 +32,8 @@ export const about = translationOf<typeof english>()({
   newFinishUpdate: '如果 Steward 更新后脚本、令牌或计划任务需要调整，会有一个问题提示，并可通过“完成更新”处理',
   newUndoIfUnreachable: '更改客户机网络后，如果客户机不再响应，可自动撤销更改',
   newSilentFaults: '新增问题：网络端口无链路、虚拟机仍在运行旧版 QEMU、虚拟机可能未完成引导',
+  newRoutesAndKernels: '诊断可发现 VPN 路由问题、未挂载磁盘的内核，以及节点未转发 IPv6 的情况',
+  newMemoryRepair: '修复内存不足的服务时，也会重启其容器',
   newMoreSymptoms: '诊断可发现 NAT 规则丢失、首选 DNS 服务器失效和占用 CPU 的备份，并可连接导入的磁盘',
   newSafeBootRepair: '引导修复会先正常关闭系统可能正在运行的虚拟机，且不会改动在计划之后完成引导的虚拟机',
   newSymptoms: '诊断可以说明客户机为何无法引导、没有网络、网页打不开或运行缓慢，并提供修复',
