@@ -81,6 +81,10 @@ test('the household reports that the films stutter, and the owner repairs the ca
   await expect(films).toContainText('A restart will not help')
 
   const link = new URL(message?.click ?? '')
+  await page.goto('/c/home-lab/findings')
+  await page.getByRole('link', { name: /Living room reported/ }).click()
+  await expect(page.getByText('Further details')).toBeVisible()
+  await expect(page.getByText('You do not have permission')).toBeHidden()
   await page.goto(link.pathname + link.search)
   await page.getByRole('button', { name: /^Limit / }).click()
   await page

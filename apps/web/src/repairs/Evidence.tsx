@@ -10,10 +10,12 @@ import { paths } from '../routes/index.ts'
 import { sanitizeInlineName, Section, UntrustedText } from '../ui/index.ts'
 
 /** The lines that prove a cause, or the last relevant ones, with a link to their log. */
-export function Evidence({ lines, source }: Pick<Explanation, 'lines' | 'source'>) {
+export function Evidence({ lines, source, isLogHidden }: Pick<Explanation, 'lines' | 'source' | 'isLogHidden'>) {
   const { t, locale } = useLocale()
   const cluster = useClusterId()
   const now = useNow()
+  // A cause that was measured has no log.
+  if (lines.length === 0 && !source && !isLogHidden) return null
   const node = sanitizeInlineName(source?.node ?? '')
   const at = source?.kind === 'task' ? parseUpid(source.upid)?.starttime : source?.at
   const link =

@@ -63,9 +63,10 @@ export const Explanation = z
     lines: z
       .array(EvidenceLine)
       .describe(
-        'The lines that prove the cause, or else the last relevant ones. Empty if the user may not read the log.',
+        'The lines that prove the cause, or else the last relevant ones. Empty without a log that the user may read.',
       ),
     source: LogSource.nullable().describe('Null if there is only an error message, or the user may not read the log.'),
+    isLogHidden: z.literal(true).optional().describe('There is a log, but the user may not read it.'),
     ruledOut: z.array(LocalizedText).describe('For an unknown cause: what Steward has checked and found in order.'),
     repairs: z.array(Repair).describe('The gentlest first. For an unknown cause, the next check.'),
   })

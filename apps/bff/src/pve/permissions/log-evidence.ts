@@ -18,7 +18,7 @@ export function withoutForbiddenEvidence(row: FindingRow, viewer: Viewer): Findi
   const cause = explanation.cause && { ...explanation.cause, detail: null, commands: [] }
   return {
     ...row,
-    explanation: { cause, lines: [], source: null, ruledOut: [] },
+    explanation: { cause, lines: [], source: null, isLogHidden: true, ruledOut: [] },
     // A guest's repairs are built from its settings, but those of a node may name a device from its journal.
     repairs: (row.repairs ?? [])
       .filter((repair) => explanation.source?.kind === 'task' || row.subject.kind === 'guest' || repair.kind === 'page')
