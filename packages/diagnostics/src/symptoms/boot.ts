@@ -91,13 +91,13 @@ export function hasBooted(facts: SymptomFacts): boolean | undefined {
 
 function checkStorage({ guest, topology }: SymptomFacts): Outcome {
   const all = dependenciesOf(guest, topology)
-  const causes = all.flatMap(({ kind, id, key, state, provider }) => {
+  const causes = all.flatMap(({ kind, id, key, state, provider, isAssumed }) => {
     if (state !== 'failed' || key === null || provider?.vmid === guest.vmid) return []
     const evidence = settingLines(guest, key)
     if (kind === 'nas' && provider)
       return cause(
         'nas-guest-down',
-        'certain',
+        isAssumed ? 'likely' : 'certain',
         { other: nameOf(provider), key },
         { evidence, repairs: repairProvider(provider, topology) },
       )

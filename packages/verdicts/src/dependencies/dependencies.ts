@@ -1,8 +1,16 @@
-import { isDataDisk, isHostPath, parseDisks, type ConfigValues } from '@steward/pve-format'
-import { addressedCardsOf, hasManagedNetwork, isSameAddress, type Card } from './cards.ts'
+import { isDataDisk, isHostPath, normalizeAddress, parseDisks, type ConfigValues } from '@steward/pve-format'
+import { addressedCardsOf, hasManagedNetwork, isSameAddress, isSameSegment, type Card } from './cards.ts'
 import { memoizeByObject } from '../memoize.ts'
+import { nodeAddressesOf, usualGatewayOf } from './neighbors.ts'
 import { carriesVlan, isPortMissing, isStandardBridgeName, physicalCardsOf } from './ports.ts'
-import { guestsAt, type DependencyState, type Topology, type TopologyGuest, type TopologyNode } from './topology.ts'
+import {
+  guestsAt,
+  guestsNamed,
+  type DependencyState,
+  type Topology,
+  type TopologyGuest,
+  type TopologyNode,
+} from './topology.ts'
 
 export const guestServices = ['gateway', 'dns', 'nas'] as const
 /** What one guest can provide to others. */
@@ -17,6 +25,8 @@ export type Dependency = {
   key: string | null
   state: DependencyState
   provider?: TopologyGuest
+  /** No setting names the provider. That is enough for a plan's warning, but alone not for a cause. */
+  isAssumed?: true
 }
 
 const stateOf = (isOk: boolean | undefined): DependencyState =>
@@ -80,6 +90,31 @@ export function nameserversOf({ config, node }: TopologyGuest, { nodes }: Topolo
   return own ?? (methods.has('static') && !methods.has('automatic') ? (nodes.get(node)?.nameservers ?? null) : null)
 }
 
+/** PVE does not show what a lease or the guest's own settings contain, but a network usually has one of each. */
+function assumedServicesOf(guest: TopologyGuest, topology: Topology): Dependency[] {
+  const [card, ...others] = addressedCardsOf(guest.config).filter(({ isDisconnected }) => !isDisconnected)
+  const families = card?.ip.filter(({ method }) => method === 'automatic' || method === 'unmanaged') ?? []
+  if (!card || others.length > 0 || families.length === 0) return []
+  const gateways = families.flatMap(({ family }) => usualGatewayOf(guest, card, family, topology) ?? [])
+  const isLikeNode =
+    nameserversOf(guest, topology) === null &&
+    nodeAddressesOf(guest.node, topology).some((own) => isSameSegment(own, card))
+  const nameservers = (isLikeNode && topology.nodes.get(guest.node)?.nameservers) || []
+  return [
+    ...gateways.map((address) => serviceAt('gateway', address, topology)),
+    ...nameservers.map((address) => serviceAt('dns', address, topology)),
+  ].map((link) => ({ ...link, state: 'unknown', isAssumed: true }))
+}
+
+/** A guest with the server's name may be an old copy, so it has only failed if the storage has too. */
+function nasOf(server: string, storageState: DependencyState, topology: Topology): Dependency {
+  if (normalizeAddress(server)) return serviceAt('nas', server, topology)
+  const named = guestsNamed(server, topology)
+  const provider = named.find(({ state }) => state !== 'failed') ?? named[0]
+  const state = provider?.state === 'failed' && storageState === 'failed' ? 'failed' : 'unknown'
+  return { kind: 'nas', id: server, key: null, state, ...(provider && { provider, isAssumed: true }) }
+}
+
 /** Everything that a guest needs to work, each with its state. */
 export function dependenciesOf(guest: TopologyGuest, topology: Topology): Dependency[] {
   const node = topology.nodes.get(guest.node)
@@ -89,7 +124,7 @@ export function dependenciesOf(guest: TopologyGuest, topology: Topology): Depend
     )
     const state = topology.storageStates.get(`${guest.node}/${storage?.storage ?? resource.id}`) ?? 'unknown'
     const server = resource.kind === 'media' ? undefined : storage?.server
-    return [{ ...resource, state }, ...(server ? [{ ...serviceAt('nas', server, topology), key: resource.key }] : [])]
+    return [{ ...resource, state }, ...(server ? [{ ...nasOf(server, state, topology), key: resource.key }] : [])]
   })
   const network = addressedCardsOf(guest.config).flatMap((card) => [
     ...cardDependencies(card, node),
@@ -102,6 +137,7 @@ export function dependenciesOf(guest: TopologyGuest, topology: Topology): Depend
     ...resources,
     ...network,
     ...(nameserversOf(guest, topology) ?? []).map((address) => serviceAt('dns', address, topology)),
+    ...assumedServicesOf(guest, topology),
   ]
 }
 
@@ -112,14 +148,19 @@ const indexOfDependents = memoizeByObject((topology: Topology) => {
       kind === 'dns' &&
       all.some((other) => other.kind === kind && other.provider !== provider && other.state !== 'failed')
     const needed = all.filter((link) => link.provider && link.provider !== guest && !hasSpare(link))
-    return [...new Set(needed.map(({ kind, provider }) => `${provider?.vmid} ${kind}`))].map((key) => ({ key, guest }))
+    const byService = Map.groupBy(needed, ({ kind, provider }) => `${provider?.vmid} ${kind}`)
+    return [...byService].map(([key, same]) => ({ key, guest, isAssumed: same.every(({ isAssumed }) => isAssumed) }))
   })
   return Map.groupBy(links, ({ key }) => key)
 })
 
 /** The running guests that have to do without a service while this guest is off. A second DNS server takes over. */
-export const dependentsOf = (vmid: number, service: GuestService, topology: Topology): TopologyGuest[] =>
-  (indexOfDependents(topology).get(`${vmid} ${service}`) ?? []).map(({ guest }) => guest)
+export const dependentsOf = (
+  vmid: number,
+  service: GuestService,
+  topology: Topology,
+): readonly { guest: TopologyGuest; isAssumed: boolean }[] =>
+  indexOfDependents(topology).get(`${vmid} ${service}`) ?? []
 
 /**
  * The guest that should have resolved a page's name, if it is down. Behind a forwarder, as in Docker or a router, Steward

@@ -1,6 +1,7 @@
 export * from './boot-signs.ts'
 export * from './cards.ts'
 export * from './dependencies.ts'
+export * from './neighbors.ts'
 export * from './network-faults.ts'
 export * from './observed.ts'
 export * from './ports.ts'

@@ -1,10 +1,8 @@
 import { isOnLink, parsePortList, rangeContains, type ConfigValues } from '@steward/pve-format'
 import { addressedCardsOf, isSameAddress, isSameSegment, mainCardOf, type Card, type Segment } from './cards.ts'
 import { cardDependencies, nameserversOf } from './dependencies.ts'
+import { majorityOf, neighborsOf, usualSegmentOf, type Neighbor } from './neighbors.ts'
 import { guestsAt, type Topology, type TopologyGuest } from './topology.ts'
-
-/** A static address of a node or of a running guest, with which another guest's can be compared. */
-export type Neighbor = Segment & { cidr: string; gateway: string | null }
 
 export type AddressFault = {
   id: 'address-is-gateway' | 'gateway-missing' | 'gateway-outside-subnet'
@@ -45,47 +43,6 @@ export const hasLeases = (segment: Segment, { guests }: Pick<Topology, 'guests'>
     const [card, ...others] = state === 'ok' && addresses.length > 0 ? addressedCardsOf(config) : []
     return card?.ip[0].method === 'automatic' && others.length === 0 && isSameSegment(card, segment)
   })
-
-/** Those on the guest's own node: on another, a bridge of the same name may lead elsewhere. */
-export function neighborsOf(guest: TopologyGuest, { guests, nodes }: Topology): Neighbor[] {
-  const ofNode = (nodes.get(guest.node)?.interfaces ?? []).flatMap((item) => {
-    const [bridge = '', tag] = item.iface.split('.')
-    if (!bridge.startsWith('vmbr')) return []
-    return [
-      [item.cidr, item.gateway],
-      [item.cidr6, item.gateway6],
-    ].flatMap(([cidr, gateway = null]) => (cidr ? [{ bridge, tag: Number(tag) || null, cidr, gateway }] : []))
-  })
-  const ofGuests = guests
-    .filter(
-      ({ vmid, node, state, isHidden }) => vmid !== guest.vmid && node === guest.node && state === 'ok' && !isHidden,
-    )
-    .flatMap(({ config }) => addressedCardsOf(config))
-    .flatMap(({ bridge, tag, ip, isDisconnected }) =>
-      ip.flatMap(({ cidr, gateway }) => (cidr && !isDisconnected ? [{ bridge, tag, cidr, gateway }] : [])),
-    )
-  return [...ofNode, ...ofGuests]
-}
-
-/** An item of the group that has more than half of all items. */
-export const majorityOf = <Item>(items: readonly Item[], keyOf: (item: Item) => unknown): Item | undefined =>
-  [...Map.groupBy(items, keyOf).values()].find(({ length }) => length * 2 > items.length)?.[0]
-
-/** A neighbor with the gateway that most hosts of this subnet use. */
-export const usualRouteOf = (address: string, neighbors: readonly Neighbor[]): Neighbor | undefined =>
-  majorityOf(
-    neighbors.filter(
-      ({ cidr, gateway }) => isOnLink(address, cidr) && isOnLink(gateway, cidr) && !isSameAddress(cidr, gateway),
-    ),
-    ({ gateway }) => gateway,
-  )
-
-/** The bridge and VLAN of most hosts of this subnet. */
-export const usualSegmentOf = (address: string, neighbors: readonly Neighbor[]): Segment | undefined =>
-  majorityOf(
-    neighbors.filter(({ cidr }) => isOnLink(address, cidr)),
-    ({ bridge, tag }) => `${bridge} ${tag}`,
-  )
 
 function differencesFromNeighbors(card: Card, neighbors: readonly Neighbor[], topology: Topology): NetworkFault[] {
   return card.ip.flatMap(({ cidr, gateway, family }): NetworkFault[] => {

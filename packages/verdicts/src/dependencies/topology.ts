@@ -55,5 +55,12 @@ function indexByAddress(guests: Topology['guests']): Map<string | null, Topology
 
 const indexOf = memoizeByObject(indexByAddress)
 
+const hostOf = (name: string): string => name.toLowerCase().replace(/\..*/, '')
+const indexOfNames = memoizeByObject((guests: Topology['guests']) => Map.groupBy(guests, ({ name }) => hostOf(name)))
+
+/** The guests whose name is this host name, without its domain. */
+export const guestsNamed = (host: string, { guests }: Topology): readonly TopologyGuest[] =>
+  indexOfNames(guests).get(hostOf(host)) ?? []
+
 export const guestsAt = (address: string, { guests }: Topology): readonly TopologyGuest[] =>
   indexOf(guests).get(normalizeAddress(address)) ?? []

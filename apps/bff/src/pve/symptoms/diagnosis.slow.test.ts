@@ -14,8 +14,18 @@ const container = (host: number, name: string) => ({
   type: 'lxc',
   config: { net0: card(host), nameserver: '192.0.2.53' },
 })
+const inVlan = (host: number, name: string, address: string) => ({
+  ...container(host, name),
+  config: { net0: `name=eth0,bridge=vmbr0,tag=40,${address}` },
+})
 await simulator.ask('/world', {
-  guests: [container(53, 'resolver'), container(54, 'notes')],
+  guests: [
+    container(53, 'resolver'),
+    container(54, 'notes'),
+    inVlan(61, 'router', 'ip=198.51.100.1/24'),
+    inVlan(62, 'fixed', 'ip=198.51.100.2/24,gw=198.51.100.1'),
+    inVlan(63, 'leased', 'ip=dhcp'),
+  ],
   access: {
     users: [{ userid: 'kim@pve', password: 'steward-demo' }],
     acl: [{ path: '/vms/754', ugid: 'kim@pve', roleid: 'PVEVMUser' }],
@@ -62,6 +72,12 @@ test('plans name the guests that lose DNS, and the faults of a changed card', as
   const warnings = await warningsOf('guest-network', { vmid: 753, nic: 'net0', bridge: 'vmbr0', connected: false })
   expect(warnings).toContainEqual(loss)
   expect(warnings.map((says) => says.params?.title)).toContain('net0 is disconnected')
+})
+
+test('a guest on DHCP may lose the gateway of its static neighbors', async () => {
+  expect(await warningsOf('guest-power', { vmid: 761, action: 'shutdown' })).toEqual([
+    { key: 'safety.may-take-gateway', params: { name: 'router', count: 2, names: 'fixed, leased' } },
+  ])
 })
 
 test('a stopped DNS guest is named to those who may see it, and its repair ends the cause', async () => {

@@ -1,5 +1,9 @@
 const entries = [
-  { version: '0.17.2', steps: ['stepSshScript'], keys: ['newRoutesAndKernels', 'newMemoryRepair'] },
+  {
+    version: '0.17.2',
+    steps: ['stepSshScript'],
+    keys: ['newRoutesAndKernels', 'newAssumedDependents', 'newMemoryRepair'],
+  },
   { version: '0.17.1', keys: ['newUndoIfUnreachable', 'newSilentFaults', 'newMoreSymptoms', 'newSafeBootRepair'] },
   {
     version: '0.17.0',

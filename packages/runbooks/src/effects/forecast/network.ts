@@ -21,12 +21,12 @@ export const changesNetwork = ({ before, after }: PlannedGuest): boolean => netw
 
 /** What other guests have to do without while this one is off or cut off. */
 export const dependentChecks = (vmid: number, pve: PveReader): RunCheck[] =>
-  pve.safety.dependents(vmid).map(({ service, name, names }) => ({
+  pve.safety.dependents(vmid).map(({ service, name, names, isCertain }) => ({
     ...warn(
       `dependents-${service}`,
       names.length === 0
         ? say('safety.hidden-dependents', { name })
-        : say(`safety.takes-${service}`, {
+        : say(`safety.${isCertain ? 'takes' : 'may-take'}-${service}`, {
             name,
             count: names.length,
             names: [...names.slice(0, 5), ...(names.length > 5 ? ['…'] : [])].join(', '),

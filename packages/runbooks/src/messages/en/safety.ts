@@ -98,5 +98,11 @@ export const safety = {
   'safety.takes-gateway': 'Without {{name}}, {{count}} guests lose their gateway: {{names}}',
   'safety.takes-nas_one': 'Without {{name}}, {{count}} guest loses its share: {{names}}',
   'safety.takes-nas': 'Without {{name}}, {{count}} guests lose their shares: {{names}}',
+  'safety.may-take-dns_one': 'Without {{name}}, {{count}} guest may lose DNS: {{names}}',
+  'safety.may-take-dns': 'Without {{name}}, {{count}} guests may lose DNS: {{names}}',
+  'safety.may-take-gateway_one': 'Without {{name}}, {{count}} guest may lose its gateway: {{names}}',
+  'safety.may-take-gateway': 'Without {{name}}, {{count}} guests may lose their gateway: {{names}}',
+  'safety.may-take-nas_one': 'Without {{name}}, {{count}} guest may lose its share: {{names}}',
+  'safety.may-take-nas': 'Without {{name}}, {{count}} guests may lose their shares: {{names}}',
   'safety.address-reused': '{{name}} ({{vmid}}) also has the address {{address}}. Change one of them before both run.',
 } as const

@@ -83,5 +83,8 @@ export const safety = translationOf<typeof english>()({
   'safety.takes-dns': '没有 {{name}}，{{count}} 个客户机将失去 DNS：{{names}}',
   'safety.takes-gateway': '没有 {{name}}，{{count}} 个客户机将失去网关：{{names}}',
   'safety.takes-nas': '没有 {{name}}，{{count}} 个客户机将失去共享：{{names}}',
+  'safety.may-take-dns': '没有 {{name}}，{{count}} 个客户机可能失去 DNS：{{names}}',
+  'safety.may-take-gateway': '没有 {{name}}，{{count}} 个客户机可能失去网关：{{names}}',
+  'safety.may-take-nas': '没有 {{name}}，{{count}} 个客户机可能失去共享：{{names}}',
   'safety.address-reused': '{{name}}（{{vmid}}）的地址也是 {{address}}。两者同时运行前，请先修改其中一个。',
 })

@@ -26,9 +26,11 @@ export const dependencyReads = (view: () => ReaderView): Pick<SafetyReader, 'net
     const provider = topology?.guests.find((guest) => guest.vmid === vmid)
     if (!topology || provider?.state !== 'ok') return []
     return guestServices.flatMap((service) => {
-      const guests = dependentsOf(vmid, service, topology)
-      const names = guests.flatMap(({ name, isHidden }) => (isHidden ? [] : name))
-      return guests.length > 0 ? { service, name: provider.name, names } : []
+      // An assumption is not worth revealing that a hidden guest exists.
+      const all = dependentsOf(vmid, service, topology).filter(({ guest, isAssumed }) => !(guest.isHidden && isAssumed))
+      const names = all.flatMap(({ guest }) => (guest.isHidden ? [] : guest.name))
+      const isCertain = all.every(({ isAssumed }) => !isAssumed)
+      return all.length > 0 ? { service, name: provider.name, names, isCertain } : []
     })
   },
 })
