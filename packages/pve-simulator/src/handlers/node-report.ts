@@ -93,6 +93,16 @@ function addresses(node: Node, guests: readonly Guest[]): string {
   return toText(['1: lo: <LOOPBACK,UP,LOWER_UP> mtu 65536', '    link/loopback 00:00:00:00:00:00', ...lines, ...ports])
 }
 
+/** Since pve-manager 9.2.7. */
+const cardSettings = (node: Node): string[] =>
+  liveInterfaces(node)
+    .filter(({ type }) => type === 'eth')
+    .map(({ iface }) => {
+      const name = String(iface)
+      const speed = hasLink(node, name) ? `${node.faults.linkMbit ?? 1000}Mb/s` : 'Unknown!'
+      return output(`ethtool ${name}`, toText([`Settings for ${name}:`, `\tSpeed: ${speed}`]))
+    })
+
 const guestFiles = (guests: readonly Guest[], type: Guest['type'], folder: string): string =>
   directory(
     `/etc/pve/${folder}/\\d+\\.conf`,
@@ -132,6 +142,7 @@ async function report(call: ApiCall): Promise<string> {
       output('ip -details -statistics address', addresses(node, guests)),
       own('/etc/network/interfaces'),
       directory('/etc/pve/sdn/.+\\.cfg', vnets === '' ? [] : [['/etc/pve/sdn/vnets.cfg', vnets]]),
+      ...(world.pve === '9.2' ? cardSettings(node) : []),
     ],
     'info about firewall': firewallSection(world, node),
     'info about cluster': [

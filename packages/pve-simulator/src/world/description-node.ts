@@ -127,6 +127,8 @@ const nodeName = z.string().regex(/^[a-zA-Z0-9](?:[a-zA-Z0-9-]{0,61}[a-zA-Z0-9])
 export const NodeFaults = z.strictObject({
   /** The node forwards nothing for guests whose gateway it is. */
   noNat: z.boolean().exactOptional(),
+  /** The speed of the node's network cards, instead of 1000. */
+  linkMbit: nonNegativeNumber.exactOptional(),
   /** The cores that a backup takes for compression. */
   backupCores: nonNegativeNumber.exactOptional(),
 })
