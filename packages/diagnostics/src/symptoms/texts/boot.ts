@@ -46,10 +46,10 @@ export const bootTexts = {
   },
   'boot-secure-boot': {
     impact: 'boot',
-    title: ['Secure Boot refuses its boot loader', 'Secure Boot 拒绝了引导程序'],
+    title: ['Secure Boot refuses its boot loader', '安全启动拒绝了引导程序'],
     detail: [
       'Secure Boot keys are enrolled, and many images are not signed with them.',
-      '已注册 Secure Boot 密钥，而许多镜像未用这些密钥签名。',
+      '已注册安全启动密钥，而许多镜像未用这些密钥签名。',
     ],
     remedy: [
       'Stops the VM, adds an EFI disk without keys, and starts it. The old EFI disk is kept.',
