@@ -14,6 +14,8 @@ export type GuestAgentStatus = {
   /** PVE's error message if the guest agent does not respond. */
   message: string | null
   since: number
+  /** For a silent agent: the VM's counters show that no system has started in it. */
+  lacksSystem?: boolean | undefined
   /**
    * The guest's kernel, such as "6.12.48+deb13-cloud-amd64". Only read if a host device is passed through to the guest.
    */

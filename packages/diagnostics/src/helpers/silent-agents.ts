@@ -25,8 +25,8 @@ const silentOf = memoizeByObject(
 )
 
 /**
- * Only a ping some time after the start counts, because a booting guest does not respond either. `isSinceStart`: the
- * agent answered before that start, and nothing shows that the VM has booted.
+ * Only a ping some time after the start counts, because a booting guest does not respond either. `isSinceStart`: nothing
+ * shows that the VM has booted, and either its agent answered before that start or its counters show no system.
  */
 export function silentAgents(
   facts: Pick<RuleInput, 'guests' | 'guestConfigs' | 'agents' | 'tasks'> & Pick<RuleInputs, 'observed'>,
@@ -53,11 +53,15 @@ export function silentAgents(
     const answeredAt = isMissingInput(facts.observed)
       ? undefined
       : facts.observed.value.agentAnsweredAt?.get(item.guest.id)
-    const isSinceStart = answeredAt !== undefined && answeredAt < startedAt && item.guest.pageCheck?.state !== 'up'
+    const lacksSystem = answeredAt === undefined && agent.value.lacksSystem === true
+    const isSinceStart = (lacksSystem || (answeredAt ?? Infinity) < startedAt) && item.guest.pageCheck?.state !== 'up'
     return [
       {
         isSinceStart,
-        match: guestMatch(item, ['agent'], { evidence: [evidenceFrom(agent, 'agent ping', agent.value.message)] }),
+        match: guestMatch(item, ['agent'], {
+          params: isSinceStart && lacksSystem ? { context: 'unwritten' } : {},
+          evidence: [evidenceFrom(agent, 'agent ping', agent.value.message)],
+        }),
       },
     ]
   })

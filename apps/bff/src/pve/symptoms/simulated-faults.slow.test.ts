@@ -1,6 +1,6 @@
 import type { GuestDiagnosis } from '@steward/contracts'
 import { afterAll, expect, test } from 'vitest'
-import { cluster, openWorld } from '../../changes/runs/testing/world.ts'
+import { cluster, openWorld, params as ofCluster } from '../../changes/runs/testing/world.ts'
 import { eventually, passTime } from '../../testing/steward.ts'
 
 const world = await openWorld('healthy')
@@ -43,6 +43,7 @@ await simulator.ask('/world', {
     vm(715, { boot: { damaged: 'initramfs' } }),
     vm(716, { boot: { damaged: 'fstab' } }),
     vm(717, { vpnRoute: true }, { nameserver: '192.0.2.53' }),
+    { ...vm(720, {}), agent: 'dead' },
     { vmid: 718, node: 'ash', type: 'lxc', diskUsed: 0.95, config: { rootfs: disk(718) } },
   ],
 })
@@ -79,6 +80,23 @@ test.each([
   ['file-system-full', 718],
 ])('%s is named', async (id, vmid) => {
   expect((await diagnose(vmid))[0]?.id).toBe(id)
+})
+
+test('only a VM whose system runs is told to set up its silent agent', async () => {
+  const rulesOf = async (vmid: number) =>
+    (await root.call('listFindings', { params: ofCluster })).rows
+      .filter(({ subject, rule }) => subject.id === String(vmid) && rule.includes('silent'))
+      .map(({ rule }) => rule)
+  // A node's agents are asked one by one, with pauses.
+  for (let minutes = 0; minutes < 10; minutes += 1) await passTime(world, 60)
+  expect([await rulesOf(715), await rulesOf(720)]).toEqual([['guest-silent-since-start'], ['guest-agent-silent']])
+})
+
+test('a link at 100 Mbit/s is named', async () => {
+  await simulator.event('node-faults-set', { node: 'ash', faults: { linkMbit: 100 } })
+  const { ports } = await root.call('checkNodeLinks', { params: { cluster, node: 'ash' } })
+  expect(ports).toContainEqual(expect.objectContaining({ name: 'enp2s0', speedMbit: 100 }))
+  expect((await diagnose(714))[0]).toMatchObject({ id: 'link-slow', explainsSymptom: false })
 })
 
 test('a lost NAT rule is named', async () => {

@@ -2,7 +2,7 @@ const entries = [
   {
     version: '0.17.2',
     steps: ['stepSshScript'],
-    keys: ['newRoutesAndKernels', 'newAssumedDependents', 'newMemoryRepair'],
+    keys: ['newRoutesAndKernels', 'newAssumedDependents', 'newNeverBooted', 'newMemoryRepair'],
   },
   { version: '0.17.1', keys: ['newUndoIfUnreachable', 'newSilentFaults', 'newMoreSymptoms', 'newSafeBootRepair'] },
   {

@@ -13,6 +13,7 @@ export const guest = translationOf<typeof english>()({
   'guest-silent-since-start.title': '虚拟机可能未完成引导',
   'guest-silent-since-start.says': '{{name}} 可能未完成引导',
   'guest-silent-since-start.detail': 'Guest Agent 在上次启动前有响应，现在没有',
+  'guest-silent-since-start.detail_unwritten': '启动以来几乎没有写入数据，Guest Agent 也没有响应',
   'guest-silent-since-start.cost': 'PVE 显示其正在运行，但其服务可能不可用',
   'guest-agent-silent.title': 'Guest Agent 未运行',
   'guest-agent-silent.says': '{{name}} 的 Guest Agent 未运行',

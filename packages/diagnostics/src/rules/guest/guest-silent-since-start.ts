@@ -10,7 +10,7 @@ export const guestSilentSinceStart = defineRule({
   severity: 'warning',
   causedBy: ['guest-config'],
   needs: ['guests', 'guestConfigs', 'agents', 'tasks', 'observed'],
-  onlyInTests: 'Steward must have seen the agent answer before a start',
+  onlyInTests: 'a user has to import or break a VM first',
   fix: 'check-boot',
   repairs: [diagnoseGuest, openConsole],
   alsoRepairedBy: ['guest-repair-boot'],

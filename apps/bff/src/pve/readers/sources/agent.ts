@@ -1,5 +1,6 @@
 import { passthroughDevicesOf, type GuestAgentStatus, type FileSystem, type GuestConfig } from '@steward/diagnostics'
 import { PveError } from '@steward/pve-client'
+import { maySystemRun } from '@steward/verdicts/dependencies'
 import { interpretGuestStatus } from '../guest-status.ts'
 import { RetrySoonError } from '../reading-store.ts'
 import type { RoundContext } from '../scheduler/round.ts'
@@ -8,22 +9,27 @@ type Place = { node: string; vmid: number }
 
 /** Checks whether a guest's agent responds, and if so reads the data that only the agent has. */
 export async function readAgent(id: string, context: RoundContext): Promise<GuestAgentStatus> {
-  const { clusterState, gathered, nowSec } = context
+  const { api, signal, clusterState, gathered, nowSec } = context
   const guest = clusterState.guests.get(id)
   if (!guest) return { answers: false, message: 'the guest is gone', since: nowSec() }
   const before = gathered.inputs.agents.read.get(id)?.value
   const since = (answers: boolean) => (before?.answers === answers ? before.since : nowSec())
   const place = { node: guest.node, vmid: guest.vmid }
-  let failure = await ping(place, context)
-  if (failure !== null && before?.answers !== false) {
-    // PVE lists a VM as running for some seconds after it was paused, and its agent then looks like a missing one.
-    if (!(await isExecuting(place, context))) throw new RetrySoonError(`${id} is not running`)
-    // It may also have been resumed since the ping.
-    failure = await ping(place, context)
-  }
-  if (failure !== null) return { answers: false, message: failure, since: since(false) }
-  gathered.agentFailedAt.delete(id)
   const config = gathered.inputs.guestConfigs.read.get(id)?.value ?? null
+  let failure = await ping(place, context)
+  if (failure !== null) {
+    const { data, ms } = await api.call('qemuStatus', place, { signal })
+    if (before?.answers !== false) {
+      const { status, qmpstatus, qemuAnswers } = interpretGuestStatus(data, ms)
+      // PVE lists a VM as running for some seconds after it was paused, and its agent then looks like a missing one.
+      if ((qmpstatus ?? status) !== 'running' || !qemuAnswers) throw new RetrySoonError(`${id} is not running`)
+      // It may also have been resumed since the ping.
+      failure = await ping(place, context)
+    }
+    const lacksSystem = config !== null && !maySystemRun(config.values, data)
+    if (failure !== null) return { answers: false, message: failure, since: since(false), lacksSystem }
+  }
+  gathered.agentFailedAt.delete(id)
   return {
     answers: true,
     message: null,
@@ -39,6 +45,8 @@ const retryAfterSec = [120, 900]
 /** Each new value makes the agent due before its interval has passed. */
 export function reasonToAskAgain(last: GuestAgentStatus | undefined, now: number): string | null {
   if (last?.answers === false) {
+    // A boot can be continued at the console, without a new start.
+    if (last.lacksSystem && now - last.since >= 3600) return `no system ${Math.floor(now / 3600)}`
     const passed = retryAfterSec.findLast((sec) => now - last.since >= sec)
     return passed === undefined ? null : `silent ${last.since + passed}`
   }
@@ -55,12 +63,6 @@ async function ping(place: Place, { api, signal }: RoundContext): Promise<string
     if (error instanceof PveError && error.kind === 'failed') return error.reason
     throw error
   }
-}
-
-async function isExecuting(place: Place, { api, signal }: RoundContext): Promise<boolean> {
-  const { data, ms } = await api.call('qemuStatus', place, { signal })
-  const { status, qmpstatus, qemuAnswers } = interpretGuestStatus(data, ms)
-  return (qmpstatus ?? status) === 'running' && qemuAnswers
 }
 
 /**

@@ -37,6 +37,7 @@ export const about = {
     'Diagnose finds a VPN’s route, a kernel that does not mount its disk, and IPv6 that a node does not forward',
   newAssumedDependents:
     'A plan that stops a router, DNS server or NAS also names guests that use it by DHCP or by name',
+  newNeverBooted: 'A VM that has never booted is reported as such, instead of as lacking its guest agent',
   newMemoryRepair: 'The repair for a service that ran out of memory also reboots its container',
   newMoreSymptoms:
     'Diagnose finds a lost NAT rule, a dead first DNS server and a backup that takes the CPU, and attaches an imported disk',

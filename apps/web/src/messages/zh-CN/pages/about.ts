@@ -34,6 +34,7 @@ export const about = translationOf<typeof english>()({
   newSilentFaults: '新增问题：网络端口无链路、虚拟机仍在运行旧版 QEMU、虚拟机可能未完成引导',
   newRoutesAndKernels: '诊断可发现 VPN 路由问题、未挂载磁盘的内核，以及节点未转发 IPv6 的情况',
   newAssumedDependents: '停止路由器、DNS 服务器或 NAS 的计划，也会列出通过 DHCP 或名称使用它的客户机',
+  newNeverBooted: '从未完成引导的虚拟机会如实报告，而不再提示缺少 Guest Agent',
   newMemoryRepair: '修复内存不足的服务时，也会重启其容器',
   newMoreSymptoms: '诊断可发现 NAT 规则丢失、首选 DNS 服务器失效和占用 CPU 的备份，并可连接导入的磁盘',
   newSafeBootRepair: '引导修复会先正常关闭系统可能正在运行的虚拟机，且不会改动在计划之后完成引导的虚拟机',
