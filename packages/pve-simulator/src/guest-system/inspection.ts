@@ -118,7 +118,7 @@ function usageSections(guest: Guest): string {
     return `4096 ${blocks(total)} ${blocks(total * usable - Number(row['used-bytes']))} 500000 400000 ${String(row['mountpoint'])}`
   })
   const totalKib = Math.floor(maxMemory(guest) / 1024)
-  const availableKib = Math.floor(totalKib * (1 - guest.memoryUse * (1 - (guest.system.cacheShare ?? 0))))
+  const availableKib = Math.floor(totalKib * (1 - guest.memoryUse * (1 - (guest.system.cacheShare ?? 0.4))))
   return (
     section('file-systems', fileSystems) +
     section('memory', [`MemTotal: ${totalKib} kB`, `MemAvailable: ${availableKib} kB`])

@@ -78,6 +78,17 @@ function ownStrain({ resource, demand, guest }: Episode, limit: number, jitter: 
   return { ...memory, readRate: 30 * mib * jitter, memoryWait: guest.type === 'lxc' ? 42 * jitter : 0 }
 }
 
+/** What a VM has read back from swap since its start, while it had too little memory. */
+export function swappedBytesOf(world: World, guest: Guest): number {
+  const seconds = (episodes.get(world) ?? [])
+    .filter((episode) => episode.guest === guest && episode.resource === 'memory' && episode.demand > maxMemory(guest))
+    .map(
+      ({ limits, until }) =>
+        Math.min(world.now() / 1000, until) - Math.max(limits[0]?.since ?? 0, guest.startedAt / 1000),
+    )
+  return Math.floor(Math.max(0, ...seconds) * 8 * mib)
+}
+
 export function backupCoresOf(world: World, { name, faults: { backupCores } }: Node, seconds: number): number {
   if (!backupCores) return 0
   const isBackingUp = world.tasks.byNode

@@ -62,7 +62,7 @@ export const GuestSystem = z.strictObject({
   silentHosts: z.array(z.string()).exactOptional(),
   /** The DNS servers that it uses, whatever PVE's settings say. */
   nameservers: z.array(z.string()).exactOptional(),
-  /** The share of a VM's used memory that is only cache. */
+  /** The share of a VM's used memory that is only cache; 0.4 by default. */
   cacheShare: z.number().min(0).max(1).exactOptional(),
   /** Neither services nor ports nor containers can be read. */
   recordsNothing: z.boolean().exactOptional(),

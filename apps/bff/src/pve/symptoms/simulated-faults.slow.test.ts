@@ -44,6 +44,8 @@ await simulator.ask('/world', {
     vm(716, { boot: { damaged: 'fstab' } }),
     vm(717, { vpnRoute: true }, { nameserver: '192.0.2.53' }),
     { ...vm(720, {}), agent: 'dead' },
+    { ...vm(721, {}), memoryUse: 0.97 },
+    vm(722, { episodes: [{ resource: 'memory', demand: 1.5 * 1024 ** 3, age: 600 }] }),
     { vmid: 718, node: 'ash', type: 'lxc', diskUsed: 0.95, config: { rootfs: disk(718) } },
   ],
 })
@@ -63,6 +65,7 @@ test.each([
   ['boot-disk-missing', 712],
   ['service-out-of-memory', 713],
   ['dns-first-silent', 714],
+  ['vm-memory-full', 722],
 ])('%s is named, and its repair ends it', async (id, vmid) => {
   const [found] = await diagnose(vmid)
   expect(found?.id).toBe(id)
@@ -80,6 +83,10 @@ test.each([
   ['file-system-full', 718],
 ])('%s is named', async (id, vmid) => {
   expect((await diagnose(vmid))[0]?.id).toBe(id)
+})
+
+test('memory that is full of cache is no cause', async () => {
+  expect(await diagnose(721)).toEqual([])
 })
 
 test('only a VM whose system runs is told to set up its silent agent', async () => {

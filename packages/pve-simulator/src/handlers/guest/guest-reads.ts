@@ -3,7 +3,7 @@ import { guestSupportsFeature, type VolumeFeature } from '../../guests/volume-fe
 import type { ApiCall, Handlers } from '../../protocol/context.ts'
 import { guestMetricsOf, advanceIoCounters, bytesPerOperation } from '../../stats/publish.ts'
 import { bootFailureOf } from '../../symptoms/boot.ts'
-import { pressureFields, strainOf } from '../../symptoms/episodes.ts'
+import { pressureFields, strainOf, swappedBytesOf } from '../../symptoms/episodes.ts'
 import { currentAddresses, prefixOf } from '../../symptoms/network.ts'
 import {
   drivesOf,
@@ -94,7 +94,11 @@ function monitorFields(call: ApiCall, guest: Guest): Row {
       actual: maxMemory(guest),
       max_mem: maxMemory(guest),
       ...(hasBalloonDriver(guest)
-        ? { free_mem: Math.floor(maxMemory(guest) * (1 - guest.memoryUse)), total_mem: maxMemory(guest) }
+        ? {
+            free_mem: Math.floor(maxMemory(guest) * (1 - guest.memoryUse)),
+            total_mem: maxMemory(guest),
+            mem_swapped_in: swappedBytesOf(world, guest),
+          }
         : {}),
     },
     blockstat: Object.fromEntries(
