@@ -60,6 +60,8 @@ type Stage = 'nothing' | 'partitions' | 'loader' | 'kernel'
 const loadingBytes = 256 * 1024
 /** The kernels and initramfs of common distributions do not fit into less. */
 const leastMemoryMib = 256
+/** A distribution's kernel alone is smaller. Its disk drivers are in the initramfs. */
+const initramfsBytes = 20 * mib
 /** On a busy node, a loaded kernel can take this long to its first write. */
 const kernelStartSec = 120
 
@@ -187,7 +189,9 @@ function controllerCause(facts: SymptomFacts, disk: string, stage: Stage): Cause
     stage === 'kernel' ? isVirtio === isWindows(facts) : stage === 'nothing' && disk.startsWith('scsi') && !isVirtio
   if (!isSeen && !isSuspect) return null
   const template = facts.template?.config
-  if (!isSuspect && template?.[disk] && template['scsihw'] === config['scsihw']) return unmountedDiskCause(facts, disk)
+  const isLikeTemplate = template?.[disk] !== undefined && template['scsihw'] === config['scsihw']
+  if (!isSuspect && (isLikeTemplate || trafficOf(facts, [disk]).read < initramfsBytes))
+    return unmountedDiskCause(facts, disk)
   const repairs = isVirtio
     ? attachDiskAsSata(vmid, disk)
     : disk.startsWith('scsi')

@@ -355,11 +355,16 @@ test.each([
 })
 
 test('a controller that the template also has is not blamed', () => {
-  const status = { blockstat: { scsi0: { rd_bytes: 12_133_376, rd_operations: 737 } } }
+  const status = { blockstat: { scsi0: { rd_bytes: 6e7, rd_operations: 3700 } } }
   const stuck = { vm: {}, status, screen: 'no-root-device' } as const
   const template = { name: 'base', config: factsOf(stuck).guest.config }
   expect(idsOf({ ...stuck, template })).toEqual(['boot-root-not-mounted'])
   expect(idsOf(stuck)).toEqual(['boot-controller'])
+})
+
+test('VirtIO is not blamed if a kernel was loaded without an initramfs', () => {
+  const status = { blockstat: { scsi0: { rd_bytes: 12_133_376, rd_operations: 737 } } }
+  expect(idsOf({ vm: {}, status, screen: 'no-root-device' })).toEqual(['boot-root-not-mounted'])
 })
 
 test.each([
