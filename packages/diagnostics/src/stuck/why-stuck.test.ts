@@ -175,6 +175,21 @@ test('right after a stop, PVE’s own clean-up may hold the lock file', () => {
   expect(diagnoseStuckGuest(facts({ recent: [{ ...failed, endedAt: now - 900 }] })).verdict).toBe('cannot-tell')
 })
 
+test('the node names PVE’s clean-up as “qm”, which is no fault right after a stop', () => {
+  const verdictOf = (command: string, stoppedAgo: number) =>
+    diagnoseStuckGuest(
+      facts({
+        recent: [task({ type: 'qmstop', endedAt: now - stoppedAgo })],
+        lockHolders: testReading([{ pid: 9, command }]),
+      }),
+    ).verdict
+  expect([verdictOf('qm', 5), verdictOf('qm', 300), verdictOf('sleep', 5)]).toEqual([
+    'cleanup-after-stop',
+    'held-by-process',
+    'held-by-process',
+  ])
+})
+
 test('later, if all tasks are visible and none is running, another process holds the lock file, and only the node can name it', () => {
   const failed = task({
     state: 'failed',

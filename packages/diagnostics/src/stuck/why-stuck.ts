@@ -138,7 +138,10 @@ function byQuorum(state: StateOf): Judgement | null {
  */
 function byFlock(facts: StuckInputs, state: StateOf): Judgement | null {
   const lock = state('lock')
-  if (lock?.say === 'process') return { verdict: 'held-by-process', params: lock.params }
+  if (lock?.say === 'process') {
+    const isCleanUp = lock.params['command'] === 'qm' && hasJustStopped(facts)
+    return { verdict: isCleanUp ? 'cleanup-after-stop' : 'held-by-process', params: lock.params }
+  }
   // The node was asked directly, so an earlier failure no longer matters.
   if (facts.lockHolders !== null) return null
   if (lock?.say !== 'flock') return null

@@ -68,10 +68,12 @@ export async function readStuckDiagnosis({
   const answers = isNodeReadable(node)
   const attempt = <T>(call: string, read: () => Promise<T>): Promise<InputReading<T> | MissingInput> =>
     answers ? tried(call, read, clock) : Promise.resolve(away(guest.node))
-  const [activeTasks, current, config] = await Promise.all([
+  const readActiveTasks = () =>
     attempt(`GET /nodes/${guest.node}/tasks?source=active`, async () =>
       (await api.call('nodeTasks', { node: guest.node, source: 'active', limit: 500 }, options)).data.map(toActive),
-    ),
+    )
+  const [activeTasks, current, config] = await Promise.all([
+    readActiveTasks(),
     attempt(`GET …/${guest.kind}/${vmid}/status/current`, () => readCurrent(api, guest, { options, clock })),
     attempt(`GET …/${guest.kind}/${vmid}/config`, async (): Promise<Record<string, string>> =>
       plain((await api.call(guest.kind === 'qemu' ? 'qemuConfig' : 'lxcConfig', place, options)).data),
@@ -119,6 +121,8 @@ export async function readStuckDiagnosis({
       readAt: unixSeconds(clock),
       call: commandText({ name: 'lock-holders', kind: guest.kind, vmid: guest.vmid }),
     }
+  // The holder may be a task that has started since the list was read.
+  if (holders?.length) inputs.activeTasks = await readActiveTasks()
   const answer = holders ? diagnoseStuckGuest(inputs) : seen
   const ignored = findIgnoredShutdown(guest, inputs.recent)
   const forecast = forecastShutdown({
