@@ -406,3 +406,18 @@ test('“no route” to an open port does not blame its service', () => {
   const { causes } = diagnose({ inside: {}, page: { failure: 'no-route' } })
   expect(causes).toMatchObject([{ id: 'page-no-route', repairs: [] }])
 })
+
+test.each([
+  ['9.9.9.9', ['no-way-out']],
+  ['10.0.0.53', ['dns-silent', 'no-way-out']],
+  ['127.0.0.1', ['dns-silent', 'no-way-out']],
+])('behind a node without NAT, the silent DNS server %s gives %j', (address, ids) => {
+  expect(
+    idsOf({
+      ct: { net0: card('ip=10.0.0.50/24,gw=10.0.0.2'), nameserver: address },
+      bridge: { bridge_ports: '' },
+      report: {},
+      inside: { nameservers: [{ address, answers: false }] },
+    }),
+  ).toEqual(ids)
+})

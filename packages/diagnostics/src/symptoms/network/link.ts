@@ -3,6 +3,7 @@ import { formatSpeed, isOnLink, isPveTrue } from '@steward/pve-format'
 import {
   addressedCardsOf,
   cardDependencies,
+  isLoopback,
   isPortMissing,
   isSameAddress,
   isSameSegment,
@@ -147,16 +148,19 @@ function forwardingCauses(facts: NetworkFacts, { cidr, gateway }: Card['ip'][num
   const isSix = gateway?.includes(':')
   const setting = isSix ? 'net.ipv6.conf.all.forwarding' : 'net.ipv4.ip_forward'
   const values = { node: guest.node, bridge: card.bridge ?? '' }
-  const isWorkingBeyond = ({ address }: { address: string }) =>
-    topology.nodes.get(guest.node)?.nameservers?.includes(address) &&
+  const isBeyond = ({ address }: { address: string }) =>
+    !isLoopback(address) &&
     !facts.faults.some(({ id }) => id === 'dns-unusable') &&
     address.includes(':') === isSix &&
     isOnLink(address, cidr ?? '') === false &&
     serviceAt('dns', address, topology).state !== 'failed'
-  const isSeen = gatewayAnswers && dnsAnswers === false && inside?.nameservers?.some(isWorkingBeyond)
+  const silent = (gatewayAnswers && dnsAnswers === false && inside?.nameservers?.filter(isBeyond)) || []
+  // Only of the node's own servers is it known that they work.
+  const isSeen = silent.some(({ address }) => topology.nodes.get(guest.node)?.nameservers?.includes(address))
+  const isConfirmed = internet || (silent.length > 0 && hasFreshReport(facts))
   // The report has only the rules for IPv4.
   if (!isSix && report?.hasNat === false && (!isSeen || hasFreshReport(facts)))
-    return [cause('no-way-out', internet || isSeen ? 'likely' : 'setting', values)]
+    return [cause('no-way-out', isConfirmed ? 'likely' : 'setting', values)]
   return isSeen ? [cause('node-not-forwarding', 'likely', { ...values, setting })] : []
 }
 
