@@ -1,7 +1,7 @@
 import { createServer, type Server } from 'node:http'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { listenOnFreePort } from '../../testing/listen.ts'
-import { requestPage, toUrlTestReply } from './request.ts'
+import { failureOf, requestPage, toUrlTestReply } from './request.ts'
 
 const tryNow = async (page: string, isOpened: boolean) =>
   toUrlTestReply(await requestPage(page, isOpened ? 'any' : 'none', null))
@@ -52,4 +52,14 @@ test('keeps the kind of failure', async () => {
   const port = await listenOnFreePort(closed)
   await new Promise((done) => closed.close(done))
   expect((await requestPage(`http://localhost:${port}`, 'any', null)).failure).toBe('refused')
+})
+
+test.each([
+  ['connect EHOSTUNREACH 10.0.0.5:80', 'no-route'],
+  ['connect EACCES fd00::5:80', 'no-route'],
+  ['connect ECONNREFUSED 10.0.0.5:80', 'refused'],
+  ['getaddrinfo ENOTFOUND notes.home.arpa', 'name-not-found'],
+  ['other side closed', 'other'],
+])('“%s” is %s', (message, failure) => {
+  expect(failureOf({ trouble: 'unreachable', message })).toBe(failure)
 })

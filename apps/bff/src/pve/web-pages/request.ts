@@ -15,9 +15,10 @@ export type PageResponse = { status: number | null; isRefused: boolean; message:
 export const isAnswer = (status: number | null): boolean =>
   status !== null && (status < 400 || status === 401 || status === 403)
 
-function failureOf({ trouble, message }: ExternalError): PageFailure {
+export function failureOf({ trouble, message }: Pick<ExternalError, 'trouble' | 'message'>): PageFailure {
   if (/ENOTFOUND|EAI_/.test(message)) return 'name-not-found'
-  if (/E(HOST|NET)UNREACH/.test(message)) return 'no-route'
+  // Linux reports a firewall's "administratively prohibited" as EHOSTUNREACH for IPv4, and as EACCES for IPv6.
+  if (/E(HOST|NET)UNREACH|EACCES/.test(message)) return 'no-route'
   if (message.includes('ECONNREFUSED')) return 'refused'
   if (trouble === 'certificate' || /EPROTO|secure TLS/.test(message)) return 'tls'
   return trouble === 'slow' || message.includes('ETIMEDOUT') ? 'timeout' : 'other'
