@@ -421,3 +421,8 @@ test.each([
     }),
   ).toEqual(ids)
 })
+
+test('a reply from beyond the node counts more than a report without NAT', () => {
+  const behindNode = { ct: { net0: card('ip=10.0.0.50/24,gw=10.0.0.2') }, bridge: { bridge_ports: '' }, report: {} }
+  expect(idsOf({ ...behindNode, inside: { nameservers: [{ address: '9.9.9.9', answers: true }] } })).toEqual([])
+})

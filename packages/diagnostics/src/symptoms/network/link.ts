@@ -154,6 +154,7 @@ function forwardingCauses(facts: NetworkFacts, { cidr, gateway }: Card['ip'][num
     address.includes(':') === isSix &&
     isOnLink(address, cidr ?? '') === false &&
     serviceAt('dns', address, topology).state !== 'failed'
+  if (inside?.nameservers?.some((server) => server.answers && isBeyond(server))) return []
   const silent = (gatewayAnswers && dnsAnswers === false && inside?.nameservers?.filter(isBeyond)) || []
   // Only of the node's own servers is it known that they work.
   const isSeen = silent.some(({ address }) => topology.nodes.get(guest.node)?.nameservers?.includes(address))
