@@ -45,7 +45,15 @@ function Diagnose({ guest }: { guest: GuestRow }) {
   const repairing = useRepair(guest.id, source)
   const { diagnosis, error } = source
   const result = diagnosis && shownSymptom(diagnosis, search.symptom ?? repairing.symptom)
-  const view = diagnosis && { guest, diagnosis, result, cause: causeOf(diagnosis, result), source, repairing }
+  const isFixed = result && repairing.fixed.includes(result.symptom)
+  const view = diagnosis && {
+    guest,
+    diagnosis,
+    result,
+    cause: isFixed ? undefined : causeOf(diagnosis, result),
+    source,
+    repairing,
+  }
   return (
     <>
       <DiagnosisCrumbs guest={guest} source={source} />

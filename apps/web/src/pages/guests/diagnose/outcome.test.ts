@@ -51,6 +51,28 @@ test.each([
   expect([fixedSymptoms(found, attempt, run), recheckDelaySec(found, attempt, run)]).toEqual([fixed, delay])
 })
 
+test.each([
+  ['a setting that may be on purpose', { mayBeIntended: true }, [], ['network'], null],
+  ['another fault', { mayBeIntended: false }, [], [], 10],
+  [
+    'such a setting, and a failure without a cause',
+    { mayBeIntended: true },
+    [{ id: 'dns', state: 'affected' }],
+    [],
+    10,
+  ],
+])('after a repair, what remains is %s', (...[, remains, others, fixed, delay]) => {
+  const checks = [{ id: 'bridge', state: 'ok' }, { id: 'gateway', state: 'failed' }, ...others]
+  const found = {
+    ...healthy,
+    causes: [{ ...cause, check: 'gateway', explainsSymptom: false, ...remains }],
+    symptoms: [{ symptom: 'network', state: 'likely-cause', summary: null, checks } as SymptomResult],
+  }
+  const attempt = { symptom: 'network', check: 'bridge', broken: ['network'] } as const
+  const run = { state: 'succeeded', endedAt: 100 } as const
+  expect([fixedSymptoms(found, attempt, run), recheckDelaySec(found, attempt, run)]).toEqual([fixed, delay])
+})
+
 test('the report has no names or addresses', () => {
   expect(reportOf(broken, 'lxc')).toContain('network: cause\n  bridge: failed')
   expect(reportOf(broken, 'lxc')).not.toMatch(/vault|192/)

@@ -13,6 +13,18 @@ export function shownSymptom({ symptoms, causes, at }: GuestDiagnosis, chosen: s
 export const causeOf = ({ causes }: GuestDiagnosis, result: SymptomResult | undefined): GuestCause | undefined =>
   result?.state === 'same-cause' ? causes[0] : causes.find(({ symptom }) => symptom === result?.symptom)
 
+/** All that is left of it are settings without a measured effect, such as an old CPU type. */
+const hasOnlyHints = ({ causes }: GuestDiagnosis, { symptom, state, checks }: SymptomResult): boolean => {
+  const own = causes.filter((cause) => cause.symptom === symptom)
+  return (
+    state === 'likely-cause' &&
+    own.every(({ explainsSymptom, mayBeIntended }) => mayBeIntended && !explainsSymptom) &&
+    checks.every(
+      ({ id, state: found }) => !['failed', 'affected'].includes(found) || own.some(({ check }) => check === id),
+    )
+  )
+}
+
 type Attempt = Pick<RepairAttempt, 'symptom' | 'check' | 'broken'>
 type Run = Pick<RunRow, 'state' | 'endedAt'>
 
@@ -27,7 +39,11 @@ export function fixedSymptoms(diagnosis: GuestDiagnosis, attempt: Attempt, run: 
       : checks.some(({ id, state }) => id === attempt.check && state === 'ok')
   if (!hasPassed) return []
   return attempt.broken.filter((name) =>
-    symptoms.some(({ symptom, state }) => symptom === name && state === 'nothing-found'),
+    symptoms.some(
+      (result) =>
+        result.symptom === name &&
+        (result.state === 'nothing-found' || (name === attempt.symptom && hasOnlyHints(diagnosis, result))),
+    ),
   )
 }
 
@@ -42,7 +58,9 @@ export function recheckDelaySec(diagnosis: GuestDiagnosis, attempt: Attempt, run
   if (run.state !== 'succeeded' || elapsed > watchSec || attempt.broken.length === 0) return null
   const isSettled =
     fixedSymptoms(diagnosis, attempt, run).includes(attempt.symptom) &&
-    !diagnosis.symptoms.some((result) => isBroken(result) && attempt.broken.includes(result.symptom))
+    !diagnosis.symptoms.some(
+      (result) => isBroken(result) && !hasOnlyHints(diagnosis, result) && attempt.broken.includes(result.symptom),
+    )
   return isSettled ? null : Math.min(90, Math.max(5, elapsed))
 }
 
