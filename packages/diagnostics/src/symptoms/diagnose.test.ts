@@ -141,6 +141,15 @@ test('a past time gets its own cause and episode, and none from today’s settin
   expect(symptomOf({ at: now - 90_000 }, 'slow')?.state).toBe('not-checked')
 })
 
+test.each([
+  ['disk-limit', { vm: { scsi0: 'local:a,mbps_rd=2' }, load: { diskread: 2 * 1024 ** 2 } }],
+  ['cores-busy', { vm: {}, load: { cpu: 0.99 } }],
+])('%s shows no waiting, so its episode is the time at that use', (id, situation) => {
+  const { guest } = factsOf(situation)
+  const { causes, chart } = diagnose({ ...situation, at: now - 120, formerConfigs: [guest.config] })
+  expect([causes[0]?.id, chart?.episode]).toEqual([id, { from: now - 240, to: null }])
+})
+
 test('a hidden guest is not named, measured or offered for repair', () => {
   const neighbor = { ...neighborWith({ diskwrite: 2e8 }, { isHidden: true }), points: [] }
   const found = diagnose({

@@ -35,12 +35,24 @@ function resourceOf(found: Found | undefined, points: readonly RrdPoint[]): Reso
   return resources.find((resource) => found?.check === resource || found?.id === `${resource}-limit`) ?? worst
 }
 
-function episodeOf({ at, now, metrics }: SymptomFacts, resource: Resource): SlownessChart['episode'] {
+/** A guest that is held at its own maximum need not show any waiting, but its use is flat. */
+const cappedUse: Partial<Record<Cause['id'], (load: Load) => number | undefined>> = {
+  'disk-limit': diskRateOf,
+  'cpu-limit': coresUsedOf,
+  'cores-busy': coresUsedOf,
+  'one-core-busy': coresUsedOf,
+}
+
+function episodeOf({ at, now, metrics }: SymptomFacts, resource: Resource, { id }: Found): SlownessChart['episode'] {
   const points = (metrics?.guest ?? []).filter(({ cpu }) => cpu !== undefined)
   const middle = at === undefined ? recentPoints(points, now).at(-1) : pointAt(metrics?.guest ?? [], at)
-  if (!middle || !waitsFor(middle, resource)) return null
-  const calmBefore = points.findLastIndex((point) => point.time < middle.time && !waitsFor(point, resource))
-  const calmAfter = points.find((point) => point.time > middle.time && !waitsFor(point, resource))
+  if (!middle) return null
+  const useOf = (load: Load) => cappedUse[id]?.(load) ?? 0
+  const isSlow = (point: Load) =>
+    waitsFor(middle, resource) ? waitsFor(point, resource) : Math.abs(useOf(point) / useOf(middle) - 1) <= 0.2
+  if (!isSlow(middle)) return null
+  const calmBefore = points.findLastIndex((point) => point.time < middle.time && !isSlow(point))
+  const calmAfter = points.find((point) => point.time > middle.time && !isSlow(point))
   return { from: points[calmBefore + 1]?.time ?? middle.time, to: calmAfter?.time ?? null }
 }
 
@@ -113,7 +125,7 @@ export function chartOf(facts: SymptomFacts, metrics: Metrics, found: Found | un
     timeframe: metrics.timeframe,
     times,
     series: [waiting, use],
-    episode: found ? episodeOf(facts, resource) : null,
+    episode: found ? episodeOf(facts, resource, found) : null,
     usage: usageOf(facts, resource),
   }
 }
