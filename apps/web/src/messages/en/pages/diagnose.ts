@@ -13,6 +13,7 @@ export const diagnose = {
   'fixed-network': 'The network fault of {{name}} is fixed',
   'fixed-page': 'The web page of {{name}} is fixed',
   'fixed-slow': '{{name}} is no longer held back',
+  fixedInside: 'The fault inside {{name}} is fixed',
   passesNow: 'The check that had failed now passes',
   chartFollows: 'The check that had failed now passes. The chart is a few minutes behind.',
   watching: 'The checks repeat for a few minutes',

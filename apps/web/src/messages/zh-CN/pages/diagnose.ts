@@ -16,6 +16,7 @@ export const diagnose = translationOf<typeof en>()({
   'fixed-network': '{{name}} 的网络故障已修复',
   'fixed-page': '{{name}} 的网页故障已修复',
   'fixed-slow': '{{name}} 已不再被拖慢',
+  fixedInside: '{{name}} 内部的故障已修复',
   passesNow: '之前未通过的检查现已通过',
   chartFollows: '之前未通过的检查现已通过。图表有几分钟的延迟。',
   watching: '接下来几分钟会重复检查',

@@ -23,7 +23,7 @@ function answerOf(view: DiagnosisView, name: string, t: T, say: (text: Localized
   const lead = summary ? say(summary) : undefined
   if (repairing.fixed.includes(symptom))
     return {
-      title: t(`diagnose:fixed-${symptom}`, { name }),
+      title: t(state === 'not-in-use' ? 'diagnose:fixedInside' : `diagnose:fixed-${symptom}`, { name }),
       lead: lead ?? t(symptom === 'slow' ? 'diagnose:chartFollows' : 'diagnose:passesNow'),
     }
   if (symptom === 'stuck' && stuck) {

@@ -73,6 +73,13 @@ test.each([
   expect([fixedSymptoms(found, attempt, run), recheckDelaySec(found, attempt, run)]).toEqual([fixed, delay])
 })
 
+test('a repaired service counts as fixed in a guest without a web page', () => {
+  const checks = [{ id: 'service', state: 'ok', label: text, result: text, note: null } as const]
+  const found = { ...healthy, symptoms: [{ symptom: 'page', state: 'not-in-use', summary: null, checks } as const] }
+  const attempt = { symptom: 'page', check: 'service', broken: ['page'] } as const
+  expect(fixedSymptoms(found, attempt, { state: 'succeeded', endedAt: 100 })).toEqual(['page'])
+})
+
 test('the report has no names or addresses', () => {
   expect(reportOf(broken, 'lxc')).toContain('network: cause\n  bridge: failed')
   expect(reportOf(broken, 'lxc')).not.toMatch(/vault|192/)

@@ -42,7 +42,8 @@ export function fixedSymptoms(diagnosis: GuestDiagnosis, attempt: Attempt, run: 
     symptoms.some(
       (result) =>
         result.symptom === name &&
-        (result.state === 'nothing-found' || (name === attempt.symptom && hasOnlyHints(diagnosis, result))),
+        (result.state === 'nothing-found' ||
+          (name === attempt.symptom && (result.state === 'not-in-use' || hasOnlyHints(diagnosis, result)))),
     ),
   )
 }
