@@ -12,7 +12,8 @@ export const guest = {
   'guest-silent-since-start.title': 'VM may not have booted',
   'guest-silent-since-start.says': '{{name}} may not have booted',
   'guest-silent-since-start.detail': 'The guest agent answered before the last start, and does not now',
-  'guest-silent-since-start.detail_unwritten': 'It has written almost nothing since its start, and its agent is silent',
+  'guest-silent-since-start.detail_unwritten':
+    'The VM has written almost nothing since its start, and its agent is silent',
   'guest-silent-since-start.cost': 'PVE shows it as running, but its services may be down',
   'guest-agent-silent.title': 'Guest agent not running',
   'guest-agent-silent.says': '{{name}}: guest agent not running',

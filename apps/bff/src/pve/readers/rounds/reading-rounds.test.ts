@@ -131,6 +131,20 @@ describe('a failed ping', () => {
     await round('agents')?.read({ id: '100' }, context)
     expect(asked).toEqual(['agentPing'])
   })
+
+  test('of a VM without a system is repeated every hour, until that has written to its disk', async () => {
+    const scsi0 = { rd_bytes: 512, wr_bytes: 0 }
+    const qemuStatus = () => ({ ...running, blockstat: { scsi0 } })
+    const { context, round, valueOf } = setUp({ 100: { scsi0: 'local:vm-100-disk-0' } }, { agentPing, qemuStatus })
+    context.gathered.agentEnabled.add('100')
+    await round('agents')?.read({ id: '100' }, context)
+    expect(valueOf('agents')).toMatchObject({ lacksSystem: true })
+    const dueAfter = (sec: number) => round('agents')?.targets({ ...context, nowSec: () => 10_000 + sec })[0]?.due
+    expect(dueAfter(7200)).not.toBe(dueAfter(3600))
+    scsi0.wr_bytes = 1e7
+    await round('agents')?.read({ id: '100' }, context)
+    expect(valueOf('agents')).not.toHaveProperty('lacksSystem')
+  })
 })
 
 test('a removed node is asked as soon as it is on, and not before', async () => {

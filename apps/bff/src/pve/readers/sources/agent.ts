@@ -12,23 +12,26 @@ export async function readAgent(id: string, context: RoundContext): Promise<Gues
   const { api, signal, clusterState, gathered, nowSec } = context
   const guest = clusterState.guests.get(id)
   if (!guest) return { answers: false, message: 'the guest is gone', since: nowSec() }
-  const before = gathered.inputs.agents.read.get(id)?.value
+  const last = gathered.inputs.agents.read.get(id)
+  const before = last?.value
   const since = (answers: boolean) => (before?.answers === answers ? before.since : nowSec())
   const place = { node: guest.node, vmid: guest.vmid }
   const config = gathered.inputs.guestConfigs.read.get(id)?.value ?? null
   let failure = await ping(place, context)
-  if (failure !== null) {
+  let lacksSystem = false
+  const isNew = before?.answers !== false
+  // Once a system has run, only a new start changes that.
+  if (failure !== null && (isNew || before.lacksSystem || (last?.readAt ?? 0) < (guest.startedAt ?? 0))) {
     const { data, ms } = await api.call('qemuStatus', place, { signal })
-    if (before?.answers !== false) {
-      const { status, qmpstatus, qemuAnswers } = interpretGuestStatus(data, ms)
-      // PVE lists a VM as running for some seconds after it was paused, and its agent then looks like a missing one.
-      if ((qmpstatus ?? status) !== 'running' || !qemuAnswers) throw new RetrySoonError(`${id} is not running`)
-      // It may also have been resumed since the ping.
-      failure = await ping(place, context)
-    }
-    const lacksSystem = config !== null && !maySystemRun(config.values, data)
-    if (failure !== null) return { answers: false, message: failure, since: since(false), lacksSystem }
+    const { status, qmpstatus, qemuAnswers } = interpretGuestStatus(data, ms)
+    // PVE lists a VM as running for some seconds after it was paused, and its agent then looks like a missing one.
+    if ((qmpstatus ?? status) !== 'running' || !qemuAnswers) throw new RetrySoonError(`${id} is not running`)
+    lacksSystem = config !== null && !maySystemRun(config.values, data)
+    // It may also have been resumed since the ping.
+    if (isNew) failure = await ping(place, context)
   }
+  if (failure !== null)
+    return { answers: false, message: failure, since: since(false), ...(lacksSystem && { lacksSystem }) }
   gathered.agentFailedAt.delete(id)
   return {
     answers: true,
