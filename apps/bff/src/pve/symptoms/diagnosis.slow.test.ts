@@ -28,7 +28,7 @@ await simulator.ask('/world', {
   ],
   access: {
     users: [{ userid: 'kim@pve', password: 'steward-demo' }],
-    acl: [{ path: '/vms/754', ugid: 'kim@pve', roleid: 'PVEVMUser' }],
+    acl: [754, 761, 762].map((vmid) => ({ path: `/vms/${vmid}`, ugid: 'kim@pve', roleid: 'PVEVMUser' })),
   },
 })
 for (const seconds of [60, 120]) await passTime(world, seconds)
@@ -78,6 +78,14 @@ test('a guest on DHCP may lose the gateway of its static neighbors', async () =>
   expect(await warningsOf('guest-power', { vmid: 761, action: 'shutdown' })).toEqual([
     { key: 'safety.may-take-gateway', params: { name: 'router', count: 2, names: 'fixed, leased' } },
   ])
+})
+
+test('a hidden guest on DHCP leaves no trace in that warning', async () => {
+  const { checks } = await world.plan('guest-power', { vmid: 761, action: 'shutdown' }, kim)
+  expect(checks.find(({ id }) => id === 'dependents-gateway')?.says).toEqual({
+    key: 'safety.takes-gateway',
+    params: { name: 'router', count: 1, names: 'fixed' },
+  })
 })
 
 test('a stopped DNS guest is named to those who may see it, and its repair ends the cause', async () => {
