@@ -54,6 +54,8 @@ type Limits = {
   deadline: number
   /** Whether another endpoint can serve the same request. */
   hasChoice: boolean
+  /** All other endpoints have failed, so a slow node is waited for. */
+  isLastResort?: boolean
 }
 
 type Options = {
@@ -117,13 +119,14 @@ export function createEndpointSender({ gate, timeouts, now, monotonic, ...option
   const enter = async (
     { endpoint, breaker }: Member,
     request: TransportRequest,
-    { deadline, hasChoice }: Limits,
+    { deadline, hasChoice, isLastResort = false }: Limits,
   ): Promise<GatePermit> => {
     try {
       const isQuick = request.reading && !request.slow
       return await gate.enter([endpoint.name, request.node], {
         isQuick,
         hasChoice,
+        isLastResort,
         together: request.together ?? false,
         signal: request.signal,
         deadline,

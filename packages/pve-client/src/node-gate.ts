@@ -36,6 +36,8 @@ export type GateRequest = {
   isQuick: boolean
   /** Whether another node can be called if this one is already slow. */
   hasChoice: boolean
+  /** Whether to wait for a call that has timed out, because no other node answers and this one may only be slow. */
+  isLastResort?: boolean
   /** Marks one of several calls that must be simultaneous. Once the first is answered, the others are sent at once. */
   together: boolean
   signal: AbortSignal | undefined
@@ -71,6 +73,8 @@ const staleMs = 2_000
 const lateMs = 1_000
 /** A call whose caller gave up early counts as hung after this time. */
 const patienceMs = 8_000
+/** A heavily loaded node answers within this time. */
+const slowMs = 15_000
 const lookAgainMs = 100
 
 type ActiveCall = { way: CallRoute; isQuick: boolean; atMs: number; at: number; silentFromMs: number }
@@ -137,7 +141,7 @@ export function createNodeGate(now: () => number): NodeGate {
       if (evenUnanswered) for (const flight of place.flights) if (isSilent(flight)) place.flights.delete(flight)
       wakeWaiting()
     },
-    async enter(way, { isQuick, hasChoice, together, signal, deadline }) {
+    async enter(way, { isQuick, hasChoice, isLastResort = false, together, signal, deadline }) {
       const [entry, target] = way
       const doors: (readonly [string, CallRouteKind])[] = [[entry, 'direct']]
       if (target !== null && target !== entry) doors.push([target, 'handed-on'])
@@ -145,7 +149,8 @@ export function createNodeGate(now: () => number): NodeGate {
         signal?.throwIfAborted()
         for (const [node, by] of doors) {
           const since = silentSince(node, by)
-          if (since !== null) throw new NodeUnresponsiveError(node, since)
+          const mayBeSlow = isLastResort && by === 'direct' && now() - (since ?? 0) < slowMs
+          if (since !== null && !mayBeSlow) throw new NodeUnresponsiveError(node, since)
         }
         if (hasChoice && isLateAt(entry, 'direct')) throw new NodeUnresponsiveError(entry, now())
         if (!doors.some((door) => isBusy(...door) && !(together && hasJustAnswered(...door)))) break

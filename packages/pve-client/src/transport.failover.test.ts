@@ -39,6 +39,19 @@ describe('fail-over', () => {
     expect(transport.health()[0]?.pausedUntil).toBe(clock + 7_500)
   })
 
+  it('waits for a late node if no other answers', async () => {
+    const answer = Promise.withResolvers<void>()
+    const slow = await startServer('pve1', (...call) => void answer.promise.then(() => respondOk(version)(...call)))
+    const dead = await startServer('pve2', respondOk(version))
+    await dead.stop()
+    const { api, records } = connect([slow, dead])
+    await failure(api.call('version', {}, { answerMs: 20 }))
+    const second = api.call('version')
+    await vi.waitUntil(() => records.filter(({ via }) => via === 'pve2').length === 2, { timeout: 20_000 })
+    answer.resolve()
+    expect((await second).via).toBe('pve1')
+  })
+
   it('sends a cluster-wide write to the side with quorum, and to the other only if that is gone', async () => {
     const servers = [await startServer('pve1', respondOk(null)), await startServer('pve2', respondOk(null))]
     const { api } = connect(servers, { lacksQuorum: (name) => name === 'pve1' })

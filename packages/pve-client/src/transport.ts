@@ -129,16 +129,18 @@ export function createTransport(options: TransportOptions): PveTransport {
     const deadline = performance.now() + (request.timeoutMs ?? timeouts.totalMs)
     let outcome: TransportReply | PveError | undefined
     const selected = candidates(request)
-    for (const member of selected) {
+    const turns = selected.map((member) => ({ member, isLastResort: false }))
+    for (const { member, isLastResort } of turns) {
       if (outcome && performance.now() >= deadline) break
-      if (!member.breaker.admit(monotonic()) && !request.evenIfPaused) {
+      if (!isLastResort && !member.breaker.admit(monotonic()) && !request.evenIfPaused) {
         outcome ??= pausedError(request, member, monotonic())
         continue
       }
       try {
         const reply = await sendTo(member, request, {
           deadline,
-          hasChoice: request.node === null && member !== selected.at(-1),
+          hasChoice: request.node === null && member !== selected.at(-1) && !isLastResort,
+          isLastResort,
         })
         // Asking one node for its own view, or probing it, does not change where other requests go.
         if (request.via === undefined && request.node === null) preferred = member.key
@@ -148,6 +150,9 @@ export function createTransport(options: TransportOptions): PveTransport {
         if (!(failure instanceof HttpRequestFailure)) throw failure
         outcome = toError(request, member.endpoint.name, failure)
         if (!mayFailOver(request, failure)) break
+        // A node that was passed over for being late gets a second turn, in case none of the others answers.
+        if (failure.kind === 'resting' && !isLastResort && request.via === undefined)
+          turns.push({ member, isLastResort: true })
       }
     }
     outcome ??= toError(request, null, new HttpRequestFailure('unreachable', noEndpoint, { sent: false }))
