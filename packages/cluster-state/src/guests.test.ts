@@ -22,3 +22,23 @@ test.each([
   const before = buildTestState(listed({ uptime: 110 }), buildTestState(listed({ status: 'io-error', diskread })))
   expect(buildTestState(listed({ uptime: 120 }), before).guests.get('100')?.state).toBe(state)
 })
+
+test('a guest that was moved off a failed node does not run until PVE has a newer status than the last one', () => {
+  const on = (node: string, uptime: number, alder = 'offline') => ({
+    resources: [nodeResource('alder', { status: alder }), nodeResource('birch'), guestResource(100, { node, uptime })],
+  })
+  const failed = buildTestState(on('alder', 500), buildTestState(on('alder', 500, 'online')))
+  const moved = buildTestState(on('birch', 500), failed)
+  expect(moved.guests.get('100')).toMatchObject({ state: 'unknown', lostWithNode: true })
+  expect(buildTestState(on('birch', 4), moved).guests.get('100')).toMatchObject({
+    state: 'running',
+    lostWithNode: false,
+  })
+})
+
+test('a guest that HA is relocating is not off on purpose', () => {
+  const guestConfigs = new Map([['100', { startsAtBoot: false, addresses: [], readAt: 0 }]])
+  const purposeIn = (hastate: string) =>
+    buildTestState({ ...listed({ status: 'stopped', hastate }), guestConfigs }).guests.get('100')?.offOnPurpose
+  expect(['relocate', 'stopped'].map(purposeIn)).toEqual([null, 'not-started-at-boot'])
+})

@@ -87,18 +87,25 @@ export function buildGuestRows(resources: readonly PveResource[], given: GuestCo
     const id = String(raw.vmid)
     const held = context.motion.get(id)
     const last = context.before.get(id)
-    if (last && last.name !== null && !context.sharedLinks.has(last.proposedWebPage) && context.rests(raw, last)) {
+    if (
+      last &&
+      last.name !== null &&
+      !last.lostWithNode &&
+      !context.sharedLinks.has(last.proposedWebPage) &&
+      context.rests(raw, last)
+    ) {
       if (!isSameSet) {
         rows.set(id, last)
         if (held) motion.set(id, held)
       }
-      if (last.lostWithNode) lost.add(id)
       continue
     }
     const reported =
-      last && held && isStillHalted(raw, last, held)
-        ? { ...raw, status: last.rawState, diskread: held.counters.diskRead, diskwrite: held.counters.diskWrite }
-        : raw
+      last?.lostWithNode && held && isFromBeforeFailure(raw, held)
+        ? { ...raw, status: 'unknown' }
+        : last && held && isStillHalted(raw, last, held)
+          ? { ...raw, status: last.rawState, diskread: held.counters.diskRead, diskwrite: held.counters.diskWrite }
+          : raw
     const moved = raw.uptime ? updateUsageSample(held, raw.uptime, countersOf(reported), context.now) : undefined
     // Unless the guest is stopped, a missing uptime does not mean that it has exited: pvestatd may hang while the guest
     // runs on.
@@ -113,6 +120,13 @@ export function buildGuestRows(resources: readonly PveResource[], given: GuestCo
   }
   return { rows, motion, lost }
 }
+
+/**
+ * PVE keeps the last status of a failed node's guests for five minutes, and lists it again once the node is back or the
+ * guest has moved. A guest that really runs has another uptime by then.
+ */
+const isFromBeforeFailure = ({ status, uptime }: PveResource, held: UsageSample): boolean =>
+  status === 'running' && uptime === held.uptime
 
 const haltedStates = new Set<GuestState>(['io-error', 'internal-error', 'guest-panicked'])
 
@@ -273,7 +287,16 @@ function numbersOf(raw: PveResource, moved: UsageSample | undefined, before: Gue
 const known = (bytes: number | undefined) => (bytes === 0 ? undefined : bytes)
 
 /** HA starts its guests whether or not they start at boot. */
-const wantedByHa = new Set<string | undefined>(['started', 'fence', 'recovery', 'error'])
+const wantedByHa = new Set<string | undefined>([
+  'started',
+  'fence',
+  'recovery',
+  'error',
+  'relocate',
+  'migrate',
+  'request_start',
+  'request_start_balance',
+])
 
 function purposeOf(
   id: string,
