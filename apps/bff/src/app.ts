@@ -105,6 +105,11 @@ function periodicJobsOf(services: Services): PeriodicJob[] {
       quietMs: idleIntervalMs,
       work: () => registry.all().forEach((cluster) => cluster.reportStall()),
     },
+    {
+      everyMs: second,
+      quietMs: idleIntervalMs,
+      work: () => registry.all().forEach((cluster) => cluster.followIncidents()),
+    },
     { everyMs: second, quietMs: idleIntervalMs, work: () => notifications.notifier.round() },
     { everyMs: second, quietMs: idleIntervalMs, work: () => notifications.pveMessages.settle() },
     { everyMs: second, quietMs: idleIntervalMs, work: () => access.round() },

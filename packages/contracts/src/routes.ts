@@ -87,6 +87,8 @@ export const routes = {
   snoozeFinding: { method: 'POST', path: '/api/clusters/:cluster/findings/snooze' },
   markFinding: { method: 'POST', path: '/api/clusters/:cluster/findings/on-purpose' },
   markFindingSeen: { method: 'POST', path: '/api/clusters/:cluster/findings/seen' },
+  listIncidents: { method: 'GET', path: '/api/clusters/:cluster/incidents' },
+  markIncidentSeen: { method: 'POST', path: '/api/clusters/:cluster/incidents/seen' },
   reopenFinding: { method: 'POST', path: '/api/clusters/:cluster/findings/reopen' },
 
   // runs: all changes

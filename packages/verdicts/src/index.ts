@@ -23,3 +23,11 @@ export {
 export { acceptsGuests, expectedAbsenceSec, mayStillRun, nodeVerdict, type NodeFacts } from './node.ts'
 export { armedNodes, hasArmedWatchdog, isHaDisarmed, nodesResetWithout, resetWithinSec } from './fencing.ts'
 export { diskAccessOn } from './disk-access.ts'
+export {
+  causeOfIncident,
+  guestOutcomesOf,
+  hasIncidentEnded,
+  isAwaited,
+  pastParamsOf,
+  type GuestOutcome,
+} from './incident.ts'

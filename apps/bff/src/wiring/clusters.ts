@@ -3,6 +3,7 @@ import type { UpdateTaskService } from '../changes/update-tasks/service.ts'
 import { clusterStore } from '../data/store/tables/clusters.ts'
 import { connectionStore } from '../data/store/tables/connections.ts'
 import { findingStore } from '../data/store/tables/findings.ts'
+import { incidentStore } from '../data/store/tables/incidents.ts'
 import { freezeStore } from '../data/store/tables/freezes.ts'
 import { guestIdentityStore } from '../data/store/tables/guest-identities.ts'
 import { pageCheckStore } from '../data/store/tables/page-checks.ts'
@@ -45,6 +46,7 @@ export async function wireRegistry(core: Core & { updateTasks: UpdateTaskService
     onClusterRemoved,
     clusterStore: clusterStore(database),
     findings: findingStore(database),
+    incidents: incidentStore(database),
     versions,
     freezes: freezeStore(database),
     identities: guestIdentityStore(database),

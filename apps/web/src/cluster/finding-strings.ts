@@ -25,6 +25,10 @@ export function translateRuleString(
   return part === 'says' ? withCause(text, params, locale) : text
 }
 
+/** A line about an incident's guests. The values have been sanitised. */
+export const translateIncidentLine = (t: T, key: string, params: Record<string, string>): string =>
+  sayer(t)(`rules:incident.${key}`, params)
+
 /** A guide as lines; those that start with "$ " are commands. */
 export function guideLines(t: T, finding: Pick<FindingRow, 'fix' | 'params'>): string[] {
   return sayer(t)(`guides:${finding.fix}.steps`, clean(finding.params)).split('\n')

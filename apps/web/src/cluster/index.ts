@@ -12,6 +12,7 @@ export {
   guideLines,
   guideTitle,
   ruleInputLabel,
+  translateIncidentLine,
   translateRuleString,
   translateStuckString,
   withFormattedDuration,

@@ -90,6 +90,10 @@ export const ClusterStatus = z.object({
   requestsPerMinute: z.number().describe('What Steward sends to PVE.'),
   requestBudget: z.number(),
   judgement: DiagnosisStatus,
+  incidents: z
+    .array(z.object({ id: z.string(), awaited: z.int().describe('The number of guests that do not work again yet.') }))
+    .exactOptional()
+    .describe('The incidents that have not ended, as in `listIncidents`. Absent if there are none.'),
   firstLook: InitialLoadStatus.exactOptional().describe(
     'Present during the initial load, and while everything is reloaded after an outage.',
   ),

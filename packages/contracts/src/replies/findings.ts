@@ -68,6 +68,10 @@ export const FindingRow = z
       .describe('The problem is a past event at this time, and can be marked as seen.'),
     seen: z.object({ at: z.number(), by: z.string() }).exactOptional().describe('Only a later event opens it again.'),
     flaps: z.int().describe('How often the problem has recently come and gone.'),
+    mayPass: z
+      .literal(true)
+      .exactOptional()
+      .describe('A node that is only slow or still booting would show the same, so it is notified only if it lasts.'),
     tellFrom: z
       .number()
       .exactOptional()

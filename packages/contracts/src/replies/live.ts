@@ -62,6 +62,7 @@ export const ChangedTopic = z.enum([
   'runs',
   'versions',
   'backups',
+  'incidents',
 ])
 export type ChangedTopic = z.infer<typeof ChangedTopic>
 

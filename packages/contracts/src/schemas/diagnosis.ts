@@ -100,6 +100,19 @@ export const diagnosis = {
     body: z.object({ id: z.string().max(300) }),
     response: emptyResponse,
   },
+  listIncidents: {
+    summary: 'List the outages, each with its cause and what has become of its guests',
+    access: 'token',
+    params: cluster,
+    response: (r) => r.IncidentsReply,
+  },
+  markIncidentSeen: {
+    summary: 'Close an incident although something is still off',
+    access: 'admin',
+    params: cluster,
+    body: z.object({ id: z.string().max(300) }),
+    response: emptyResponse,
+  },
   reopenFinding: {
     summary: 'Stop snoozing or ignoring a problem',
     access: 'admin',

@@ -83,3 +83,11 @@ test.each<[string, object, string]>([
   const inputs = inputsOf({ quorum: testReading(quorum(values)) })
   expect(classifyAbsence(ruleOf(rule), { subject: { kind: 'cluster', id: 'quorum' } }, inputs)).toBe(expected)
 })
+
+test.each([
+  ['backup-failed', 'guest', '100'],
+  ['node-memory-high', 'node', 'gone/memory'],
+] as const)('%s is not resolved because its %s has vanished', (rule, kind, id) => {
+  const inputs = inputsOf({ guests: testReading([]), nodes: testReading([node('alder')]) })
+  expect(classifyAbsence(ruleOf(rule), { subject: { kind, id } }, inputs)).toBe('obsolete')
+})

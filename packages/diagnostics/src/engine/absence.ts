@@ -32,10 +32,11 @@ export function classifyAbsence(
   }
   const unseen = absenceInOutage(rule, subject, inputs)
   if (unseen) return unseen
-  if (subject.kind !== 'guest' || isMissingInput(guests))
-    return rule.whenAbsent?.({ subject, params, inputs }) ?? 'gone'
+  if (subject.kind !== 'guest') return rule.whenAbsent?.({ subject, params, inputs }) ?? 'gone'
+  if (isMissingInput(guests)) return 'unchecked'
   const guest = byId(guests).get(first)
-  if (!guest) return rule.impact === 'outage' ? 'obsolete' : 'gone'
+  // A guest may also vanish because its node was wiped, which resolves nothing.
+  if (!guest) return 'obsolete'
   if (guest.unknown !== null) return 'unchecked'
   return (
     rule.whenAbsent?.({ subject, params, inputs, guest }) ?? (rule.impact === 'outage' ? endOfOutage(guest) : 'gone')
@@ -54,7 +55,9 @@ function absenceInOutage(rule: AnyRule, subject: FindingRow['subject'], { nodes,
   if (rule.whenAbsent) return null
   if (subject.kind === 'node' && !isMissingInput(nodes)) {
     const node = nodes.value.find(({ name }) => name === subject.id.split('/')[0])
-    if (!node || nodeVerdict(node).isOnline !== false) return null
+    if (!node) return 'obsolete'
+    const { isOnline } = nodeVerdict(node)
+    if (isOnline !== false) return isOnline ? null : 'unchecked'
     return isPersistentProblem(rule) && node.state === 'offline' && !node.ghost ? 'unchecked' : 'obsolete'
   }
   if (subject.kind !== 'cluster' || (rule.area !== 'quorum' && rule.area !== 'ha') || isMissingInput(quorum))

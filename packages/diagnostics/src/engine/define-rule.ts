@@ -39,6 +39,8 @@ export type RuleMatch = {
   unsure?: boolean
   /** Another source shows the same, so the problem needs no further confirmation. */
   isConfirmed?: boolean
+  /** A node that is only slow or still booting shows the same. Pages show the problem, but nobody is woken for it yet. */
+  mayPass?: boolean
   /** When the problem began (Unix seconds). Set it if the rule only reports it later, or if PVE gives the time. */
   began?: number
   /** Subjects whose problems are consequences of this one: they are grouped below it and remain visible there. */
@@ -131,6 +133,11 @@ export type Rule<
   alsoRepairedBy?: readonly RunbookId[]
   /** By default a notice is advice, and anything else a risk. */
   impact?: Impact
+  /**
+   * An outage begins or joins an incident by itself. `begins`: so does this problem whatever its impact, because
+   * something has stopped answering. `explains`: it says why the boot at `params.bootedAt` happened.
+   */
+  incident?: 'begins' | 'explains'
   /** For a rule that cannot see its problem in every state of the subject. `absence.ts` has the defaults. */
   whenAbsent?(about: {
     subject: ProblemSubject

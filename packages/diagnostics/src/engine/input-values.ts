@@ -133,6 +133,8 @@ export type ObservedSince = {
     string,
     { since: number; wasRunning: boolean; run: number | null; guests: readonly string[]; bootedAt: number | null }
   >
+  /** When nodes were off or rebooting in the last day. `to` is null until the node is back. */
+  nodeAbsences?: readonly { node: string; from: number; to: number | null }[]
   /** Since when each node has not responded to Steward although the cluster sees it. Not saved. */
   silentSince?: ReadonlyMap<string, number>
   /**

@@ -43,6 +43,7 @@ export type DetectedProblem = {
   explanation?: Explanation
   /** See `RuleMatch.unsure`. */
   unsure?: boolean
+  mayPass?: true
   isConfirmed?: boolean
   began?: number
 }
@@ -179,6 +180,7 @@ const judged = (rule: AnyRule, found: RuleMatch, guests: RuleInputs['guests']): 
   explains: found.explains ?? [],
   ...(found.includes && { includes: found.includes }),
   ...(found.unsure ? { unsure: true } : {}),
+  ...(found.mayPass && { mayPass: true }),
   ...(found.isConfirmed && { isConfirmed: true }),
   ...(found.began === undefined ? {} : { began: found.began }),
 })

@@ -12,10 +12,12 @@ export const hasJustBooted = (
   passed: RuleContext<ThresholdDefinitions>['passed'],
 ): boolean => unknown === 'starting' || !passed(startedAt ?? 0, 180)
 
-/** The nodes that are reachable now, even if only Steward can reach them. */
+/** The nodes that are reachable now, even if only Steward can reach them, or their pvestatd has stopped. */
 export const onlineNodesOf = <Node extends NodeWithoutMetrics>(nodes: InputReading<readonly Node[]>) =>
   sortByName(
-    nodes.value.filter((node) => node.state === 'online' || node.state === 'cut-off'),
+    nodes.value.filter(
+      (node) => node.state === 'online' || node.state === 'cut-off' || node.unknown === 'statistics-stalled',
+    ),
     (node) => node.name,
   )
 

@@ -15,6 +15,7 @@ import type { TileReportDeps } from './tile-reports.ts'
 import { createBoardService } from './service.ts'
 import { createTileActionService } from './tile-actions.ts'
 import type { BoardTokens } from '../../users/boards/tokens.ts'
+import { guestsDownIn } from '../../pve/incidents/affected-guests.ts'
 
 type Deps = {
   clock: Clock
@@ -43,7 +44,12 @@ export function createBoardServices(deps: Deps) {
     const poller = cluster?.sharedPoller()
     if (!cluster || !poller) return null
     const isSuspect = (vmid: string) => cluster.identities.isSuspect(poller, vmid)
-    return { ...poller.clusterState(), readAt: poller.readAt(), isSuspect }
+    return {
+      ...poller.clusterState(),
+      readAt: poller.readAt(),
+      isSuspect,
+      downSince: (vmid) => guestsDownIn(cluster.incidents.all()).get(vmid),
+    }
   }
   const embeds = createBoardEmbedService({ clock, auditSettings, store })
   const boards = createBoardService({

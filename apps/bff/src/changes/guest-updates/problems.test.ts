@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { notificationTranslator } from '../../outbound/notifications/compose.ts'
+import { notificationTranslator } from '../../outbound/notifications/phrases.ts'
 import { accessFilterOf } from '../../pve/permissions/visibility.ts'
 import { endOfLog, isBrokenByUpdate, isBrokenDuringUpdate } from './problems.ts'
 

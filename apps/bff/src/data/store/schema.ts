@@ -38,6 +38,7 @@ export type Tables = {
   }
   settings: { key: string; value: string }
   findings: { cluster: string; id: string; row: string }
+  incidents: { cluster: string; id: string; record: string }
   runs: {
     id: Generated<number>
     cluster: string

@@ -24,6 +24,8 @@ type Names =
   | 'markFinding'
   | 'markFindingSeen'
   | 'reopenFinding'
+  | 'listIncidents'
+  | 'markIncidentSeen'
 type Deps = { requestAuth: RequestAuth; clock: Clock; audit: AuditLog; channel: Pick<SshAccessService, 'ask'> }
 
 export function findingHandlers({ requestAuth, clock, audit, channel }: Deps): Pick<Handlers, Names> {
@@ -122,6 +124,18 @@ export function findingHandlers({ requestAuth, clock, audit, channel }: Deps): P
         action: 'finding-seen',
         detail: '',
       })),
+    listIncidents: async ({ params }, { request }) => ({
+      incidents: (await requestAuth.readingView(request, params.cluster)).incidents(),
+    }),
+    async markIncidentSeen({ params, body }, { request }) {
+      const actor = requestAuth.requireSettings(request, params.cluster)
+      const { cluster, clusterView } = requestAuth.clusterView(request, params.cluster)
+      if (!clusterView.incidents().some(({ id }) => id === body.id))
+        throw new AppError('not-found', 'There is no such incident.', { reason: { key: 'problem-gone' } })
+      await cluster.incidents.markSeen(body.id, actor.user)
+      await auditor('incident-seen', actor, body.id, { cluster: params.cluster })
+      return { ok: true as const }
+    },
     reopenFinding: ({ params, body }, { request }) =>
       note(request, params.cluster, body.id, () => ({
         snooze: null,

@@ -1,8 +1,11 @@
-import { isUrgentProblem } from '@steward/contracts'
-import type { NotificationStore, NotifiedProblem } from '../../data/store/tables/notifications.ts'
+import { isUrgentProblem, type FindingRow } from '@steward/contracts'
+import type { NotificationStore, NotifiedProblem, NotifiedProblems } from '../../data/store/tables/notifications.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
-import { composeNotification, type MessageDetail } from './compose.ts'
-import { findDueNotifications, type DueNotifications } from './due-notifications.ts'
+import { composeIncidentMessage } from './compose-incident.ts'
+import { composeNotification, type MessageDetail, type NotificationMessage } from './compose.ts'
+import { findDueIncident, notifiedIdOf, type DueIncident } from './due-incidents.ts'
+import { findDueNotifications, type DueQuery } from './due-notifications.ts'
+import { partOf } from './incident-parts.ts'
 import { createProblemFilter, type ClusterProblems } from './problem-filter.ts'
 import type { LinkBaseResolver, Recipient } from './recipient.ts'
 import type { TargetSender } from './target-sender.ts'
@@ -19,15 +22,33 @@ const troubleMs = 10 * 60_000
  * reason.
  */
 const shapes: readonly MessageDetail[] = ['full', 'headline', 'count']
+/** An incident that has not changed for this long is no longer news for any target. */
+const newsSec = 24 * 3600
 
 type Deps = {
   clock: Clock
-  store: NotificationStore
+  store: Pick<NotificationStore, 'notified' | 'remember'>
   clusters: () => readonly ClusterProblems[]
   linkOf: LinkBaseResolver
 }
 
-/** Notifies targets of new and resolved problems, and remembers which ones each target knows. */
+/** One message, and what its target knows afterwards. */
+type Alert = Pick<NotifiedProblems, 'notified' | 'over'> & {
+  /** The worst problem that it reports; absent if it only reports an end. */
+  gravest: Pick<FindingRow, 'severity' | 'impact'> | undefined
+  isIncident: boolean
+  compose(shape: MessageDetail): Promise<NotificationMessage>
+}
+
+const toNotified = ({ id, rule, severity, params }: FindingRow, at: number): NotifiedProblem => ({
+  id,
+  rule,
+  severity,
+  params,
+  at,
+})
+
+/** Notifies targets of incidents and of new and resolved problems, and remembers what each target knows. */
 export function createAlerts({ clock, store, clusters, linkOf }: Deps, send: TargetSender['send']) {
   async function knownProblems(recipient: Recipient, cluster: string): Promise<Map<string, NotifiedProblem>> {
     const known = recipient.notified.get(cluster)
@@ -37,56 +58,89 @@ export function createAlerts({ clock, store, clusters, linkOf }: Deps, send: Tar
     return notified
   }
 
+  /** The due messages, the most urgent first, and what the target is to know without one. */
+  function findAlerts(recipient: Recipient, cluster: ClusterProblems, known: Map<string, NotifiedProblem>) {
+    const { id: target, choices, since: targetSince } = recipient
+    const now = unixSeconds(clock)
+    const concerns = createProblemFilter({ target, route: choices.route, cluster })
+    const query: DueQuery = { ...cluster, concerns, choices, notified: known, rows: cluster.findings, now }
+    const place = { ...cluster, origin: linkOf(recipient), now }
+    const incidents = cluster.incidents
+      .filter(
+        ({ endedAt, updatedAt, id }) =>
+          endedAt === null ||
+          now - updatedAt < newsSec ||
+          known.get(notifiedIdOf({ id }))?.incident?.stage === 'active',
+      )
+      .flatMap((incident) => partOf(incident, { route: choices.route, concerns, cluster, now }) ?? [])
+      .flatMap((part) => findDueIncident(part, { ...query, targetSince }) ?? [])
+    const ofIncident = (due: DueIncident): Alert => ({
+      notified: [due.notified],
+      over: [],
+      gravest:
+        due.part.state === 'active' ? (due.lead ?? { severity: due.part.severity, impact: 'outage' }) : undefined,
+      isIncident: true,
+      compose: (shape) => composeIncidentMessage(due, choices, place, shape),
+    })
+    const due = findDueNotifications(query)
+    const ofProblems: Alert = {
+      notified: due.problems.map((row) => toNotified(row, now)),
+      over: due.resolved.map(({ id }) => id),
+      gravest: due.problems[0],
+      isIncident: false,
+      compose: (shape) => composeNotification(due, choices, place, shape),
+    }
+    const rankOf = ({ gravest }: Alert) => (gravest ? Number(!isUrgentProblem(gravest)) : 2)
+    const existing = new Set(cluster.incidents.map(notifiedIdOf))
+    return {
+      alerts: [
+        ...incidents.filter(({ event }) => event !== null).map(ofIncident),
+        ...(due.problems.length + due.resolved.length > 0 ? [ofProblems] : []),
+      ].toSorted((a, b) => rankOf(a) - rankOf(b)),
+      notified: [
+        ...incidents.flatMap(({ event, notified }) => (event === null ? notified : [])),
+        ...due.included.map((row) => toNotified(row, now)),
+      ],
+      over: [...due.dropped, ...[...known.values()].filter(({ id, incident }) => incident && !existing.has(id))].map(
+        ({ id }) => id,
+      ),
+    }
+  }
+
   /** Sends the due messages of all clusters to a target, and returns whether all were delivered. */
   async function sendDueAlerts(recipient: Recipient): Promise<boolean> {
-    const { id: target, choices } = recipient
     let isUpToDate = true
-    for (const cluster of clusters()) {
-      const known = await knownProblems(recipient, cluster.id)
-      const due = findDueNotifications({
-        concerns: createProblemFilter({ target, route: choices.route, cluster }),
-        choices,
-        notified: known,
-        rows: cluster.findings,
-        now: unixSeconds(clock),
-      })
-      if (due.dropped.length > 0) {
-        const ids = due.dropped.map(({ id }) => id)
-        await store.drop(recipient.id, cluster.id, ids)
-        for (const id of ids) known.delete(id)
+    for (const { id } of clusters()) {
+      const known = await knownProblems(recipient, id)
+      // Sending to the target may have taken a while, so the problems are read again.
+      const cluster = clusters().find((candidate) => candidate.id === id)
+      if (!cluster) continue
+      const learn = ({ notified, over }: Pick<Alert, 'notified' | 'over'>): NotifiedProblems => {
+        for (const problem of over) known.delete(problem)
+        for (const problem of notified) known.set(problem.id, problem)
+        return { target: recipient.id, cluster: id, notified, over }
       }
-      if (due.problems.length + due.resolved.length === 0) continue
+      const { alerts, ...silent } = findAlerts(recipient, cluster, known)
+      if (silent.notified.length + silent.over.length > 0) await store.remember(learn(silent))
+      if (alerts.length === 0) continue
       isUpToDate = false
-      if (maySend(recipient, due)) await sendAlert(recipient, cluster, due)
+      const alert = alerts.find((candidate) => maySend(recipient, candidate))
+      if (alert)
+        await send(recipient, await alert.compose(shapes[recipient.failing?.forms ?? 0] ?? 'full'), () => {
+          if (alert.gravest) recipient.warnedMs = [clock.monotonic(), recipient.warnedMs[0]]
+          return learn(alert)
+        })
       // Stop after a failure: the target would reject the next message too.
       if (recipient.failing) return false
     }
     return isUpToDate
   }
 
-  function maySend(
-    { warnedMs: [last, before], sentMs }: Recipient,
-    { problems: [gravest] }: DueNotifications,
-  ): boolean {
-    if (!gravest) return clock.monotonic() - sentMs >= apartMs.other
+  function maySend({ warnedMs: [last, before], sentMs }: Recipient, { gravest, isIncident }: Alert): boolean {
+    if (!gravest) return clock.monotonic() - sentMs >= (isIncident ? apartMs.urgent : apartMs.other)
     // The message that a problem is resolved must not delay a new problem.
     const apart = isUrgentProblem(gravest) ? apartMs.urgent : apartMs.other
     return clock.monotonic() - before >= troubleMs || clock.monotonic() - last >= apart
-  }
-
-  async function sendAlert(recipient: Recipient, cluster: ClusterProblems, due: DueNotifications) {
-    const { id: target, choices } = recipient
-    const origin = linkOf(recipient)
-    const known = await knownProblems(recipient, cluster.id)
-    const shape = shapes[recipient.failing?.forms ?? 0] ?? 'full'
-    await send(recipient, await composeNotification(due, choices.locale, { ...cluster, origin }, shape), (at) => {
-      if (due.problems.length > 0) recipient.warnedMs = [clock.monotonic(), recipient.warnedMs[0]]
-      const notified = due.problems.map(({ id, rule, severity, params }) => ({ id, rule, severity, params, at }))
-      const over = due.resolved.map(({ id }) => id)
-      for (const id of over) known.delete(id)
-      for (const problem of notified) known.set(problem.id, problem)
-      return { target, cluster: cluster.id, notified, over }
-    })
   }
 
   return { knownProblems, sendDueAlerts }

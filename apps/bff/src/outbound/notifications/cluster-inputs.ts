@@ -1,33 +1,16 @@
 import type { TargetSettings } from '@steward/contracts'
-import { expectedAbsenceSec } from '@steward/verdicts'
 import type { HistoryStore } from '../../data/store/tables/history.ts'
 import type { Cluster } from '../../pve/clusters/cluster.ts'
-import { isOrderlyShutdown } from '../../pve/diagnosis/expected-problems.ts'
 import { storageHistoryId } from '../../pve/history/track-objects.ts'
 import type { ClusterProblems } from './problem-filter.ts'
 import type { MonitoringCoverage } from './pve-messages.ts'
 import { homeAssistantMessagesOf, type MqttMessage } from './sensors.ts'
-import { unreadableClusterFinding } from './unreadable-cluster.ts'
 
 /** The problems of a cluster that may be reported; null while the cluster is read only for signed-in users. */
-export function notifiableProblemsOf(cluster: Cluster, now: number): ClusterProblems | null {
+export function notifiableProblemsOf(cluster: Cluster): ClusterProblems | null {
   const { id, name } = cluster.record
-  const findings = cluster.sharedFindings()
-  if (!findings) return null
-  const { state } = cluster.connection()
-  // While the only node reboots, nothing can answer.
-  const isRebooting =
-    state.state === 'away' &&
-    now - state.since < expectedAbsenceSec &&
-    cluster.members().length === 1 &&
-    [...findings.values()].some((row) => row.state === 'open' && isOrderlyShutdown(row))
-  const blind = isRebooting ? null : unreadableClusterFinding(id, name, state, now)
-  return {
-    id,
-    name,
-    findings: blind ? new Map(findings).set(blind.id, blind) : findings,
-    guests: cluster.sharedPoller()?.clusterState().guests ?? new Map(),
-  }
+  const outages = cluster.followIncidents()
+  return outages && { id, name, ...outages, guests: cluster.sharedPoller()?.clusterState().guests ?? new Map() }
 }
 
 /** Which kinds of events the reading token lets Steward detect by itself. */

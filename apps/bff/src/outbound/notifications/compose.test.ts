@@ -3,7 +3,7 @@ import type { FindingRow } from '@steward/contracts'
 import { expect, test } from 'vitest'
 import { composeNotification, composeTestMessage } from './compose.ts'
 
-const place = { id: 'home', name: 'Home', origin: null }
+const place = { id: 'home', name: 'Home', origin: null, now: 0 }
 const finding = (rule: string, params: FindingRow['params']) =>
   ({ id: rule, rule, params, fix: 'look-at-start', severity: 'warning', flaps: 0 }) as FindingRow
 
@@ -21,7 +21,7 @@ test('a failed start is told with its cause and remedy, and only an unknown caus
     const problems = [
       { ...finding('guest-start-failed', { name: 'web', node: 'attic', error, ...because }), explanation },
     ]
-    return composeNotification({ problems, resolved: [] } as never, locale, place)
+    return composeNotification({ problems, resolved: [] } as never, { locale, quiet: null }, place)
   }
   const noBridge = "bridge 'vmbr7' does not exist"
   const { title, lines } = await messageFor(noBridge)
@@ -34,12 +34,14 @@ test('a failed start is told with its cause and remedy, and only an unknown caus
 
 test('the end of a locked device’s problem says that it was removed', async () => {
   const resolved = [finding('board-device-locked', { device: 'Phone' })]
-  expect((await composeNotification({ problems: [], resolved } as never, 'en', place)).title).toBe('Phone was removed')
+  expect(
+    (await composeNotification({ problems: [], resolved } as never, { locale: 'en', quiet: null }, place)).title,
+  ).toBe('Phone was removed')
 })
 
 test('a cause that has gone is told without its remedy', async () => {
   const explanation = explain({ status: 'CT is locked (backup)', log: [] }, { guest: { kind: 'lxc', config: {} } })
   const problems = [{ ...finding('backup-failed', {}), explanation }]
-  const { lines } = await composeNotification({ problems, resolved: [], dropped: [] }, 'en', place)
+  const { lines } = await composeNotification({ problems, resolved: [] }, { locale: 'en', quiet: null }, place)
   expect(lines).toEqual(['The cause has gone, so a retry should work', 'Cluster: Home'])
 })

@@ -1,9 +1,15 @@
-import type { FindingRow, FindingSeverity, TargetSettings } from '@steward/contracts'
+import type { FindingRow, FindingSeverity, Incident, TargetSettings } from '@steward/contracts'
 import type { Locale } from '@steward/messages'
-import { createRuleTranslator, type RuleTranslator } from '../../pve/diagnosis/translator.ts'
 import type { DueNotifications } from './due-notifications.ts'
 import type { MqttMessage } from './sensors.ts'
-import { notificationStrings } from './strings.ts'
+import { createPhrases, notificationTranslator } from './phrases.ts'
+
+/** The `incident` of a webhook's JSON. */
+type IncidentReference = Pick<Incident, 'id' | 'state' | 'startedAt' | 'endedAt' | 'cause'> & {
+  cluster: string
+  problems: string[]
+  guests: Pick<Incident['guests'][number], 'vmid' | 'name' | 'state'>[]
+}
 
 /** A notification as text, before it is converted to its service's format. */
 export type NotificationMessage = {
@@ -12,6 +18,7 @@ export type NotificationMessage = {
   severity: FindingSeverity | 'resolved'
   /** The URL of the problem's page; null if Steward does not know its own URL. */
   link: string | null
+  incident?: IncidentReference
   /** MQTT messages for machine-read targets, sent instead of text. */
   publications?: readonly MqttMessage[]
 }
@@ -24,14 +31,6 @@ export type ClusterLink = { id: string; name: string; origin: string | null }
 const maxLines = 12
 const maxDetailed = 5
 
-const speech = new Map<Locale, Promise<RuleTranslator>>()
-
-export function notificationTranslator(locale: Locale): Promise<RuleTranslator> {
-  const known = speech.get(locale) ?? createRuleTranslator(locale, notificationStrings[locale])
-  speech.set(locale, known)
-  return known
-}
-
 /** A report leads to its guest's diagnosis, which shows the load and measures it again after the repair. */
 function pathOf({ id, rule, subject, repairs = [] }: FindingRow): string {
   const isReport = rule === 'board-tile-reported' && subject.kind === 'guest'
@@ -39,29 +38,28 @@ function pathOf({ id, rule, subject, repairs = [] }: FindingRow): string {
   return diagnosis?.path ?? `findings?id=${encodeURIComponent(id)}`
 }
 
+/** The page of a problem, or the list of all. */
+export const linkTo = ({ id, origin }: ClusterLink, row?: FindingRow): string | null =>
+  origin === null ? null : `${origin}/c/${id}/${row ? pathOf(row) : 'findings'}`
+
 export async function composeNotification(
-  due: DueNotifications,
-  locale: Locale,
-  place: ClusterLink,
+  due: Pick<DueNotifications, 'problems' | 'resolved'>,
+  choices: Pick<TargetSettings, 'locale' | 'quiet'>,
+  place: ClusterLink & { now: number },
   shape: MessageDetail = 'full',
 ): Promise<NotificationMessage> {
   const { problems, resolved } = due
-  const say = await notificationTranslator(locale)
-  if (shape === 'headline') return { ...(await composeNotification(due, locale, place)), lines: [] }
-  const titleOf = ({ rule, params }: Pick<FindingRow, 'rule' | 'params'>) => say(`rules:${rule}.says`, params)
-  const detailOf = ({ rule, params, explanation }: FindingRow) =>
-    explanation?.cause?.isGone
-      ? say('notification:causeGone')
-      : (explanation?.cause?.detail?.[locale] ?? say(`rules:${rule}.detail`, params))
-  const remedyOf = ({ fix, params, explanation }: FindingRow) =>
-    explanation?.cause?.remedy[locale] ?? say('notification:fix', { guide: say(`guides:${fix}.title`, params) })
+  if (shape === 'headline') return { ...(await composeNotification(due, choices, place)), lines: [] }
+  const { say, titleOf, lineOf, detailOf, remedyLinesOf, timeOf } = await createPhrases(choices, place.now)
+  const timeLinesOf = ({ eventAt }: FindingRow) =>
+    eventAt === undefined ? [] : [say('notification:happened', { time: timeOf(eventAt) })]
   // A locked device cannot be unlocked: its problem only ends when it is removed.
   const resolvedTitleOf = (row: Pick<FindingRow, 'rule' | 'params'>) =>
     row.rule === 'board-device-locked'
       ? say('notification:deviceRemoved', row.params)
       : say('notification:resolved', { title: titleOf(row) })
   const cluster = say('notification:cluster', { name: place.name })
-  const page = place.origin === null ? null : `${place.origin}/c/${place.id}/findings`
+  const page = linkTo(place)
   const [first] = problems
   const worst = problems.find(({ severity }) => severity === 'critical') ?? first
   const [over] = resolved
@@ -75,13 +73,14 @@ export async function composeNotification(
     return {
       title: titleOf(first),
       lines: [
+        ...timeLinesOf(first),
         detailOf(first),
         ...(first.flaps > 0 ? [say('notification:again', { times: first.flaps + 1 })] : []),
-        ...(first.explanation?.cause?.isGone ? [] : [remedyOf(first)]),
+        ...remedyLinesOf(first),
         cluster,
       ],
       severity: first.severity,
-      link: page && `${place.origin}/c/${place.id}/${pathOf(first)}`,
+      link: linkTo(place, first),
     }
   if (over && problems.length + resolved.length === 1)
     return {
@@ -92,7 +91,8 @@ export async function composeNotification(
     }
   const lines = [
     ...problems.map((row, index) => [
-      say('notification:line', { severity: say(`notification:${row.severity}`), title: titleOf(row) }),
+      lineOf(row),
+      ...timeLinesOf(row).map((line) => `– ${line}`),
       ...(index < maxDetailed ? [`– ${detailOf(row)}`] : []),
     ]),
     ...resolved.map((row) => [resolvedTitleOf(row)]),

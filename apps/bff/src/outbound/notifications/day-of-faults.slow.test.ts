@@ -96,25 +96,6 @@ test('a day of faults sends each message once to the right users, and then "reso
   await expectMessages(...both('chestnut is offline'))
   await simulator.event('node-power-on', { node: 'chestnut' })
   await expectMessages(...both('Resolved: chestnut is offline'))
-  // From now on the node goes and returns repeatedly.
-  await simulator.event('node-power-off', { node: 'chestnut' })
-  await expectMessages(...both('chestnut is offline'))
-  await simulator.event('node-power-on', { node: 'chestnut' })
-  await expectMessages()
-  // A brief outage now sends nothing, and one that lasts sends one message.
-  const beforeBriefOutage = received.length
-  await simulator.event('node-power-off', { node: 'chestnut' })
-  for (let step = 0; step < 3; step += 1) await pass(15)
-  await simulator.event('node-power-on', { node: 'chestnut' })
-  for (let step = 0; step < 6; step += 1) await pass(15)
-  await expectMessages()
-  expect(received.slice(beforeBriefOutage)).toEqual([])
-  await simulator.event('node-power-off', { node: 'chestnut' })
-  await expectMessages(...both('chestnut is offline'))
-  await simulator.event('node-power-on', { node: 'chestnut' })
-  await expectMessages()
-  for (let step = 0; step < 4; step += 1) await pass(300)
-  await expectMessages(...both('Resolved: chestnut is offline'))
 
   for (const vmid of [101, 103, 105]) await simulator.event('guest-set', { vmid, state: 'io-error' })
   await expectMessages(...both('home-assistant paused: I/O error · 3 problems'))
@@ -122,5 +103,5 @@ test('a day of faults sends each message once to the right users, and then "reso
   await world.root.signIn(cluster)
   await expectMessages()
   for (const vmid of [101, 103, 105]) await simulator.event('guest-set', { vmid, state: 'running' })
-  await expectMessages(...both('3 problems resolved'))
+  await expectMessages(...both('Resolved: home-assistant paused: I/O error'))
 }, 300_000)

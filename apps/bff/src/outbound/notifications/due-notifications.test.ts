@@ -18,6 +18,7 @@ type More = {
   now?: number
   choices?: Partial<Parameters<typeof findDueNotifications>[0]['choices']>
   concerns?: ProblemFilter
+  isReadable?: boolean
 }
 function due(rows: FindingRow[], more: More = {}) {
   const { notified = [], now = noon, choices = {}, concerns = () => true } = more
@@ -27,6 +28,9 @@ function due(rows: FindingRow[], more: More = {}) {
     notified: new Map(notified.map((problem) => [problem.id, problem])),
     rows: new Map(rows.map((other) => [other.id, other])),
     now,
+    incidents: [],
+    isReadable: more.isReadable ?? true,
+    isFading: () => false,
   })
   return { problems: found.problems.map(({ id }) => id), resolved: found.resolved.map(({ id }) => id) }
 }
@@ -85,9 +89,10 @@ test('a resolved problem is reported when it stays resolved, only to targets tha
 test('a problem is only called resolved if it was seen to end', () => {
   const closed = row('a', { state: 'resolved', resolvedAt: noon - 600, unseenSince: noon - 600 })
   expect(due([closed], { notified: [notifiedOf(closed)] }).resolved).toEqual([])
-  expect(due([], { notified: [notifiedOf(closed), notifiedOf(row('b', { rule: 'blind-away' }))] }).resolved).toEqual([
-    'b',
-  ])
+  expect(due([], { notified: [notifiedOf(closed)] }).resolved).toEqual([])
+  const gone = { ...closed, unseenSince: null }
+  expect(due([gone], { notified: [notifiedOf(gone)] }).resolved).toEqual(['a'])
+  expect(due([gone], { notified: [notifiedOf(gone)], isReadable: false }).resolved).toEqual([])
 })
 
 test('outages come first and pass quiet hours, and advice comes last', () => {

@@ -3,20 +3,26 @@ import {
   isUrgentProblem,
   problemRankOf,
   type FindingRow,
+  type Incident,
   type ProblemDeliveryState,
   type QuietHours,
   type TargetSettings,
 } from '@steward/contracts'
 import type { NotifiedProblem } from '../../data/store/tables/notifications.ts'
+import { expectedAbsenceSec } from '@steward/verdicts'
+import { memoizeByObject } from '@steward/verdicts/memoize'
 import { isIntended } from '../../pve/diagnosis/expected-problems.ts'
-import { flapWindowSec, isProvisional } from '../../pve/diagnosis/finding-lifecycle.ts'
-import type { ProblemFilter } from './problem-filter.ts'
+import { flapWindowSec, isAwaitingConfirmation } from '../../pve/diagnosis/finding-lifecycle.ts'
+import { isOccurrence } from '../../pve/incidents/problem-roles.ts'
+import type { ClusterProblems, ProblemFilter } from './problem-filter.ts'
 
 export type DueNotifications = {
   problems: FindingRow[]
   resolved: NotifiedProblem[]
   /** Problems that were resolved without needing a message. */
   dropped: NotifiedProblem[]
+  /** Problems that the target now knows from the messages about their incident. */
+  included: FindingRow[]
 }
 
 const weight = { critical: 0, warning: 1, notice: 2 } as const
@@ -29,7 +35,7 @@ const newOutageSec = 120
 /** Effects end a little later than their cause: a node joins the cluster some seconds after corosync has started. */
 const aftermathSec = 30
 
-export type DueQuery = {
+export type DueQuery = Pick<ClusterProblems, 'incidents' | 'isReadable' | 'isFading'> & {
   /** Whether the target gets this problem at all. */
   concerns: ProblemFilter
   choices: Pick<TargetSettings, 'severity' | 'quiet' | 'repeatHours'>
@@ -43,33 +49,57 @@ export type DueQuery = {
  * queue, so after an outage, a burst of problems or quiet hours, one message describes the current state.
  */
 export function findDueNotifications(question: DueQuery): DueNotifications {
-  const { choices, notified: told, rows, now } = question
+  const { choices, notified: told, rows, now, isReadable } = question
+  const incidentOf = incidentLookup(question)
   const fateOf = deliveryStatusResolver(question)
   const isQuiet = isInQuietHours(choices.quiet, now)
-  const over = [...told.values()].filter(({ id }) => {
+  const over = [...told.values()].filter(({ id, incident }) => {
     const row = rows.get(id)
+    if (incident) return false
     return !row || (row.state === 'resolved' && now - (row.resolvedAt ?? 0) >= calmSecOf(row))
   })
   const silenced = new Set(
     over.filter(({ id, rule }) => {
       const row = rows.get(id)
-      // Only an unreadable cluster ends without leaving a row. Other rows go when their rule is turned off.
-      if (!row) return !rule.startsWith('blind-')
+      // Rows go when their rule is turned off.
+      if (!row || incidentOf(row)) return true
       return happened.has(rule) || row.unseenSince !== null || isSilenced(row, now)
     }),
   )
+  const open = [...rows.values()].filter(({ state }) => state === 'open')
+  const isIncluded = (row: FindingRow) => {
+    const sent = told.get(`incident:${incidentOf(row)?.id}`)
+    const before = told.get(row.id)
+    return sent && (!before || before.at < row.since || weight[row.severity] < weight[before.severity])
+  }
   return {
-    problems: [...rows.values()]
-      .filter((row) => row.state === 'open' && fateOf(row).fate === 'due')
+    included: question.incidents.length === 0 ? [] : open.filter((row) => isIncluded(row) && question.concerns(row)),
+    problems: open
+      .filter((row) => !incidentOf(row) && fateOf(row).fate === 'due')
       .toSorted((a, b) => problemRankOf(a) - problemRankOf(b) || a.since - b.since || (a.id < b.id ? -1 : 1)),
     resolved: over.filter(
-      (problem) => !silenced.has(problem) && (isUrgentProblem({ ...rows.get(problem.id), ...problem }) || !isQuiet),
+      (problem) =>
+        !silenced.has(problem) &&
+        (isReadable || rows.get(problem.id)?.area === 'steward') &&
+        (isUrgentProblem({ ...rows.get(problem.id), ...problem }) || !isQuiet),
     ),
     dropped: [...silenced],
   }
 }
 
-const isSilenced = ({ onPurpose, snooze }: FindingRow, now: number) =>
+/** Finds the incident whose messages tell of a problem. */
+function incidentLookup({ incidents }: DueQuery): (row: FindingRow) => Incident | undefined {
+  const members = membersOf(incidents)
+  return (row) => members.get(row.id)?.findLast(({ problem }) => isOccurrence(problem, row))?.incident
+}
+const membersOf = memoizeByObject((incidents: readonly Incident[]) =>
+  Map.groupBy(
+    incidents.flatMap((incident) => incident.problems.map((problem) => ({ problem, incident }))),
+    ({ problem }) => problem.id,
+  ),
+)
+
+export const isSilenced = ({ onPurpose, snooze }: FindingRow, now: number): boolean =>
   onPurpose !== null || (snooze !== null && snooze.until > now)
 
 /** Whether a target was notified of an open problem, is notified now, or why not. */
@@ -84,6 +114,9 @@ export function deliveryStatusResolver({
   notified: told,
   rows,
   now,
+  incidents,
+  isReadable,
+  isFading,
 }: DueQuery): (row: FindingRow) => DeliveryStatus {
   const isQuiet = isInQuietHours(choices.quiet, now)
   /** A problem is folded under its cause only if the target is also notified of the cause. */
@@ -110,9 +143,23 @@ export function deliveryStatusResolver({
   /** Whether the problem was left out of the message about one that has just ended. */
   const mayBeAftermath = ({ since, severity }: FindingRow) =>
     justEnded.some((problem) => since <= problem.at && weight[problem.severity] <= weight[severity])
+  const nodeOutages = incidents.filter(
+    ({ state, failures }) => state === 'active' && failures.some((object) => object.startsWith('node/')),
+  )
+  /** The cluster's services take a while to settle after a node has failed or returned. */
+  const maySettle = ({ since, severity, area, impact }: FindingRow) =>
+    (area === 'ha' || area === 'quorum') &&
+    severity !== 'critical' &&
+    impact !== 'outage' &&
+    now - since < expectedAbsenceSec &&
+    nodeOutages.some(({ startedAt }) => since >= startedAt)
+  /** A message may have been held for a while, and what it says has to be true when it is sent. */
+  const isCurrent = ({ id, area, unseenSince }: FindingRow) =>
+    !isFading(id) && unseenSince === null && (isReadable || area === 'steward')
   const isNews = (row: FindingRow, before: NotifiedProblem) =>
     weight[row.severity] < weight[before.severity] ||
     (row.severity === 'critical' && row.flaps > 0 && row.since > before.at && now - row.since >= newOutageSec) ||
+    (row.eventAt !== undefined && row.flaps === 0 && row.since > before.at) ||
     // Each rollback loses data, also while the problem of the one before is open.
     (row.rule === 'guest-update-failed' && row.params['run'] !== before.params['run']) ||
     (choices.repeatHours !== null && row.severity === 'critical' && now - before.at >= choices.repeatHours * 3600)
@@ -128,11 +175,12 @@ export function deliveryStatusResolver({
     if (isFolded(row)) return { fate: 'folded', at: null }
     const effect = before ? undefined : sentAsEffect(row)
     if (effect && !isNews(row, { ...row, at: effect.at })) return { fate: 'told', at: effect.at }
-    if (row.state === 'pending' || isProvisional(row, now)) return { fate: 'unconfirmed', at: null }
+    if (row.state === 'pending' || isAwaitingConfirmation(row, now) || !isCurrent(row))
+      return { fate: 'unconfirmed', at: null }
     // Problems of Steward itself are always reported at once.
     if (tellFrom > now && severity !== 'critical' && area !== 'steward') return { fate: 'brought-along', at: tellFrom }
     if (isQuiet && !isUrgentProblem(row)) return { fate: 'quiet', at: choices.quiet && endOf(choices.quiet, now) }
-    return { fate: !before && mayBeAftermath(row) ? 'unconfirmed' : 'due', at: null }
+    return { fate: !before && (mayBeAftermath(row) || maySettle(row)) ? 'unconfirmed' : 'due', at: null }
   }
 }
 

@@ -56,7 +56,9 @@ const start = (waiting: Record<string, Promise<void>> = {}) =>
       sent.push(`${name}: ${title}`)
       return '200 ok'
     },
-    clusters: () => [{ id: 'home', name: 'home', findings, guests: new Map() }],
+    clusters: () => [
+      { id: 'home', name: 'home', findings, guests: new Map(), incidents: [], isReadable: true, isFading: () => false },
+    ],
     publications: async () => [],
     reports: async () => [
       { id: 'home', name: 'home', changes: { since: 0, changes: [], more: 0, problems: [], storages: [] } },

@@ -76,7 +76,8 @@ export async function createNotifier(deps: Deps): Promise<Notifier> {
     recipients = await Promise.all(
       targets.map(async (target) => {
         const before = recipients.find(({ id }) => id === target.id)
-        const known = before ?? (await recall(store, target.id))
+        const known = before ?? (await recall(store, target.id, unixSeconds(clock)))
+        if (before && !before.choices.enabled) known.since = unixSeconds(clock)
         // A change may have fixed the target, so it is tried at once.
         if (known.failing) Object.assign(known.failing, { againMs: 0, forms: 0 })
         if (before && !isSameService(before, target)) known.restsMs = 0
@@ -202,12 +203,17 @@ export async function createNotifier(deps: Deps): Promise<Notifier> {
 }
 
 /** A target that failed before a restart still counts as failing until it was tried. */
-async function recall(store: NotificationStore, target: string): Promise<Omit<Recipient, keyof StoredTarget>> {
+async function recall(
+  store: NotificationStore,
+  target: string,
+  since: number,
+): Promise<Omit<Recipient, keyof StoredTarget>> {
   const last = await store.lastOf(target)
   const hasFailed = last?.state === 'failed' && last.id !== (await store.failedReport(target))
   const failure = hasFailed ? { notification: last.id, tries: last.tries, answer: last.answer } : null
   return {
     notified: new Map(),
+    since,
     isBusy: false,
     sentMs: 0,
     notedMs: 0,

@@ -1,7 +1,7 @@
-import type { FindingRow, GuestRow, NotificationFilter } from '@steward/contracts'
+import type { FindingRow, GuestRow, Incident, NotificationFilter } from '@steward/contracts'
 
 /** Whether a problem matches a target's filter. Severity and timing are decided in `due-notifications.ts`. */
-export type ProblemFilter = (row: FindingRow) => boolean
+export type ProblemFilter = (row: Pick<FindingRow, 'rule' | 'area' | 'subject'>) => boolean
 
 type FilterOptions = { target: string; route: NotificationFilter; cluster: Pick<ClusterProblems, 'id' | 'guests'> }
 
@@ -27,4 +27,9 @@ export type ClusterProblems = {
   name: string
   findings: ReadonlyMap<string, FindingRow>
   guests: ReadonlyMap<string, GuestRow>
+  incidents: readonly Incident[]
+  /** False while the problems are those of an earlier reading. */
+  isReadable: boolean
+  /** Whether an open problem was missing in the last reading. */
+  isFading: (id: string) => boolean
 }

@@ -28,7 +28,7 @@ export function groupProblemsByDeliveryStatus({
   const rows = [...cluster.findings.values()].filter(
     ({ state, rule }) => state !== 'resolved' && !rule.startsWith('blind-'),
   )
-  const question = { choices, notified, now, rows: cluster.findings }
+  const question = { ...cluster, choices, notified, now, rows: cluster.findings }
   const fateOf = deliveryStatusResolver({
     ...question,
     concerns: createProblemFilter({ target, route: choices.route, cluster }),

@@ -37,6 +37,8 @@ type Failure = {
 export type Recipient = StoredTarget & {
   /** The problems that the target has been notified of, by cluster. */
   notified: Map<string, Map<string, NotifiedProblem>>
+  /** Since when the target has been enabled, or Steward has run (Unix seconds). */
+  since: number
   isBusy: boolean
   /** When the last message was sent, and when one was last recorded (milliseconds). */
   sentMs: number

@@ -1,6 +1,7 @@
 import type { RecentEvents } from '@steward/contracts'
 import type { Locale } from '@steward/messages'
-import { notificationTranslator, type NotificationMessage } from './compose.ts'
+import type { NotificationMessage } from './compose.ts'
+import { notificationTranslator } from './phrases.ts'
 
 /** A cluster's changes in a month, from its history. */
 export type MonthlyReport = { id: string; name: string; changes: RecentEvents }

@@ -58,7 +58,14 @@ const asText = {
 
 /** The body in each service's format. Names in it can neither notify users nor create links. */
 const formats: Readonly<Record<string, (message: NotificationMessage) => object>> = {
-  json: ({ title, lines, severity, link }) => ({ title, text: lines.join('\n'), severity, link, from: 'Steward' }),
+  json: ({ title, lines, severity, link, incident = null }) => ({
+    title,
+    text: lines.join('\n'),
+    severity,
+    link,
+    from: 'Steward',
+    incident,
+  }),
   slack: (message) => ({ text: escaped(asText.slack(message)) }),
   discord: (message) => ({ content: withoutLinks(asText.discord(message)), allowed_mentions: { parse: [] } }),
   teams(message) {

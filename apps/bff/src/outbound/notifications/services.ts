@@ -67,7 +67,7 @@ export async function createNotificationServices({
     clusters: () =>
       registry()
         .all()
-        .flatMap((cluster) => notifiableProblemsOf(cluster, unixSeconds(clock)) ?? []),
+        .flatMap((cluster) => notifiableProblemsOf(cluster) ?? []),
     isWell: () =>
       registry()
         .all()

@@ -21,6 +21,7 @@ import type { NewObjectTracker } from './new-objects.ts'
 import type { UserAccess } from './user-access.ts'
 import type { ClusterView } from './views.ts'
 import type { Repair } from '../diagnosis/recent-repairs.ts'
+import type { IncidentStatus, IncidentTracker } from '../incidents/tracker.ts'
 
 /** One connected cluster: its connection, its readers, and its views for users with different access. */
 export type Cluster = {
@@ -55,6 +56,9 @@ export type Cluster = {
   anyPoller(): ClusterPoller | null
   /** The problems that the token's readings show; null in sign-in mode, where nothing is read while no page is open. */
   sharedFindings(): ReadonlyMap<string, FindingRow> | null
+  readonly incidents: Pick<IncidentTracker, 'all' | 'markSeen'>
+  /** Brings the incidents up to date, also while PVE does not answer; null in sign-in mode. */
+  followIncidents(): IncidentStatus | null
   /** Sends the messages about the cluster's existing problems now. */
   tellNow(): Promise<void>
   /** Whether readings, checks and saving work. A cluster that does not respond is not Steward's fault. */

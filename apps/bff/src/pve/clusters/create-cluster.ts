@@ -35,6 +35,8 @@ import { createPollers } from './pollers.ts'
 import { createStateSaver } from './state-saver.ts'
 import { toStoredUserAccess, type UserAccess } from './user-access.ts'
 import { createClusterViews } from './views.ts'
+import type { IncidentStore } from '../../data/store/tables/incidents.ts'
+import { createIncidentTracker, summarizeIncidents, type IncidentStatus } from '../incidents/tracker.ts'
 
 const newsLifeMs = 30 * 24 * 3600_000
 
@@ -44,6 +46,7 @@ export type ClusterDeps = {
   hub: EventStreamHub
   clusterStore: ClusterStore
   findings: FindingStore
+  incidents: IncidentStore
   versions: VersionStore
   freezes: FreezeStore
   identities: GuestIdentityStore
@@ -134,10 +137,28 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
     onHistory: (prefix) => views.publish(prefix, { type: 'changed', topic: 'history' }),
   })
   const { sharedPrefix, personalPrefix } = pollers
+  const incidents = await createIncidentTracker({
+    cluster: id,
+    clock,
+    log,
+    store: deps.incidents,
+    onChange() {
+      const shared = pollers.shared()
+      if (shared) views.update(shared)
+      views.publish(sharedPrefix, { type: 'changed', topic: 'incidents' })
+    },
+  })
+  function followIncidents(): IncidentStatus | null {
+    const poller = pollers.shared()
+    if (!poller) return null
+    const connection = connectionState(record, { transport, joined: joined(), reading: poller.connection() })
+    return incidents.update({ poller, diagnosis: pollers.diagnosisOf(poller), name: record.name, connection })
+  }
   const views = createClusterViews({
     clock,
     hub,
     diagnosisOf: (poller) => pollers.diagnosisOf(poller),
+    incidentsOf: (poller) => (poller === pollers.shared() ? incidents.all() : []),
     refresh: publish,
     originOf(poller, access, vmid) {
       const seesAll = poller === pollers.shared() && access.seesAll
@@ -160,6 +181,7 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
         connection,
         judgement: pollers.diagnosisOf(poller).judgement(),
         freeze: cluster.freeze,
+        ...(poller === pollers.shared() && summarizeIncidents(incidents.all())),
       }
     },
   })
@@ -171,6 +193,7 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
     identities.unconfirmed(poller)
     poller.gathered().backups.update(poller.clusterState())
     pollers.diagnosisOf(poller).update(poller, identities.reused())
+    if (poller === pollers.shared()) followIncidents()
     if (poller === pollers.shared()) deps.onJudged()
     if (poller === pollers.shared()) newObjects.observe(poller.clusterState(), hub.watching(sharedPrefix) > 0)
     views.update(poller)
@@ -199,6 +222,8 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
     identities,
     installations,
     webPages,
+    incidents,
+    followIncidents,
     checkWebPage: (vmid) => deps.pages.checkGuestNow(id, vmid),
     api: (auth) => createApi(divided.of(auth), auth),
     ...pollerDelegates(pollers),
@@ -311,10 +336,12 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
       await cluster.saveClusterState()
       await pollers.stop()
       await identities.save()
+      await incidents.save()
       views.close()
       await transport.close()
     },
   }
   await pollers.startShared()
+  for (const poller of pollers.all()) incidents.observe(poller)
   return cluster
 }

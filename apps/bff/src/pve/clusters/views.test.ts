@@ -24,6 +24,7 @@ test('a view without an open page is updated at the next request, and later patc
     originOf: () => ({ since: 0, lastRun: 0 }),
     clock: { now: () => 5, monotonic: () => 5, sleep: () => Promise.resolve() },
     hub,
+    incidentsOf: () => [],
     shownOf: () => ({
       guests: new Map([['101', guestRow(101, { cpu })]]),
       nodes: nothing,

@@ -1,6 +1,6 @@
-import type { ClusterStatus, LiveMessage } from '@steward/contracts'
+import type { ClusterStatus, Incident, LiveMessage } from '@steward/contracts'
 import type { Clock } from '../../runtime/clock.ts'
-import type { AccessFilter } from '../permissions/visibility.ts'
+import { withoutPastSecrets, type AccessFilter } from '../permissions/visibility.ts'
 import type { Diagnosis } from '../diagnosis/diagnosis.ts'
 import type { EventStreamHub } from '../live/hub.ts'
 import { createFilteredCollections, type CollectionSource, type FilteredCollections } from '../live/views.ts'
@@ -16,6 +16,8 @@ export type ClusterView = {
   view: FilteredCollections
   group: string
   diagnosis: Diagnosis
+  /** Newest first. Empty unless this view shows everything, because an incident names all that it affects. */
+  incidents(): Incident[]
   status(): ClusterStatus
   /**
    * Where the current guest's stored data begins. While the guest may be a new one, no stored data counts as its own.
@@ -31,12 +33,22 @@ type Deps = {
   shownOf: (poller: ClusterPoller) => CollectionSource
   statusOf: (poller: ClusterPoller) => ClusterStatus
   diagnosisOf: (poller: ClusterPoller) => Diagnosis
+  incidentsOf: (poller: ClusterPoller) => readonly Incident[]
   refresh: (poller: ClusterPoller) => void
   originOf: (poller: ClusterPoller, access: AccessFilter, vmid: string) => GuestOrigin
 }
 
 /** Users with the same access share a view, whose messages are made only once. */
-export function createClusterViews({ clock, hub, shownOf, statusOf, diagnosisOf, refresh, originOf }: Deps) {
+export function createClusterViews({
+  clock,
+  hub,
+  shownOf,
+  statusOf,
+  diagnosisOf,
+  incidentsOf,
+  refresh,
+  originOf,
+}: Deps) {
   /** `isBehind`: the cluster state changed while no page was open, so the view catches up at the next request. */
   const views = new Map<
     string,
@@ -61,6 +73,10 @@ export function createClusterViews({ clock, hub, shownOf, statusOf, diagnosisOf,
         view,
         group,
         diagnosis: diagnosisOf(poller),
+        incidents: () =>
+          (access.seesAll ? incidentsOf(poller) : [])
+            .map((incident) => ({ ...incident, problems: withoutPastSecrets(access, incident.problems) }))
+            .toReversed(),
         status: () => access.cluster(statusOf(poller)),
         originOf: (vmid) => originOf(poller, access, vmid),
         refresh: () => refresh(poller),

@@ -54,6 +54,8 @@ const byId = new Map(rules.map((rule) => [rule.id, rule]))
 /** Runs the rules on one poller's readings and tracks the findings over time. */
 export type Diagnosis = {
   findings(): ReadonlyMap<string, FindingRow>
+  /** Whether a finding was missing in the last reading, and only waits to be resolved. */
+  isFading: (id: string) => boolean
   /** Evaluates the poller's current readings. `reused` has the times at which VMIDs passed to other guests. */
   update(poller: ClusterPoller, reused?: ReadonlyMap<string, number>): void
   /** Drops the findings, and their notes, of a guest whose VMID was reused. */
@@ -71,6 +73,8 @@ export type Diagnosis = {
   knowledge(place: FailurePlace): Knowledge
   /** The nodes that runs have told to reboot or shut down. PVE only shows that some seconds later. */
   stoppingNodes(): string[]
+  /** Whether a run is shutting everything down, keeping it off, or starting it again. */
+  isShutDown(): boolean
   rules(): RulesReply
   judgement(): DiagnosisStatus
   settings(): RuleSettings
@@ -146,6 +150,8 @@ export function createDiagnosis({ cluster, clock, log, remembered, own }: Deps):
   /** Findings that stay open until their subject can be checked again, which changes no rule's result. */
   let deferred: FindingRow[] = []
 
+  const isShutDown = () => own?.().stoppingNodes.value.some(({ isClusterShutdown }) => isClusterShutdown) ?? false
+
   function update(poller: ClusterPoller, reused?: ReadonlyMap<string, number>) {
     const now = unixSeconds(clock)
     const ownInput = own?.()
@@ -204,6 +210,7 @@ export function createDiagnosis({ cluster, clock, log, remembered, own }: Deps):
       outcomes: results,
       under: underOf(found),
       absenceOf,
+      isShutDown: isShutDown(),
       ruleOf: (id) => byId.get(id),
       tellFrom: (finding) => scan && deferredNotifyTimeOf(scan, finding, before?.get(finding.rule)),
     })
@@ -221,6 +228,7 @@ export function createDiagnosis({ cluster, clock, log, remembered, own }: Deps):
 
   return {
     findings: () => life.rows,
+    isFading: (id) => life.absences.has(id),
     update,
     forgetGuest(vmid) {
       life = { ...life, rows: new Map([...life.rows].filter(([, row]) => vmidOfFinding(row) !== vmid)) }
@@ -233,6 +241,7 @@ export function createDiagnosis({ cluster, clock, log, remembered, own }: Deps):
     outcomeForPlans: runner.outcomeForPlans,
     ...runner.queries,
     stoppingNodes: () => own?.().stoppingNodes.value.map(({ node }) => node) ?? [],
+    isShutDown,
     nextTurnAt: () => nextTurnAt,
     judgement: () => ({ ...judgement, saveFailed: saver.hasFailed(), meters }),
     settings: () => settings,

@@ -1,5 +1,5 @@
 import type { FindingRow } from '@steward/contracts'
-import { type DetectedProblem, subjectKey } from '@steward/diagnostics'
+import { type DetectedProblem, isPersistentProblem, rules, subjectKey } from '@steward/diagnostics'
 
 /** Whether a finding stands for a node's orderly shutdown. */
 export const isOrderlyShutdown = ({ rule }: Pick<FindingRow, 'rule'>): boolean => rule === 'node-stopped-by-change'
@@ -8,6 +8,11 @@ export const isOrderlyShutdown = ({ rule }: Pick<FindingRow, 'rule'>): boolean =
 export const isIntended = (finding: Pick<FindingRow, 'rule'>): boolean =>
   isOrderlyShutdown(finding) || finding.rule === 'corosync-restarting'
 
+/** Switching everything off changes no settings, and nothing in Steward itself. */
+const independentOfPower = new Set(
+  rules.filter((rule) => isPersistentProblem(rule) || rule.area === 'steward').map(({ id }) => id),
+)
+
 /**
  * Omits the problems that an intended interruption causes: it is shown instead. Problems that were open
  * before it stay, and those that outlast it are reported afterwards.
@@ -15,7 +20,13 @@ export const isIntended = (finding: Pick<FindingRow, 'rule'>): boolean =>
 export function withoutProblemsCausedByRuns(
   found: readonly DetectedProblem[],
   before: ReadonlyMap<string, FindingRow>,
+  isShutDown: boolean,
 ): readonly DetectedProblem[] {
+  if (isShutDown)
+    return found.filter(
+      ({ id, rule, impact }) =>
+        before.get(id)?.state === 'open' || (independentOfPower.has(rule) && impact !== 'outage'),
+    )
   const expected = new Set(found.filter(isIntended).flatMap(({ explains }) => explains.map(subjectKey)))
   if (expected.size === 0) return found
   const isExpected = ({ subject: { kind, id } }: DetectedProblem) =>

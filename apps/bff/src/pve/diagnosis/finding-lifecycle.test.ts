@@ -278,3 +278,26 @@ test('the guests of an ignored job failure from an earlier release stay ignored,
   const after = step(before, 1100, found(failure('guest/110', 'first'), failure('guest/111', 'second')))
   expect([...after.rows.values()]).toMatchObject([{ id: 'backup-failed:guest/110', onPurpose }, { onPurpose: null }])
 })
+
+test('a second event that finds the first still unseen begins anew', () => {
+  const event = { ...rule, confirmSec: 0, pastEvent: 'until-seen' } as const
+  const advance = (before: FindingsState, now: number, began: number) =>
+    advanceFindings(before, { now, outcomes: found(judged('alder', { began })), under: new Map(), ruleOf: () => event })
+  const first = advance(nothing, 1000, 900)
+  expect(only(advance(first, 1500, 900))?.since).toBe(1000)
+  expect(only(advance(first, 1500, 1400))).toMatchObject({ since: 1500, eventAt: 1400 })
+})
+
+test('while everything is shut down on purpose, only problems that power does not explain are opened', () => {
+  const findings = ['node-offline', 'quorum-lost', 'steward-disk-full', 'certificate-expired'].map((id) =>
+    judged(id, { rule: id }),
+  )
+  const { rows } = advanceFindings(nothing, {
+    now: 1000,
+    outcomes: found(...findings),
+    under: new Map(),
+    ruleOf: () => rule,
+    isShutDown: true,
+  })
+  expect([...rows.values()].map((row) => row.rule)).toEqual(['steward-disk-full', 'certificate-expired'])
+})

@@ -31,8 +31,15 @@ const lastingRules = new Set(rules.filter(isPersistentProblem).map(({ id }) => i
  * Whether a persistent problem is too new to notify. It is shown at once, but may be one step of an ongoing change,
  * such as a clone whose disk is enlarged next. If it goes away in this time, it leaves no trace.
  */
-export const isProvisional = ({ rule, since }: Pick<FindingRow, 'rule' | 'since'>, now: number): boolean =>
+const isProvisional = ({ rule, since }: Pick<FindingRow, 'rule' | 'since'>, now: number): boolean =>
   lastingRules.has(rule) && now - since < defaultConfirmSec
+
+/** On a heavily loaded node, calls have timed out for up to 45 s. A notification is due within 90 s of its problem. */
+const passesWithinSec = 75
+
+/** Whether a problem is shown, but too new to be notified or to begin an incident. */
+export const isAwaitingConfirmation = (row: Pick<FindingRow, 'rule' | 'since' | 'mayPass'>, now: number): boolean =>
+  isProvisional(row, now) || (row.mayPass === true && now - row.since < passesWithinSec)
 
 type Lives = ReadonlyMap<string, FindingRow>
 /** Findings that were not found this time, and since when (Unix seconds). */
@@ -47,6 +54,8 @@ export type FindingsUpdate = {
   ruleOf: (id: string) => AnyRule | undefined
   /** Why an open finding is no longer reported; by default it is gone. */
   absenceOf?: (row: FindingRow) => Absence
+  /** Whether a run is shutting everything down, or starting it again. */
+  isShutDown?: boolean
   /** When to notify a new finding; null: at once. */
   tellFrom?: (finding: DetectedProblem) => number | null
 }
@@ -57,7 +66,11 @@ export type FindingsUpdate = {
  */
 export function advanceFindings(before: FindingsState, step: FindingsUpdate): FindingsState {
   const all = step.outcomes.flatMap((outcome) => (outcome.state === 'found' ? outcome.findings : []))
-  const found = new Map(withoutProblemsCausedByRuns(all, before.rows).map((finding) => [finding.id, finding] as const))
+  const found = new Map(
+    withoutProblemsCausedByRuns(all, before.rows, step.isShutDown ?? false).map(
+      (finding) => [finding.id, finding] as const,
+    ),
+  )
   const rows = new Map<string, FindingRow>()
   const absences = new Map<string, number>()
   const continued = new Set<string>()
@@ -121,7 +134,9 @@ function seen(finding: DetectedProblem, held: FindingRow | undefined, step: Find
   const rule = ruleOf(finding.rule)
   const again = held?.state === 'resolved'
   const recently = again && now - (held.resolvedAt ?? 0) < flapWindowSec
-  const fresh = !held || (again && !recently)
+  // Such a problem waits to be seen, so a second event finds the first one still open.
+  const isAnotherEvent = rule?.pastEvent === 'until-seen' && held?.state === 'open' && (finding.began ?? 0) > held.since
+  const fresh = !held || (again && !recently) || isAnotherEvent
   // An outage is dated from its beginning, as on boards. Other rules count their confirmation time from `since`.
   const begunAt = rule?.atOnce && rule.impact === 'outage' ? Math.min(now, finding.began ?? now) : now
   const firstSeenAt = fresh ? begunAt : held.firstSeenAt
@@ -163,6 +178,7 @@ function seen(finding: DetectedProblem, held: FindingRow | undefined, step: Find
     onPurpose: held?.onPurpose ?? null,
     flaps: fresh ? 0 : held.flaps + (since !== firstSeenAt && confirmed === null && confirmedAt !== null ? 1 : 0),
     ...(rule?.pastEvent && { eventAt: finding.began ?? since }),
+    ...(finding.mayPass && { mayPass: true }),
     ...(tellFrom === undefined ? {} : { tellFrom }),
   }
   if (held && sameJson(held, row)) return held

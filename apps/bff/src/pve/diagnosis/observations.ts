@@ -4,6 +4,7 @@ import type { ClusterState } from '@steward/cluster-state'
 import type { DiskHistory } from '@steward/verdicts/disks'
 import type { InitialScan } from './initial-scan.ts'
 import { trackIsolations, type Isolation, type IsolationFacts } from './isolations.ts'
+import { noAbsences, trackNodeAbsences, type NodeAbsences } from './node-absences.ts'
 
 const storageStepSec = 3600
 const storageKeptSec = 21 * 86_400
@@ -33,12 +34,14 @@ export function updateObservations(
     ...before,
     ...(seen.guests !== guestsBefore && observeGuests(before, seen.guests, now, guestsBefore)),
     isolations: trackIsolations(before.isolations ?? new Map(), { armed: [], change: null, ...seen }, now),
+    nodeAbsences: trackNodeAbsences(before.nodeAbsences ?? noAbsences, seen.nodes, now),
     silentSince: since(before.silentSince ?? noTimes, silentNodes(seen), now),
     storageUsed: usage(before.storageUsed, seen, now),
   }
   const isSame =
     seen.guests === guestsBefore &&
     next.isolations === before.isolations &&
+    next.nodeAbsences === before.nodeAbsences &&
     next.silentSince === before.silentSince &&
     next.storageUsed === before.storageUsed
   return isSame ? before : next
@@ -104,6 +107,7 @@ export const serializeObservations = (
     firstLook: initialScan,
     lockSince: [...observed.lockSince],
     isolations: [...(observed.isolations ?? [])],
+    nodeAbsences: observed.nodeAbsences,
     stateSince: [...observed.stateSince],
     disks: [...(observed.disks ?? [])],
     unscrubbedSince: [...(observed.unscrubbedSince ?? [])],
@@ -122,6 +126,7 @@ export function parseObservations(text: string | null): ObservedSince {
   const parsed: {
     lockSince: [string, number][]
     isolations?: [string, Isolation][]
+    nodeAbsences?: NodeAbsences
     stateSince: [string, number][]
     disks?: [string, DiskHistory][]
     unscrubbedSince?: [string, number][]
@@ -132,6 +137,7 @@ export function parseObservations(text: string | null): ObservedSince {
   return {
     lockSince: new Map(parsed.lockSince),
     isolations: new Map(parsed.isolations),
+    nodeAbsences: parsed.nodeAbsences ?? noAbsences,
     // A guest that was running may have ended in any way while Steward was off.
     stateSince: new Map(parsed.stateSince.filter(([key]) => !key.endsWith(':running'))),
     wentOff: new Set(),

@@ -123,8 +123,8 @@ export function accessFilterOf(user: string, permissions: PermissionMap, denied:
   }
 }
 
-/** Strips PVE's error messages, which may name objects that this user may not see. */
-const withoutErrorMessages = (clusterStatus: ClusterStatus): ClusterStatus => ({
+/** Strips incidents and PVE's error messages, which may name objects that this user may not see. */
+const withoutErrorMessages = ({ incidents: _, ...clusterStatus }: ClusterStatus): ClusterStatus => ({
   ...clusterStatus,
   judgement: {
     ...clusterStatus.judgement,

@@ -59,6 +59,7 @@ export type ClusterPoller = {
   clusterState(): ClusterState
   readAt(): number | null
   status(): Omit<ClusterStatus, 'freeze' | 'judgement'>
+  connection(): ClusterStatus['connection']
   history(): NodeLoadSeries[]
   /** When the metrics of a node last moved (Unix seconds). */
   metricsChangedAt(node: string): number | null
@@ -255,6 +256,7 @@ export function createClusterPoller(deps: PollerDeps): ClusterPoller {
       requestsPerMinute: deps.budget.lastMinute(clock.monotonic()),
       requestBudget: deps.budget.perMinute,
     }),
+    connection: () => connection.now(),
     history: () => [...gathered.history].map(([node, history]) => ({ node, ...history })),
     metricsChangedAt: (node) => clusterState.shown().memory.nodes.get(node)?.movedAt ?? null,
     gathered: () => gathered,

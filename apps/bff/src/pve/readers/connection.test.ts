@@ -1,6 +1,6 @@
 import { PveError } from '@steward/pve-client'
 import { expect, test } from 'vitest'
-import { unreadableClusterFinding } from '../../outbound/notifications/unreadable-cluster.ts'
+import { unreadableClusterFinding } from '../incidents/unreadable-cluster.ts'
 import { createConnectionTracker } from './connection.ts'
 
 const request = { call: 'clusterResources', path: '/cluster/resources', sent: true }
@@ -20,5 +20,11 @@ test('one request that times out means a slow PVE, a second one an unreachable c
 
 test('a node that answers without pve-cluster is notified with that service', () => {
   const state = stateAfter(new PveError({ ...request, kind: 'failed', reason: 'RPCEnvironment init request failed' }))
-  expect(unreadableClusterFinding('home', 'home', state, 200)?.params).toMatchObject({ service: 'pve-cluster' })
+  expect(
+    unreadableClusterFinding(
+      { id: 'home', name: 'home', members: [], findings: new Map(), isShutDown: false },
+      state,
+      200,
+    )?.params,
+  ).toMatchObject({ service: 'pve-cluster' })
 })

@@ -2,6 +2,7 @@ import type { FindingRow, GuestRow } from '@steward/contracts'
 import { guestVerdict, storageVerdict } from '@steward/verdicts'
 import { cluster, params } from '../../changes/runs/testing/world.ts'
 import { board, type Lab } from './lab.ts'
+import { standingAlarms } from './messages.ts'
 import type { Mismatch, Truth } from './truth.ts'
 
 /** The delays that docs/guide/problems.md states, in seconds: until pages show a fault, and until it is a problem. */
@@ -35,20 +36,6 @@ async function readClaims({ world: { root }, messages }: Lab) {
   }
 }
 type Claims = Awaited<ReturnType<typeof readClaims>>
-
-/** The problems that notifications have reported, and not called resolved since. */
-function standingAlarms(messages: Lab['messages']): string[] {
-  const alarms = new Set<string>()
-  for (const { title, message } of messages) {
-    const bundled = message.split('\n').filter((line) => /^(Critical|Warning|Resolved): /.test(line))
-    for (const line of bundled.length > 0 ? bundled : [title.replace('[Steward] ', '')]) {
-      const problem = line.replace(/^(Critical|Warning|Resolved): /, '')
-      if (line.startsWith('Resolved: ')) alarms.delete(problem)
-      else alarms.add(problem)
-    }
-  }
-  return [...alarms]
-}
 
 /** Compares what Steward says now with the truth, and with what it says elsewhere. */
 export async function findMismatches(lab: Lab): Promise<Mismatch[]> {

@@ -22,6 +22,13 @@ const inGuest =
     return event(type, 'vmid', candidates, more)(lab, random)
   }
 
+async function pass(lab: Lab, seconds: number): Promise<void> {
+  for (let passed = 0; passed < seconds; passed += 15) {
+    await lab.truth()
+    await lab.stepInSync(15)
+  }
+}
+
 export const faults = {
   'service crashes': inGuest('guest-service-crash', vmids),
   'guest is killed': inGuest('guest-set', vmids, { state: 'stopped' }),
@@ -39,6 +46,30 @@ export const faults = {
     return inGuest('guest-card-set', vmids, { options: { tag: '30' } })(lab, random)
   },
   'node loses power': event('node-power-off', 'node', nodes),
+  async 'node loses power twice'(lab, random) {
+    const node = random.one(nodes)
+    for (const type of ['node-power-off', 'node-power-on', 'node-power-off', 'node-power-on']) {
+      await lab.world.simulator.event(type, { node })
+      await pass(lab, random.one([240, 30, 90]))
+    }
+    return node
+  },
+  /** As under a heavy load: its answers are late, and its statistics pause. Nothing has failed, so nothing is sent. */
+  async 'node is slow'(lab, random) {
+    const { simulator } = lab.world
+    const [node, before] = [random.one(nodes), lab.messages.length]
+    await simulator.event('latency', { node, ms: 4000 })
+    for (const service of ['pmxcfs', 'pvedaemon']) {
+      await simulator.event(`${service}-freeze`, { node })
+      await pass(lab, 45)
+      await simulator.event(`${service}-thaw`, { node })
+      await pass(lab, 30)
+    }
+    await simulator.event('latency', { node, ms: 0 })
+    const alarm = lab.messages.slice(before).find(({ title }) => /respond|pvestatd|unreachable/.test(title))
+    if (alarm) throw new Error(`a slow node sent “${alarm.title}”`)
+    return node
+  },
   'storage goes offline': event('storage-offline', 'storage', ['nas', 'offsite', 'local-lvm']),
   'storage fills up': event('storage-fill', 'storage', ['nas', 'offsite', 'local-lvm'], { percent: 100 }),
   async 'node is cut off'({ world }, random) {

@@ -9,6 +9,7 @@ import { finishWork } from '../idle.ts'
 import { listenOnFreePort } from '../listen.ts'
 import { callAsRoot, waitUntilIdle } from '../steward.ts'
 import { advanceAll, passTime } from '../time.ts'
+import type { SentMessage } from './messages.ts'
 import type { Truth } from './truth.ts'
 
 export const vms = [101, 103, 105]
@@ -24,8 +25,7 @@ export const board = {
 /** A healthy cluster with HA, two nightly backup jobs, a web page and a tile for each guest, and notifications. */
 export type Lab = {
   world: RunWorld
-  /** The titles and texts of all notifications. */
-  messages: { title: string; message: string }[]
+  messages: SentMessage[]
   /** Backups that a restore test has read, so that Steward can know their condition. */
   testedBackups: Set<string>
   /** Guests that the user has stopped, and that have not run since. */
@@ -50,9 +50,10 @@ const nightSec = 1800
 export async function openLab(): Promise<Lab> {
   const world = await openWorld('healthy', 1)
   const messages: Lab['messages'] = []
+  let lastTruths: Truth[] = []
   const receiver = createServer((request, response) => {
-    void text(request).then((body) => {
-      messages.push(JSON.parse(body))
+    void text(request).then(async (body) => {
+      messages.push({ ...JSON.parse(body), truths: [...lastTruths, await world.simulator.ask<Truth>('/truth')] })
       return response.end('ok')
     })
   })
@@ -70,7 +71,11 @@ export async function openLab(): Promise<Lab> {
     testedBackups: new Set(),
     turnedOff: new Set(),
     now,
-    truth: () => world.simulator.ask<Truth>('/truth'),
+    async truth() {
+      const truth = await world.simulator.ask<Truth>('/truth')
+      lastTruths = [...lastTruths.slice(-1), truth]
+      return truth
+    },
     async step(seconds) {
       // PVE goes first, because it needs a while to catch up with hours.
       await passTime(world, seconds)
@@ -134,7 +139,9 @@ async function setUpSteward(lab: Lab, receiverPort: number): Promise<void> {
   await world.root.call('saveBoard', { params: { board: testBoardId }, body: { ...board, version: 0 } })
   await world.root.call('createRestoreTestToken', { params })
   await saveTarget(world, 'phone00000000000', {
-    settings: { server: `http://127.0.0.1:${receiverPort}`, topic: 'all' },
+    kind: 'webhook',
+    settings: { format: 'json' },
+    secrets: { url: `http://127.0.0.1:${receiverPort}/` },
   })
   for (const seconds of [60, 60]) await lab.step(seconds)
   await world.root.call('tellNow', { params })

@@ -4,6 +4,7 @@ import { changes, findUnnamedDamage, readWarnings } from './changes.ts'
 import { findMismatches } from './claims.ts'
 import { faults } from './faults.ts'
 import { openLab, type Lab } from './lab.ts'
+import { findBadMessages, findUnfinishedIncidents } from './messages.ts'
 
 export type Move = { fault: keyof typeof faults } | { change: keyof typeof changes } | 'restart'
 export type TrialResult = { story: string[]; violations: string[] }
@@ -34,6 +35,9 @@ export async function runTrial(moves: readonly Move[], random: SeededRandom): Pr
       })
       if (result.violations.length > 0) break
     }
+    if (result.violations.length === 0)
+      result.violations.push(...(await findBadMessages(lab)), ...(await findUnfinishedIncidents(lab)))
+    result.story.push(...lab.messages.map(({ title }) => `sent “${title}”`))
     return result
   } finally {
     await lab.end()
@@ -50,7 +54,7 @@ async function play(lab: Lab, move: Move, random: SeededRandom, { story, violati
   story.push(`${runbook} ${JSON.stringify(input)}`)
   const plan = await lab.world.plan(runbook, input).catch(unlessUnreachable)
   if (!plan || plan.blocked || plan.busyWith !== null) return void story.push('blocked')
-  const before = { truth: await lab.truth(), warnings: await readWarnings(lab) }
+  const before = { truth: await lab.truth(), warnings: await readWarnings(lab), sent: lab.messages.length }
   const { state } = await lab.carryOut(plan)
   story.push(state)
   const { action, vmid } = propertiesOf(input)
@@ -58,6 +62,9 @@ async function play(lab: Lab, move: Move, random: SeededRandom, { story, violati
   violations.push(...(await observe(lab)), ...findUnnamedDamage(plan, before.truth, await lab.truth()))
   if (plan.checks.some(({ level }) => level !== 'ok')) return
   if (state !== 'succeeded') violations.push(`a plan without warnings ended as ${state}`)
+  const wasHealthy = before.warnings.length === 0 && before.truth.guests.every(({ fault }) => fault === null)
+  for (const { title, severity } of wasHealthy ? lab.messages.slice(before.sent) : [])
+    if (severity !== 'resolved') violations.push(`a plan without warnings sent “${title}”`)
   for (const { id } of await readWarnings(lab))
     if (!before.warnings.some((row) => row.id === id)) violations.push(`a plan without warnings opened ${id}`)
 }

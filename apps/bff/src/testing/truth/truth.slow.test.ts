@@ -30,6 +30,11 @@ test.each<[string, Move[], unknown[]]>([
     [{ fault: 'VPN takes the subnet' }, { fault: 'boot ends in emergency mode' }],
     [102],
   ],
+  [
+    'a slow node and a planned reboot send nothing, and each of two outages is told from its beginning to its end',
+    [{ fault: 'node is slow' }, { change: 'node reboot' }, { fault: 'node loses power twice' }],
+    ['beech', 'chestnut', 'beech'],
+  ],
   ['a job that succeeds does not hide one that fails', [{ fault: 'job fails' }], ['offsite']],
   [
     'a dead service is an outage everywhere',

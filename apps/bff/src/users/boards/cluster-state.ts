@@ -8,6 +8,8 @@ export type BoardClusterState = {
   quorum?: Pick<QuorumStatus, 'views'>
   /** Whether there are signs that the VMID has just passed to another guest. */
   isSuspect?: (vmid: string) => boolean
+  /** Since when an open incident has the guest as down. */
+  downSince?: (vmid: string) => number | undefined
   /** When the cluster was last read (Unix seconds); null: never. */
   readAt: number | null
 }

@@ -22,6 +22,7 @@ function tileAndQuestion(
     guest('2', { state: 'stopped' }),
     guest('3', { node: 'ash', lostWithNode: true, unknown: 'node-offline' }),
     guest('5', { lostWithNode: true, unknown: 'starting' }),
+    guest('19', { state: 'stopped', beingChanged: true }),
     guest('4', { state: 'stopped', offOnPurpose: 'stopped-by-person' }),
   ]
   const seen = {
@@ -32,6 +33,7 @@ function tileAndQuestion(
       ['ash/pool', { state: 'available', unknown: null, fault: { reason: 'hangs' } } as StorageRow],
     ]),
     readAt,
+    downSince: (vmid: string) => (vmid === '19' ? now - 300 : undefined),
   }
   return [
     { id: 'tile', name: 'Tile', watches, isCaredFor },
@@ -123,4 +125,9 @@ test.each([
   [url('https://slow.example'), { reason: 'page-unchecked' }],
 ])('beside a working guest, %j is named as the cause: %j', (subject, cause) => {
   expect(tileCauseOf(...tileAndQuestion([of('guest', '1'), subject]))).toEqual({ subject, ...cause })
+})
+
+test('a guest of an incident stays broken while its node or HA starts it, unless a user repairs it', () => {
+  expect([state([of('guest', '8')]), state([of('guest', '19')])]).toEqual(['cared-for', 'broken'])
+  expect(state([of('guest', '19')], { work: 'restart' })).toBe('cared-for')
 })

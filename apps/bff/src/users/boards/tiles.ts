@@ -101,14 +101,17 @@ function guestFailureOf(cluster: BoardClusterState | null, vmid: string): Reason
     case 'shutdown':
       return { reason: 'stopped' }
     default:
-      return { reason: reason ?? 'no-data' }
+      return { reason: reason ?? (guest.state === 'stopped' ? 'stopped' : 'no-data') }
   }
 }
 
 /** When the earliest outage of a tile's guests, storages and URLs began; null if that is not known. */
 export function tileOutageStartOf({ id, watches }: WatchedTile, { seen, pageCheckOf }: Question): number | null {
   const times = watches.flatMap((subject) => {
-    if (subject.kind === 'guest') return seen(subject.cluster)?.guests.get(subject.id)?.downSince ?? []
+    if (subject.kind === 'guest') {
+      const cluster = seen(subject.cluster)
+      return cluster?.downSince?.(subject.id) ?? cluster?.guests.get(subject.id)?.downSince ?? []
+    }
     if (subject.kind === 'storage') return seen(subject.cluster)?.storages.get(subject.id)?.fault?.since ?? []
     if (subject.kind === 'node') return seen(subject.cluster)?.nodes.get(subject.id)?.downSince ?? []
     if (subject.kind !== 'url') return []
@@ -181,6 +184,8 @@ function stateInCluster({ kind, id }: Pick<TileSubject, 'kind' | 'id'>, cluster:
   const { guests, nodes, storages, quorum } = cluster
   if (kind === 'guest') {
     const guest = guests.get(id)
+    // While its node boots or HA moves it, a guest passes through states that make no difference to its users.
+    if (guest && cluster.downSince?.(id)) return 'broken'
     if (!guest || (guest.unknown === null && cluster.isSuspect?.(id))) return 'unknown'
     return byVerdict[guestVerdict(guest, quorum).state]
   }

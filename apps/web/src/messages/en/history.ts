@@ -29,6 +29,8 @@ export const history = {
   fullOpen_one: 'Full in about {{days, plural}} day, {{from}} at the earliest',
   fullOpen: 'Full in about {{days}} days, {{from}} at the earliest',
   problemFor: 'for {{age}}',
+  incidentCause: 'Cause: {{title}}',
+  incidentSeen: 'Marked as seen by {{user}}',
   problemOpen: 'unresolved',
   'state-restarted': 'restarted',
   'state-available': 'available',

@@ -28,6 +28,8 @@ export const history = translationOf<typeof english>()({
   full: '约 {{days}} 天后写满（{{from}}～{{to}} 天）',
   fullOpen: '约 {{days}} 天后写满，最早 {{from}} 天',
   problemFor: '持续 {{age}}',
+  incidentCause: '原因：{{title}}',
+  incidentSeen: '已由 {{user}} 标记为已读',
   problemOpen: '未解决',
   'state-restarted': '已重启',
   'state-available': '可用',

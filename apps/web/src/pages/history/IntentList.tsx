@@ -13,6 +13,7 @@ import { DaySections, useActivityFilter } from '../activity/index.ts'
 import { useRecentEvents } from '../overview/index.ts'
 import { type ActivityRow, backupRow, intentRow, problemRow, rowsWithUndo } from './activity-rows.ts'
 import { backupRoundsOf } from './backup-rounds.ts'
+import { incidentRow, includesEvent, includesProblem } from './incident-rows.ts'
 import { groupByIntent } from './intents.ts'
 import { isEvent, tellsOf } from './past-problems.ts'
 
@@ -31,18 +32,25 @@ export function IntentList({ days, problems }: { days: number; problems: readonl
     ...apiQuery('readBackupHistory', { params: { cluster }, query: {} }),
     refetchInterval: 300_000,
   })
+  const outages = useQuery({ ...apiQuery('listIncidents', { params: { cluster } }), staleTime: 0 })
   const rounds = useMemo(() => (backups.data ? backupRoundsOf(backups.data, runs.rows) : []), [backups.data, runs.rows])
   const names = new Map(useGuests().rows.map(({ id, name }) => [id, name]))
   const listed = new Set(useFindings().rows.map(({ id }) => id))
-  if (!events || runs.isLoading || backups.isPending) return <Loading rows={6} />
+  if (!events || runs.isLoading || backups.isPending || outages.isPending) return <Loading rows={6} />
 
   const context = { t, cluster, names, describe }
   const isRecent = ({ at }: { at: number }) => at >= since
-  const past = problems.filter((problem) => isRecent(problem) && isEvent(problem))
+  const incidents = outages.data?.incidents.filter(({ startedAt }) => startedAt >= since) ?? []
+  const past = problems.filter(
+    (problem) =>
+      isRecent(problem) && isEvent(problem) && !incidents.some((incident) => includesProblem(incident, problem)),
+  )
   const all = [
+    ...incidents.flatMap((incident) => incidentRow(incident, listed, context)),
     ...past.map((problem) => problemRow(problem, listed.has(problem.id), context)),
     ...groupByIntent(events, runs.rows)
       .filter((intent) => isRecent(intent) && !past.some((problem) => tellsOf(problem, intent)))
+      .filter((intent) => !incidents.some((incident) => includesEvent(incident, intent)))
       .map((intent) => intentRow(intent, context)),
     ...rounds.filter(isRecent).map((round) => backupRow(round, context)),
   ].toSorted((a, b) => b.at - a.at)
@@ -59,7 +67,7 @@ export function IntentList({ days, problems }: { days: number; problems: readonl
           </ul>
         )}
       </DaySections>
-      {hasFailed || runs.error || backups.error ? (
+      {hasFailed || runs.error || backups.error || outages.error ? (
         <p className="text-ink-2">{t('history:incomplete')}</p>
       ) : (
         rows.length === 0 && <p className="text-ink-2">{t(all.length === 0 ? 'history:none' : 'palette:nothing')}</p>
@@ -100,6 +108,12 @@ function IntentRow({ row, offersUndo }: { row: ActivityRow; offersUndo: boolean 
               </StatusLabel>
             )}{' '}
             {detail && <span className="truncate text-ink-3">{detail}</span>}
+            {row.lines?.map((line) => (
+              <span key={line} className="w-full wrap-anywhere text-ink-2">
+                {' '}
+                {line}
+              </span>
+            ))}
           </span>
         </span>
       </Link>{' '}

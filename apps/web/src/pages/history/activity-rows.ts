@@ -16,13 +16,15 @@ export type ActivityRow = EventText & {
   mark?: 'critical' | 'warn' | 'notice'
   run?: RunRow
   detail?: string
+  /** Further lines, such as what has become of an outage's guests. */
+  lines?: string[]
   /** The VMID of a guest whose problem is still open. */
   diagnoses?: string
   /** The texts of what the row stands for. Search finds them. */
   folded: string[]
 }
 
-type Context = {
+export type ActivityContext = {
   t: T
   cluster: string
   /** By VMID. */
@@ -33,7 +35,7 @@ type Context = {
 function thingOf(
   { kind, id }: { kind: string; id: string },
   params: Readonly<Record<string, unknown>>,
-  { t, names }: Context,
+  { t, names }: ActivityContext,
 ): string {
   const given = params[kind === 'storage' ? 'storage' : 'name']
   // The name at that time comes first: the VMID may belong to another guest now.
@@ -43,7 +45,7 @@ function thingOf(
   return kind === 'steward' ? 'Steward' : t('history:datacenter')
 }
 
-export function intentRow(intent: Intent, context: Context): ActivityRow {
+export function intentRow(intent: Intent, context: ActivityContext): ActivityRow {
   const { t, cluster, describe } = context
   const common = { at: intent.at, user: sanitizeInlineName(intent.user ?? '', 60) }
   if (!('run' in intent)) return { ...common, ...describe(intent), folded: [] }
@@ -83,7 +85,7 @@ export function intentRow(intent: Intent, context: Context): ActivityRow {
 
 export function backupRow(
   { at, storage, hasFailed, vmids, job }: BackupRound,
-  { t, cluster, names }: Context,
+  { t, cluster, names }: ActivityContext,
 ): ActivityRow {
   const ids = [...vmids].map(String)
   const guests = ids.map((id) => names.get(id) ?? id)
@@ -106,7 +108,7 @@ export function backupRow(
 export function problemRow(
   { id, rule, severity, params, at, endedAt }: HistoryProblem,
   isListed: boolean,
-  context: Context,
+  context: ActivityContext,
 ): ActivityRow {
   const { t, cluster } = context
   const [kind = '', subject = ''] = id.slice(rule.length + 1).split('/')

@@ -25,6 +25,7 @@ import { CauseChart } from './CauseChart.tsx'
 import { willHaRecover } from './headline.ts'
 import { OverviewColumn, threeColumnsClass } from './OverviewColumn.tsx'
 import { WhatFilled } from './WhatFilled.tsx'
+import { CloseIncidentButton, effectItemClass, IncidentItems, useOpenIncidents } from './IncidentDetails.tsx'
 
 const maxEffects = 3
 
@@ -78,6 +79,12 @@ function Effects({ row, clusterData }: { row: FindingRow; clusterData: ClusterDa
   const effects = rows
     .filter(({ under, state, severity }) => under === row.id && state !== 'resolved' && severity !== 'notice')
     .toSorted(compareFindingsByRank)
+  // An incident about nothing but the headline's own guest has nothing to add.
+  const incident = useOpenIncidents(clusterData.cluster).find(
+    ({ problems, guests }) =>
+      problems.some(({ id }) => id === row.id) &&
+      (guests.length > 1 || guests.some(({ vmid }) => String(vmid) !== row.subject.id.split('/')[0])),
+  )
   const node = unreachableNodeOf(row)
   const lost = clusterData.guests.filter(
     (guest) => guest.node === node && guest.unknown !== null && guest.rawState === 'running',
@@ -93,8 +100,15 @@ function Effects({ row, clusterData }: { row: FindingRow; clusterData: ClusterDa
   const shown = effects.slice(0, maxEffects - Math.min(1, lost.length)).map(named)
   const detail =
     row.explanation?.cause?.remedy[localeOf(t)] ?? translateRuleString(t, row.rule, 'detail', named(row).params)
-  const item = 'grid grid-cols-[0.75rem_minmax(0,1fr)] gap-x-2 border-line pb-1.75 *:[svg]:mt-1 md:border-t md:pt-1.75'
-  if (shown.length + lost.length === 0)
+  const note = (
+    <>
+      {recovered.length > 0 && (
+        <span className="block font-medium">{t('overview:haWillRestart', { names: namesOf(recovered) })}</span>
+      )}
+      <span className="block text-xs text-ink-3 max-md:hidden">{detail}</span>
+    </>
+  )
+  if (!incident && shown.length + lost.length === 0)
     return (
       <OverviewColumn label={t(row.explanation?.cause ? 'findings:next' : 'overview:particulars')}>
         <p className="border-line wrap-anywhere text-ink-2 md:border-t md:pt-1.75">{detail}</p>
@@ -116,20 +130,18 @@ function Effects({ row, clusterData }: { row: FindingRow; clusterData: ClusterDa
       }
     >
       <ul>
-        {lost.length > 0 && (
-          <li className={item}>
+        {incident && <IncidentItems incident={incident} note={note} />}
+        {!incident && lost.length > 0 && (
+          <li className={effectItemClass}>
             <StatusIcon name="unknown" />
             <span className="wrap-anywhere">
               {t('overview:guestsCutOff', { names: namesOf(lost) })}
-              {recovered.length > 0 && (
-                <span className="block font-medium">{t('overview:haWillRestart', { names: namesOf(recovered) })}</span>
-              )}
-              <span className="block text-xs text-ink-3 max-md:hidden">{detail}</span>
+              {note}
             </span>
           </li>
         )}
         {shown.map((effect) => (
-          <li key={effect.id} className={item}>
+          <li key={effect.id} className={effectItemClass}>
             <StatusIcon name={badgeKindBySeverity[effect.severity]} />
             <span className="wrap-anywhere">
               {translateRuleString(t, effect.rule, 'says', effect.params)}
@@ -140,6 +152,7 @@ function Effects({ row, clusterData }: { row: FindingRow; clusterData: ClusterDa
           </li>
         ))}
       </ul>
+      {incident?.state === 'partly-resolved' && <CloseIncidentButton incident={incident} />}
       <WhatFilled row={row} />
     </OverviewColumn>
   )

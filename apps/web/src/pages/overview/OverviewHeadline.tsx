@@ -1,4 +1,4 @@
-import { Suspense } from 'react'
+import { lazy, Suspense } from 'react'
 import { CreateMenu } from '../../actions/index.ts'
 import { useNow } from '../../api/index.ts'
 import {
@@ -20,6 +20,8 @@ import { ProblemMenu, ProblemFixButton, useNamedProblem } from '../findings/inde
 import { withDefaultParams, type Headline } from './headline.ts'
 import { headlineSubtitleOf, formatHeadline, describeInitialScan } from './headline-text.ts'
 
+const IncidentDetails = lazy(async () => ({ default: (await import('./IncidentDetails.tsx')).IncidentDetails }))
+
 type Props = { headline: Headline; readAt: number | null; isStale: boolean; clusterData: ClusterData }
 
 /** The overview's headline: the worst problem with its fix, or else the overall state. */
@@ -30,7 +32,14 @@ export function OverviewHeadline(props: Props) {
       <WorstProblem {...props} problem={problem} />
     </WithRuleStrings>
   ) : (
-    <General {...props} />
+    <>
+      <General {...props} />
+      {props.headline.key === 'incident' && (
+        <Suspense>
+          <IncidentDetails cluster={props.clusterData.cluster} />
+        </Suspense>
+      )}
+    </>
   )
 }
 

@@ -38,6 +38,7 @@ export type Headline = {
     | 'joined'
     | 'stale'
     | 'one'
+    | 'incident'
     | 'connecting'
     | 'checking'
     | 'so-far'
@@ -85,6 +86,9 @@ export function headlineOf(cluster: ClusterStatus, { findings, now, isStale }: K
       problem: first,
     }
   if (connection.state === 'connecting') return say('connecting', 'unknown')
+  // HA or a node may be about to start them, so no rule has a problem yet.
+  const awaited = (cluster.incidents ?? []).reduce((sum, incident) => sum + incident.awaited, 0)
+  if (awaited > 0) return say('incident', 'warn', { count: awaited })
   const [unconfirmed, ...others] = pending.filter(({ rule }) => !peaks.has(rule))
   if (unconfirmed) return { ...say('one', 'unknown', { count: others.length }), problem: unconfirmed }
   if (!judgement.complete) return say('so-far', 'unknown')

@@ -49,6 +49,7 @@ const known = [
   'finding-on-purpose',
   'finding-reopened',
   'finding-seen',
+  'incident-seen',
   'channel-set-up',
   'channel-host-key',
   'channel-proof',

@@ -26,6 +26,8 @@ export const ha = {
   'ha-manager-of-node-dead.cost': 'Start and stop of these guests report success, but have no effect',
   'ha-disarmed.title': 'HA is disarmed',
   'ha-disarmed.says': 'HA is disarmed',
+  'ha-disarmed.says_stopped': 'HA is disarmed, and does not start {{names}}',
+  'ha-disarmed.cost_stopped': 'These guests stay off until HA is armed',
   'ha-disarmed.detail': 'HA reports {{state}}, which affects {{guests}} HA resources',
   'ha-disarmed.detail_one': 'HA reports {{state}}, which affects {{guests, plural}} HA resource',
   'ha-disarmed.cost': 'Guests of a failed node are not started on other nodes',

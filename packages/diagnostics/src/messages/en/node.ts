@@ -23,6 +23,8 @@ export const node = {
   'node-statistics-stalled.cost': 'After 5 minutes all states on this node are unknown, later its API stops responding',
   'node-statistics-unknown.title': 'Node status unknown',
   'node-statistics-unknown.says': '{{node}}: status unknown, no data from pvestatd',
+  'node-statistics-unknown.says_stopped': '{{node}}: pvestatd is not running',
+  'node-statistics-unknown.detail_stopped': 'Without pvestatd the states and usage of {{node}} are unknown',
   'node-statistics-unknown.detail':
     '{{node}} has not been updated for more than 5 minutes. Likely cause: pvestatd hangs or is stopped.',
   'node-statistics-unknown.cost': 'Guest failures on this node are not detected',

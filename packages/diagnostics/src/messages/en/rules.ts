@@ -5,6 +5,7 @@ import { disk } from './disk.ts'
 import { firewall } from './firewall.ts'
 import { guest } from './guest.ts'
 import { ha } from './ha.ts'
+import { incident } from './incident.ts'
 import { journal } from './journal.ts'
 import { lock } from './lock.ts'
 import { maintenance } from './maintenance.ts'
@@ -36,5 +37,6 @@ export const rules = {
   ...guest,
   ...cloudInit,
   ...steward,
+  ...incident,
   ...thresholds,
 } as const

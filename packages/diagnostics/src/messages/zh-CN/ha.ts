@@ -25,6 +25,8 @@ export const ha = translationOf<typeof english>()({
   'ha-manager-of-node-dead.cost': '启动和停止这些客户机会显示成功，但不会生效',
   'ha-disarmed.title': 'HA 已停用（disarmed）',
   'ha-disarmed.says': 'HA 已停用（disarmed）',
+  'ha-disarmed.says_stopped': 'HA 已停用，不会启动 {{names}}',
+  'ha-disarmed.cost_stopped': '在启用 HA 之前，这些客户机会保持关闭',
   'ha-disarmed.detail': 'HA 状态为 {{state}}，影响 {{guests}} 个 HA 资源',
   'ha-disarmed.cost': '节点故障时，其客户机不会在其他节点上启动',
   'ha-with-two-nodes.title': '双节点 HA 没有 QDevice',

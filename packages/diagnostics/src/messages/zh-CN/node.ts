@@ -22,6 +22,8 @@ export const node = translationOf<typeof english>()({
   'node-statistics-stalled.cost': '5 分钟后该节点上的所有状态变为未知，之后 API 也会无响应',
   'node-statistics-unknown.title': '节点状态未知',
   'node-statistics-unknown.says': '{{node}} 状态未知，pvestatd 未上报数据',
+  'node-statistics-unknown.says_stopped': '{{node}}：pvestatd 未运行',
+  'node-statistics-unknown.detail_stopped': '没有 pvestatd，{{node}} 的状态和用量均未知',
   'node-statistics-unknown.detail': '{{node}} 已超过 5 分钟未更新。可能原因：pvestatd 卡住或已停止。',
   'node-statistics-unknown.cost': '无法发现该节点上的客户机故障',
   'node-ghost.title': '已移除节点的残留配置',

@@ -40,3 +40,8 @@ test('gives a node time after a boot', () => {
 test('reports nothing for missing values', () => {
   expect(subjectsOf(haManagerOfNodeDead, facts([haServiceRow(510), { id: 'lrm:alder', type: 'lrm' }]))).toEqual([])
 })
+
+test('does not blame a manager while there is no quorum', () => {
+  const rows = [haServiceRow(510), haManagerRow('alder', dead), { id: 'quorum', type: 'quorum', quorate: 0 } as const]
+  expect(subjectsOf(haManagerOfNodeDead, facts(rows))).toEqual([])
+})

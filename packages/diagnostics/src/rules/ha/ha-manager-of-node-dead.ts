@@ -20,11 +20,15 @@ export const haManagerOfNodeDead = defineRule({
   check: ({ ha, nodes }, { passed }) => {
     const members = new Set(
       nodes.value
-        .filter((node) => node.state !== 'offline' && !node.ghost && !hasJustBooted(node, passed))
+        .filter(
+          (node) => node.state !== 'offline' && node.state !== 'cut-off' && !node.ghost && !hasJustBooted(node, passed),
+        )
         .map((node) => node.name),
     )
     const services = activeHaServicesOf(ha.value)
-    if (services.length === 0) return []
+    // Without quorum no manager can write its status.
+    const quorum = ha.value.find((row) => row.type === 'quorum')
+    if (services.length === 0 || (quorum && !quorum.quorate)) return []
     return ha.value
       .filter((row) => row.type === 'lrm' && isHaManagerDead(row))
       .flatMap((row) => {

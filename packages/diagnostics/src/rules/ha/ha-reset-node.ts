@@ -16,6 +16,8 @@ export const haResetNode = defineRule({
   needs: ['observed'],
   atOnce: true,
   onlyInTests: 'Steward has to watch the node lose quorum first',
+  incident: 'explains',
+  pastEvent: 'expires',
   fix: 'find-reboot-cause',
   repairs: [showJournal],
   whenAbsent: () => 'obsolete',
@@ -26,7 +28,7 @@ export const haResetNode = defineRule({
         {
           subject: nodeSubject(node, 'reset'),
           began: bootedAt,
-          params: { node, names: joinSorted(guests) || '–', ...(run !== null && { run, context: 'change' }) },
+          params: { node, bootedAt, names: joinSorted(guests) || '–', ...(run !== null && { run, context: 'change' }) },
           evidence: [
             evidenceFrom(observed, 'without quorum since', since),
             evidenceFrom(observed, 'runs since', bootedAt),

@@ -24,6 +24,7 @@ export const nodeApiSilent = defineRule({
   atOnce: true,
   // An update restarts pveproxy, which takes a few seconds.
   confirmSec: 4,
+  incident: 'begins',
   fix: 'repair-service',
   repairs: [startNamedService],
   check: ({ quorum, nodes, observed }, { now, passed }) =>
@@ -58,6 +59,7 @@ export const nodeApiSilent = defineRule({
         {
           ...cause,
           subject: nodeSubject(node, 'api'),
+          mayPass: !(refused && isOn),
           evidence: [silence, ...cause.evidence],
         },
       ]

@@ -123,3 +123,9 @@ test.each([
   expect(finding?.params['run']).toBe(run)
   expect(finding?.params['context'] === 'changed').toBe(run !== undefined)
 })
+
+test('does not blame a node that booted lately for a guest that HA has brought from another', () => {
+  const moved = guest(100, { state: 'stopped', lostWithNode: true, ha: 'started', downSince: now - 120 })
+  expect(subjectsOf(nodeOffline, facts('online', [moved], { startedAt: now - 400 }))).toEqual([])
+  expect(subjectsOf(nodeOffline, facts('online', [moved], { startedAt: now - 30 }))).toHaveLength(1)
+})

@@ -27,6 +27,7 @@ export const nodeOffline = defineRule({
   needs: ['nodes', 'guests', 'storages', 'tasks'],
   wants: ['quorum', 'guestConfigs', 'storedDisks', 'networkChange'],
   atOnce: true,
+  incident: 'begins',
   fix: 'bring-node-back',
   repairs: [repairNode],
   alsoRepairedBy: ['node-wake', 'cluster-wake', 'node-remove', 'node-rebuild'],
@@ -103,14 +104,22 @@ function awaitedGuests(
     ha === null
       ? !isMissingInput(guestConfigs) && isPveTrue(guestConfigs.read.get(id)?.value.values['onboot'])
       : !['stopped', 'disabled', 'ignored', 'error'].includes(ha)
+  // HA may have brought a guest here from a node that failed after this one had booted.
+  const isFromElsewhere = ({ ha, downSince }: GuestWithoutMetrics) =>
+    ha !== null && !isStarting && (downSince ?? 0) > (node.startedAt ?? 0)
   const awaited = guests.value.filter(
-    (guest) => guest.node === node.name && guest.lostWithNode && (guest.unknown !== null || willStart(guest)),
+    (guest) =>
+      guest.node === node.name &&
+      guest.lostWithNode &&
+      !isFromElsewhere(guest) &&
+      (guest.unknown !== null || willStart(guest)),
   )
   if (awaited.length === 0) return []
   return [
     {
       subject: nodeSubject(node.name),
       impact: 'outage',
+      mayPass: true,
       params: { node: node.name, names: joinSorted(awaited.map(({ id, name }) => name ?? id)), context: 'back' },
       evidence: [evidenceFrom(guests, 'guests that should run', awaited.length)],
     },

@@ -6,6 +6,7 @@ import { isMissingInput, type NodeJournal } from '../../engine/rule-input.ts'
 import { journalRule } from '../../helpers/journal.ts'
 import { nodeSubject } from '../../helpers/nodes.ts'
 import { isHangRepaired, journalOf } from '../../helpers/offloading.ts'
+import { listOf } from '../../helpers/topology.ts'
 
 /** `ha-reset-node` knows the boot time from another reading. */
 const sameBootSec = 60
@@ -25,13 +26,14 @@ export const nodeReset = defineRule({
   causedBy: ['packages'],
   effects: { optOut: { from: 'all', reason: 'the reset is over, and its guests need to be started' } },
   needs: ['nodeJournals', 'guests'],
-  wants: ['observed'],
+  wants: ['observed', 'nodes'],
   pastEvent: 'until-seen',
+  incident: 'explains',
   fix: 'find-reboot-cause',
   repairs: { manual: 'unless the journal names a fault, only the user can check power and hardware' },
   whenAbsent: ({ subject, inputs }) =>
     isRepaired(journalOf(subject, inputs), { wasFenced: true }) ? 'repaired' : 'obsolete',
-  check: ({ nodeJournals, guests, observed }) =>
+  check: ({ nodeJournals, guests, observed, nodes }) =>
     [...nodeJournals.read].flatMap(([node, journal]) => {
       const { bootedAt = 0, before = [] } = journal.value.lastBoot ?? {}
       const isolation = isMissingInput(observed) ? undefined : observed.value.isolations?.get(node)
@@ -44,11 +46,16 @@ export const nodeReset = defineRule({
       const stillOff = guests.value.filter(
         (guest) => guest.node === node && guest.lostWithNode && guest.state === 'stopped',
       )
+      // The journal of a later boot has not been read yet.
+      const isOutdated = listOf(nodes).some(
+        ({ name, startedAt }) => name === node && (startedAt ?? 0) - bootedAt >= sameBootSec,
+      )
+      if (isOutdated) return []
       return [
         {
           subject: nodeSubject(node, 'boot'),
           began: at,
-          params: { node, ...(kind === 'fenced' && fault && { context: 'fenced' }) },
+          params: { node, bootedAt, ...(kind === 'fenced' && fault && { context: 'fenced' }) },
           evidence: [evidenceFrom(journal, 'runs since', bootedAt)],
           explanation: {
             cause,

@@ -17,6 +17,7 @@ export const nodeServiceDown = defineRule({
   secondReading: true,
   // The problem ends as soon as a reading shows the service running.
   atOnce: true,
+  incident: 'begins',
   fix: 'repair-service',
   repairs: [startNamedService],
   whenAbsent: whenNodeResponds,

@@ -30,6 +30,7 @@ export const nodeStatisticsStalled = defineRule({
   // The problem ends when the data changes again.
   atOnce: true,
   confirmSec: 5,
+  incident: 'begins',
   fix: 'find-dead-storage',
   repairs: [startNamedService, page(['Show storages', '查看存储'], 'storage')],
   alsoRepairedBy: ['storage-edit', 'storage-remove', 'settings-put-back'],
@@ -49,6 +50,7 @@ export const nodeStatisticsStalled = defineRule({
       return [
         {
           subject: nodeSubject(name, 'statistics'),
+          mayPass: !hasStopped,
           params: {
             node: name,
             minutes: Math.max(1, Math.floor(standing / 60)),

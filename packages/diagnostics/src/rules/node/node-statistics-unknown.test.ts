@@ -23,3 +23,10 @@ test('ignores data that was not read yet', () => {
   expect(subjectsOf(nodeStatisticsUnknown, facts({ state: 'unknown', unknown: 'not-read-yet' }))).toEqual([])
   expect(subjectsOf(nodeStatisticsUnknown, facts({ state: 'unknown', unknown: null }))).toEqual([])
 })
+
+test('names a pvestatd that has stopped, and offers to start it', () => {
+  const pvestatd = testReading([{ node: 'alder', runs: false, waitsFor: [] }])
+  expect(
+    findingsOf(nodeStatisticsUnknown, { ...facts({ state: 'unknown', unknown: 'statistics-stalled' }), pvestatd }),
+  ).toMatchObject([{ params: { service: 'pvestatd', context: 'stopped' } }])
+})

@@ -20,6 +20,7 @@ export const nodeStatisticsUnknown = defineRule({
   wants: ['pvestatd'],
   // After a node has created or joined a cluster or was started, its data is unknown until the first update.
   confirmSec: 30,
+  incident: 'begins',
   fix: 'find-dead-storage',
   repairs: [startNamedService, page(['Show storages', '查看存储'], 'storage')],
   alsoRepairedBy: ['storage-edit', 'storage-remove', 'settings-put-back'],
@@ -28,7 +29,7 @@ export const nodeStatisticsUnknown = defineRule({
       .filter((node) => node.state === 'unknown' && node.unknown === 'statistics-stalled')
       .map(({ name, state }) => ({
         subject: nodeSubject(name, 'statistics'),
-        params: { node: name },
+        params: { node: name, ...(hasPvestatdStopped(name, pvestatd) && { service: 'pvestatd', context: 'stopped' }) },
         evidence: [evidenceFrom(nodes, 'state of the node', state)],
         explains: [
           nodeSubject(name),

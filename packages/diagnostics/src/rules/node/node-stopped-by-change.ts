@@ -34,6 +34,8 @@ export const nodeStoppedByChange = defineRule({
       )
       const { state, reason, since } = nodeVerdict(row)
       if (!change && (state !== 'changing' || since === null || passed(since, expectedAbsenceSec))) return []
+      // Quorum is lost on purpose only if no other node is missing.
+      const isTold = (name: string) => stoppingNodes.value.some((entry) => entry.node === name)
       const sent =
         reason === 'shut-down' &&
         stoppingNodes.shutdowns?.find(
@@ -59,6 +61,9 @@ export const nodeStoppedByChange = defineRule({
           explains: [
             nodeSubject(node),
             { kind: 'cluster', id: 'votes' },
+            ...(nodes.value.every((other) => nodeVerdict(other).state !== 'down' || other.ghost || isTold(other.name))
+              ? [{ kind: 'cluster', id: 'quorum' } as const]
+              : []),
             ...guestSubjectsOnNode(node, guests),
             ...storageSubjectsOnNode(node, storages),
           ],

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { findingsOf } from '../../testing/inputs.ts'
+import { findingsOf, testReading } from '../../testing/inputs.ts'
 import { journalEvent, journalInputs } from '../../testing/journal.ts'
 import { corosyncLinkFlapping } from './corosync-link-flapping.ts'
 
@@ -10,4 +10,13 @@ test.each([
 ])('a link that went down at %j gives %i problems', (times, count) => {
   const event = journalEvent('[KNET  ] link: host: 2 link: 0 is down', { program: 'corosync', times })
   expect(findingsOf(corosyncLinkFlapping, journalInputs([event]))).toHaveLength(count)
+})
+
+test('a link that went down because a node failed or rebooted does not count', () => {
+  const event = journalEvent('[KNET  ] link: host: 2 link: 0 is down', {
+    program: 'corosync',
+    times: [0, 600, 1200, 1800],
+  })
+  const observed = testReading({ nodeAbsences: [{ node: 'birch', from: 610, to: 900 }] } as never)
+  expect(findingsOf(corosyncLinkFlapping, { ...journalInputs([event]), observed })).toEqual([])
 })

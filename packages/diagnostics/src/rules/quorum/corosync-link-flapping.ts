@@ -1,19 +1,28 @@
 import { repairQuorum } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { journalMatches, journalRule } from '../../helpers/journal.ts'
+import { isMissingInput } from '../../engine/rule-input.ts'
 
 const minDowns = 4
+/** Steward sees a node leave or return this much later than corosync at most. */
+const slackSec = 90
 
-/** A link also goes down when the other node reboots, so it takes several times within an hour. */
+/** A link also goes down when a node fails or reboots, which does not count. Steward may miss a quick reboot, though. */
 export const corosyncLinkFlapping = defineRule({
   ...journalRule,
   id: 'corosync-link-flapping',
   area: 'quorum',
   causedBy: ['corosync', 'network', 'firewall'],
   needs: ['nodeJournals'],
+  wants: ['observed'],
   repairs: [repairQuorum],
-  check: ({ nodeJournals }) =>
-    journalMatches(nodeJournals, ['corosync-link-down'], ({ times }) =>
-      times.slice(minDowns - 1).some((at, first) => at - (times[first] ?? 0) <= 3600),
-    ),
+  check({ nodeJournals, observed }) {
+    const absences = isMissingInput(observed) ? [] : (observed.value.nodeAbsences ?? [])
+    const isExplained = (at: number) =>
+      absences.some(({ from, to }) => [from, to ?? from].some((time) => Math.abs(at - time) <= slackSec))
+    return journalMatches(nodeJournals, ['corosync-link-down'], (event) => {
+      const times = event.times.filter((at) => !isExplained(at))
+      return times.slice(minDowns - 1).some((at, first) => at - (times[first] ?? 0) <= 3600)
+    })
+  },
 })

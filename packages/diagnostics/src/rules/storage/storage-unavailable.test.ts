@@ -81,3 +81,12 @@ test.each([
   const inputs = { ...facts({ ...dead, fault: { reason, since: 1, error: null } }), storageConfig }
   expect(findingsOf(storageUnavailable, inputs).map(({ params }) => params['pool'])).toEqual([pool])
 })
+
+test.each([
+  [null, true],
+  ['got timeout', true],
+  ["storage 'tank' is not online", undefined],
+])('with the error %j, a slow node may be the reason: %s', (error, mayPass) => {
+  const [found] = findingsOf(storageUnavailable, facts({ ...dead, fault: { reason: 'inactive', since: 0, error } }))
+  expect(found?.mayPass).toBe(mayPass)
+})

@@ -23,6 +23,10 @@ import {
 const showsSymptom = (guest: GuestWithoutMetrics): boolean =>
   ['stopped', 'io-error', 'frozen', 'web-page'].includes(guestVerdict(guest).reason ?? '')
 
+/** pvestatd also lists a storage as inactive if its check took too long. */
+const hasOnlyTimedOut = ({ fault }: StorageRow): boolean =>
+  fault?.reason !== 'pool-failed' && /^$|time(?:d )?out/i.test(fault?.error ?? '')
+
 /**
  * A storage that does not respond blocks starts, stops and backups of its guests, and finally the node’s usage data. A
  * shared one is reported once, however many nodes have lost it.
@@ -36,6 +40,7 @@ export const storageUnavailable = defineRule({
   needs: ['storages', 'nodes', 'guests', 'guestConfigs'],
   wants: [...knowledgeInputs, 'pvestatd', 'backupJobs', 'tasks'],
   atOnce: true,
+  incident: 'begins',
   fix: 'find-dead-storage',
   repairs: [repairNamedThinPool, editStorage],
   alsoRepairedBy: ['storage-edit', 'storage-remove', 'settings-put-back'],
@@ -61,6 +66,7 @@ export const storageUnavailable = defineRule({
           subject: storageSubject(first),
           severity: isAsleep ? ('notice' as const) : users.length > 0 ? ('critical' as const) : ('warning' as const),
           ...(users.length > 0 && { impact: 'outage' as const }),
+          mayPass: rows.every(hasOnlyTimedOut),
           explanation: error ? ifConclusive(explainFailure(inputs, fault, { failure, node, storage })) : undefined,
           params: {
             ...storageParams(first),

@@ -259,4 +259,11 @@ export const migrations: Record<string, Migration> = {
     },
   },
   '0032-backup-problem-ids': { up: renameBackupProblems },
+  '0033-incidents': {
+    async up(db) {
+      await sql`create table incidents (cluster text not null, id text not null, record text not null, primary key (cluster, id)) strict`.execute(
+        db,
+      )
+    },
+  },
 }

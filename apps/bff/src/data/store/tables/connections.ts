@@ -74,7 +74,7 @@ export function connectionStore(database: Database, seal: SecretCipher): Connect
         .execute()
     },
     async remove(id) {
-      for (const table of ['viewers', 'pictures', 'findings', 'channels', 'saved_settings'] as const)
+      for (const table of ['viewers', 'pictures', 'findings', 'incidents', 'channels', 'saved_settings'] as const)
         await database.deleteFrom(table).where('cluster', '=', id).execute()
       // Per-cluster settings have keys of the form `<name>/<cluster>`.
       await database

@@ -7,8 +7,22 @@ import type { Database } from '../database.ts'
 import { writeOrDefer } from '../deferred-writes.ts'
 import type { SecretCipher } from '../secret-cipher.ts'
 
-/** A problem as it was when a target was notified; it is named again when it is resolved. */
-export type NotifiedProblem = Pick<FindingRow, 'id' | 'rule' | 'severity' | 'params'> & { at: number }
+const NotifiedIncident = z.object({
+  stage: z.enum(['active', 'partly-resolved', 'ended']),
+  /** How many messages count against the limit of one incident. */
+  messages: z.int(),
+  failures: z.int(),
+  /** The IDs of the problems that were named as its cause, and in the title. */
+  cause: z.string(),
+  lead: z.string().nullable(),
+})
+export type NotifiedIncident = z.infer<typeof NotifiedIncident>
+
+/** A problem or incident as it was when a target was notified; it is named again when it is resolved. */
+export type NotifiedProblem = Pick<FindingRow, 'id' | 'rule' | 'severity' | 'params'> & {
+  at: number
+  incident?: NotifiedIncident
+}
 
 /** Secrets are sealed on disk and readable only in memory. */
 export type StoredTarget = {
@@ -35,8 +49,8 @@ export type NotificationStore = {
   notified(target: string, cluster: string): Promise<NotifiedProblem[]>
   /** Saves a message and the target's new state in one write, so that after a crash no recorded message is sent twice. */
   note(attempt: Omit<Notification, 'id'> & { id: number | null }, learned: NotifiedProblems | null): Promise<number>
-  /** Forgets problems that were resolved without a message, so that none is sent after a restart. */
-  drop(target: string, cluster: string, findings: readonly string[]): Promise<void>
+  /** Saves a change of the target's state that needed no message, so that none is sent after a restart. */
+  remember(learned: NotifiedProblems): Promise<void>
   list(): Promise<Notification[]>
   lastOf(target: string): Promise<Notification | null>
   /** The month of the target's last monthly report; null if there was none. */
@@ -56,9 +70,26 @@ const NotifiedRow = z.object({
   rule: z.string(),
   severity: z.enum(['critical', 'warning', 'notice']),
   params: z.custom<FindingRow['params']>((value) => typeof value === 'object' && value !== null),
+  incident: NotifiedIncident.exactOptional(),
 })
 const State = z.enum(['sent', 'failed'])
 const kept = 500
+
+async function saveNotified(transaction: Database, { target, cluster, notified, over }: NotifiedProblems) {
+  const gone = [...over, ...notified.map((problem) => problem.id)]
+  for (const finding of gone)
+    await transaction
+      .deleteFrom('notification_told')
+      .where('target', '=', target)
+      .where('cluster', '=', cluster)
+      .where('finding', '=', finding)
+      .execute()
+  for (const { id: finding, at, ...row } of notified)
+    await transaction
+      .insertInto('notification_told')
+      .values({ target, cluster, finding, at, row: JSON.stringify(row) })
+      .execute()
+}
 
 export function notificationStore(database: Database, seal: SecretCipher): NotificationStore {
   const purpose = (id: string) => `notification-target/${id}`
@@ -80,22 +111,7 @@ export function notificationStore(database: Database, seal: SecretCipher): Notif
   }
   const record: NotificationStore['note'] = ({ id, ...attempt }, learned) =>
     database.transaction().execute(async (transaction) => {
-      if (learned) {
-        const { target, cluster, notified, over } = learned
-        const gone = [...over, ...notified.map((problem) => problem.id)]
-        for (const finding of gone)
-          await transaction
-            .deleteFrom('notification_told')
-            .where('target', '=', target)
-            .where('cluster', '=', cluster)
-            .where('finding', '=', finding)
-            .execute()
-        for (const { id: finding, at, ...row } of notified)
-          await transaction
-            .insertInto('notification_told')
-            .values({ target, cluster, finding, at, row: JSON.stringify(row) })
-            .execute()
-      }
+      if (learned) await saveNotified(transaction, learned)
       if (id !== null) {
         const { numUpdatedRows } = await transaction
           .updateTable('notifications')
@@ -167,14 +183,9 @@ export function notificationStore(database: Database, seal: SecretCipher): Notif
       // No entry has the id 0, so the next attempt gets a new one.
       return (await writeOrDefer(database, key, () => record(attempt, learned))) ?? attempt.id ?? 0
     },
-    async drop(target, cluster, findings) {
-      const query = database
-        .deleteFrom('notification_told')
-        .where('target', '=', target)
-        .where('cluster', '=', cluster)
-        .where('finding', 'in', findings)
-
-      await writeOrDefer(database, `dropped/${randomUUID()}`, () => query.execute())
+    async remember(learned) {
+      const write = () => database.transaction().execute((transaction) => saveNotified(transaction, learned))
+      await writeOrDefer(database, `remembered/${randomUUID()}`, write)
     },
     list: async () => (await select().limit(200).execute()).map(read),
     async lastOf(target) {

@@ -193,5 +193,6 @@ export const settings = {
   auditOlder: 'Older entries',
   auditEmpty: 'No entries yet',
   auditChain: 'Each entry contains the hash of the previous one, so changed or deleted entries are detected',
+  'action-incident-seen': 'outage marked as seen',
   'action-finding-seen': 'problem marked as seen',
 } as const

@@ -190,5 +190,6 @@ export const settings = translationOf<typeof english>()({
   auditOlder: '更早的记录',
   auditEmpty: '暂无记录',
   auditChain: '每条记录包含上一条的哈希值，可检测被更改或删除的记录',
+  'action-incident-seen': '故障已标记为已读',
   'action-finding-seen': '问题已标记为已读',
 })

@@ -1,0 +1,28 @@
+import type { NodeWithoutMetrics } from '@steward/contracts'
+import type { ObservedSince } from '@steward/diagnostics'
+
+export type NodeAbsences = NonNullable<ObservedSince['nodeAbsences']>
+export const noAbsences: NodeAbsences = []
+
+/** As long as events in the journal count. */
+const keptSec = 86_400
+
+/** Records when nodes were offline. One that was back without a boot had only lost its links, so that is dropped. */
+export function trackNodeAbsences(
+  before: NodeAbsences,
+  nodes: ReadonlyMap<string, NodeWithoutMetrics>,
+  now: number,
+): NodeAbsences {
+  const known = before.flatMap((absence) => {
+    const node = nodes.get(absence.node)
+    if (absence.to !== null) return now - absence.to < keptSec ? absence : []
+    if (node && (node.state !== 'online' || node.unknown === 'starting' || node.startedAt === null)) return absence
+    // A quick reboot can be over before the other nodes miss the node.
+    return (node?.startedAt ?? now) > absence.from - 60 ? { ...absence, to: now } : []
+  })
+  const added = [...nodes.values()]
+    .filter(({ name, state }) => state === 'offline' && !known.some(({ node, to }) => node === name && to === null))
+    .map(({ name, downSince }) => ({ node: name, from: downSince ?? now, to: null }))
+  const next = [...known, ...added]
+  return next.length === before.length && next.every((absence, index) => absence === before[index]) ? before : next
+}
