@@ -9,7 +9,7 @@ import { finishWork } from '../idle.ts'
 import { listenOnFreePort } from '../listen.ts'
 import { callAsRoot, waitUntilIdle } from '../steward.ts'
 import { advanceAll, passTime } from '../time.ts'
-import type { SentMessage } from './messages.ts'
+import type { NotificationMessage } from '../../outbound/notifications/compose.ts'
 import type { Truth } from './truth.ts'
 
 export const vms = [101, 103, 105]
@@ -20,6 +20,13 @@ export const board = {
   locale: 'en' as const,
   notices: [],
   tiles: vmids.map((vmid, index) => testTile(String(index), String(vmid), String(vmid))),
+}
+
+/** What a webhook has got, and what was true at that moment and one step before, which Steward may not have seen end. */
+export type SentMessage = Pick<NotificationMessage, 'title' | 'severity'> & {
+  text: string
+  incident: NotificationMessage['incident'] | null
+  truths: Truth[]
 }
 
 /** A healthy cluster with HA, two nightly backup jobs, a web page and a tile for each guest, and notifications. */

@@ -1,15 +1,7 @@
 import { hasIncidentEnded } from '@steward/verdicts'
 import { params } from '../../changes/runs/testing/world.ts'
-import type { NotificationMessage } from '../../outbound/notifications/compose.ts'
-import type { Lab } from './lab.ts'
+import type { Lab, SentMessage } from './lab.ts'
 import type { Truth } from './truth.ts'
-
-/** What a webhook has got, and what was true at that moment and one step before, which Steward may not have seen end. */
-export type SentMessage = Pick<NotificationMessage, 'title' | 'severity'> & {
-  text: string
-  incident: NotificationMessage['incident'] | null
-  truths: Truth[]
-}
 
 /** The texts of the problems and incidents that notifications have reported, and not called over since. */
 export function standingAlarms(messages: readonly SentMessage[]): string[] {
