@@ -85,6 +85,7 @@ test.each([
 test.each([
   [null, true],
   ['got timeout', true],
+  ["unable to activate storage 'tank' - directory '/tank' does not exist or is unreachable", true],
   ["storage 'tank' is not online", undefined],
 ])('with the error %j, a slow node may be the reason: %s', (error, mayPass) => {
   const [found] = findingsOf(storageUnavailable, facts({ ...dead, fault: { reason: 'inactive', since: 0, error } }))

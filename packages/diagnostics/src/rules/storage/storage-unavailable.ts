@@ -23,9 +23,12 @@ import {
 const showsSymptom = (guest: GuestWithoutMetrics): boolean =>
   ['stopped', 'io-error', 'frozen', 'web-page'].includes(guestVerdict(guest).reason ?? '')
 
-/** pvestatd also lists a storage as inactive if its check took too long. */
+/**
+ * pvestatd also lists a storage as inactive if its check took too long, and PVE calls a directory unreachable if a look
+ * at it takes two seconds (pve-storage: src/PVE/Storage/Plugin.pm, activate_storage).
+ */
 const hasOnlyTimedOut = ({ fault }: StorageRow): boolean =>
-  fault?.reason !== 'pool-failed' && /^$|time(?:d )?out/i.test(fault?.error ?? '')
+  fault?.reason !== 'pool-failed' && /^$|time(?:d )?out|is unreachable/i.test(fault?.error ?? '')
 
 /**
  * A storage that does not respond blocks starts, stops and backups of its guests, and finally the node’s usage data. A
