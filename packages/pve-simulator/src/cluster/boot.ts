@@ -3,7 +3,7 @@ import { startGuest } from '../guests/start.ts'
 import { logBoot } from '../journal/events.ts'
 import { publishNodeMetrics } from '../stats/publish.ts'
 import type { TaskWorker } from '../tasks/task.ts'
-import { isRunning, isTemplate } from '../world/guest.ts'
+import { isRunning, isTemplate, type Guest } from '../world/guest.ts'
 import type { Node } from '../world/node.ts'
 import type { World } from '../world/world.ts'
 import { forgetAddresses } from './addresses.ts'
@@ -14,6 +14,12 @@ export interface StartAllOptions {
   readonly force: boolean
   readonly vmids: readonly number[]
   readonly authid: string
+}
+
+/** A guest that HA ignores starts and stops like any other (pve-ha-manager: src/PVE/HA/Config.pm). */
+function isLeftToHa(world: World, guest: Guest): boolean {
+  const service = world.haManaged(guest)
+  return service !== undefined && service.request !== 'ignored' && !world.haIgnoresAll()
 }
 
 /**
@@ -33,7 +39,7 @@ export async function runStartAllTask(
   for (const guest of world.guestsOn(node.name)) {
     const wanted = options.vmids.length === 0 || options.vmids.includes(guest.vmid)
     const auto = options.force || Number(guest.config.onboot ?? 0) === 1
-    if (!wanted || !auto || isTemplate(guest) || isRunning(guest) || world.haManaged(guest)) continue
+    if (!wanted || !auto || isTemplate(guest) || isRunning(guest) || isLeftToHa(world, guest)) continue
     worker.log(`Starting ${guest.type === 'lxc' ? 'CT' : 'VM'} ${guest.vmid}`)
     const type = guest.type === 'lxc' ? 'vzstart' : 'qmstart'
     const upid = world.tasks.start(
@@ -50,7 +56,7 @@ export function stopGuestsForShutdown(world: World, node: Node): void {
   const asRoot = { node: node.name, authid: 'root@pam' }
   world.tasks.start({ ...asRoot, type: 'stopall', id: '' }, (worker) => worker.sleep(4))
   for (const guest of world.guestsOn(node.name)) {
-    if (!isRunning(guest) || (world.haManaged(guest) && !world.haIgnoresAll())) continue
+    if (!isRunning(guest) || isLeftToHa(world, guest)) continue
     const type = guest.type === 'lxc' ? 'vzshutdown' : 'qmshutdown'
     world.tasks.start({ ...asRoot, type, id: String(guest.vmid) }, async (worker) => {
       await worker.sleep(3)
@@ -108,6 +114,11 @@ export function powerOn(world: World, node: Node): void {
     scheduleMembershipUpdate(world)
     world.scheduler.after(5, () => openWhenQuorate(world, node, 80))
   })
+}
+
+/** A Wake-on-LAN packet has reached the node's card. */
+export function wakeOnLan(world: World, node: Node): void {
+  if (!node.isUnplugged) powerOn(world, node)
 }
 
 function openWhenQuorate(world: World, node: Node, left: number): void {

@@ -1,5 +1,5 @@
 import { resolveOwnName } from '../cluster/addresses.ts'
-import { powerOff, powerOn, stopGuestsForShutdown } from '../cluster/boot.ts'
+import { powerOff, powerOn, stopGuestsForShutdown, wakeOnLan } from '../cluster/boot.ts'
 import { hasBrokenCorosync } from '../cluster/corosync-file.ts'
 import { scheduleMembershipUpdate } from '../cluster/membership.ts'
 import { logService, logLines } from '../journal/events.ts'
@@ -54,7 +54,7 @@ function needService(call: ApiCall): string {
 function wake({ world, params }: ApiCall): string {
   const node = world.node(String(params.node))
   if (!node.description.wakeOnLan) throw serverError(`No wake on LAN MAC address defined for '${node.name}'!`)
-  if (!node.isUnplugged) powerOn(world, node)
+  wakeOnLan(world, node)
   return node.description.wakeOnLan
 }
 

@@ -97,7 +97,11 @@ export const nodeDetailHandlers: Handlers = {
   'PUT /nodes/{node}/certificates/acme/certificate': renewAcmeCertificate,
   'GET /nodes/{node}/hardware/pci': (call) => call.node.description.pci ?? [],
   'GET /nodes/{node}/hardware/usb': (call) => call.node.description.usb ?? [],
-  'GET /nodes/{node}/config': ({ node }) => ({ ...node.config, digest: digestOfNode(node) }),
+  'GET /nodes/{node}/config': ({ node }) => ({
+    ...(node.description.wakeOnLan && { wakeonlan: node.description.wakeOnLan }),
+    ...node.config,
+    digest: digestOfNode(node),
+  }),
   'PUT /nodes/{node}/config': setConfig,
   'GET /nodes/{node}/capabilities/qemu/cpu': () =>
     ['kvm64', 'qemu64', 'x86-64-v2', 'x86-64-v2-AES', 'x86-64-v3', 'x86-64-v4', 'host'].map((name) => ({

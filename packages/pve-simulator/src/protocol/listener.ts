@@ -4,6 +4,7 @@ import type { Socket } from 'node:net'
 import type { Duplex } from 'node:stream'
 import { gzipSync } from 'node:zlib'
 import { WebSocketServer } from 'ws'
+import { wakeOnLan } from '../cluster/boot.ts'
 import { worldSeenBy } from '../cluster/standalone.ts'
 import type { FaultInjector } from '../control/fault-injector.ts'
 import type { RequestLog } from '../control/request-log.ts'
@@ -15,6 +16,7 @@ import { isUp, isServiceRunning, type Node } from '../world/node.ts'
 import type { World } from '../world/world.ts'
 import { handleRequest, type ApiResponse } from './pipeline.ts'
 import { listen } from './ports.ts'
+import { openWakePort } from './wake-port.ts'
 
 export interface CallEnvironment {
   readonly log: RequestLog
@@ -30,6 +32,7 @@ export class NodeHttpsListener {
   #port: number
   #world: World
   #server: Server | undefined
+  #wakePort: ReturnType<typeof openWakePort> | undefined
   readonly #sockets = new Set<Socket>()
   /** Connections with an open request. */
   readonly #waiting = new Set<Socket>()
@@ -64,6 +67,7 @@ export class NodeHttpsListener {
 
   async open(): Promise<void> {
     if (this.#server) return
+    this.#closeWakePort()
     const server = createServer(
       {
         key: this.#certificate.key,
@@ -89,6 +93,12 @@ export class NodeHttpsListener {
     this.#server = undefined
     for (const socket of this.#sockets) socket.destroy()
     this.#sockets.clear()
+    this.#closeWakePort()
+  }
+
+  #closeWakePort(): void {
+    this.#wakePort?.close()
+    this.#wakePort = undefined
   }
 
   /**
@@ -106,8 +116,11 @@ export class NodeHttpsListener {
   async follow(node: Node): Promise<void> {
     const shouldAnswer =
       node.power === 'on' && !node.cutOff && node.apiOpen && (node.hung || isServiceRunning(node, 'pveproxy'))
-    if (!shouldAnswer) this.close()
-    else if (!this.#server) await this.open()
+    if (shouldAnswer) return this.open()
+    if (node.power === 'off' && this.#wakePort) return
+    this.close()
+    const mac = node.description.wakeOnLan
+    if (mac && node.power === 'off') this.#wakePort = openWakePort(this.#port, mac, () => wakeOnLan(this.#world, node))
   }
 
   renew(certificate: Certificate): void {
