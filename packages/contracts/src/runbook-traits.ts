@@ -4,7 +4,7 @@ export type RunbookTraits = {
   /** The navigation item of its form, plan and result. */
   section: 'guests' | 'templates' | 'nodes' | 'storage' | 'cluster' | 'backups' | 'updates' | 'notifications'
   /** The tab of its guest, node or cluster that shows what it changes. */
-  tab?: 'disks' | 'network' | 'firewall' | 'users' | 'ha' | 'options'
+  tab?: 'disks' | 'network' | 'firewall' | 'users' | 'ha' | 'power' | 'options'
   /** The kind of its result, if pages or the server treat that differently. */
   result?:
     /** A password or token to pass on. */
@@ -47,6 +47,7 @@ const traits: Readonly<Record<string, RunbookTraits>> = {
   'cluster-create': { section: 'cluster' },
   'cluster-expected': { section: 'cluster' },
   'cluster-join': { section: 'cluster' },
+  'cluster-shutdown': { section: 'cluster', tab: 'power' },
   'cluster-update': { section: 'updates' },
   'cluster-wake': { section: 'cluster' },
   'container-clone-keys': { section: 'guests' },

@@ -74,6 +74,11 @@ export type PveAct = {
   task: { types: readonly string[]; id: ActText; logs?: string } | null
   /** Where to send the call; by default, to any node of the run's own cluster. */
   at?: CallTarget
+  /**
+   * The step ends as soon as PVE has accepted the write, so that the next one is sent while this one takes effect. A later
+   * step waits for the result; `verify` only decides whether a write without a response is sent again.
+   */
+  isDetached?: true
   /** Staged changes that the call applies or discards without naming them. With others, the plan counts as changed. */
   staged?: string | null
   /**

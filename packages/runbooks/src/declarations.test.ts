@@ -1,3 +1,4 @@
+import { clusterWith } from './node/cluster-shutdown/testing/situation.ts'
 import type { RunbookId } from '@steward/contracts'
 import { expect, test } from 'vitest'
 import { backedUp, label, saved, update, working } from './guest-update/testing/situations.ts'
@@ -340,6 +341,28 @@ planOf('node-power', { input: { node, command: 'reboot' } }).declares({
   needs: ['Sys.PowerMgmt /nodes/alder'],
   effects: ['stops-node alder'],
   calls: ['POST /nodes/alder/status command=reboot'],
+})
+
+planOf('cluster-shutdown', { ...clusterWith([{ vmid: 101, node, isHa: true }]), cedar: null }).declares({
+  confirm: 'home',
+  data: 'unsaved-work',
+  needs: [
+    'Sys.Audit /',
+    'VM.Audit /vms',
+    'VM.PowerMgmt /vms',
+    'Sys.PowerMgmt /nodes/alder',
+    'Sys.PowerMgmt /nodes/beech',
+    'Sys.Console /',
+  ],
+  effects: ['stops-node alder', 'stops-node beech'],
+  calls: [
+    'POST /cluster/ha/status/disarm-ha resource-mode=ignore',
+    'POST /nodes/alder/stopall vms=101 timeout=180',
+    'POST /nodes/alder/status command=shutdown',
+    'POST /nodes/beech/status command=shutdown',
+    'POST /nodes/alder/startall vms=101 force=1',
+    'POST /cluster/ha/status/arm-ha',
+  ],
 })
 
 planOf('node-update', {

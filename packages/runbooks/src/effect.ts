@@ -4,8 +4,15 @@ import type { GuestNow } from './reader/guest.ts'
 
 export type EffectGuest = Pick<GuestNow, 'vmid' | 'kind' | 'node' | 'name' | 'status' | 'ha'>
 
-/** `ownGuestMoves`: if Steward runs in a guest of this node, the run migrates it first. */
-export type StopsNode = { kind: 'stops-node'; node: string; ownGuestMoves?: boolean; staysOff?: boolean }
+export type StopsNode = {
+  kind: 'stops-node'
+  node: string
+  /** If Steward runs in a guest of this node, the run migrates it first. */
+  ownGuestMoves?: boolean
+  staysOff?: boolean
+  /** The run stops the guests, HA and all other nodes too, so nothing is left that needs quorum or Ceph. */
+  withAllNodes?: true
+}
 
 /** The node keeps running, but may drop out of the cluster. */
 export type RisksVote = { kind: 'risks-vote'; node: string }

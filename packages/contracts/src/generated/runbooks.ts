@@ -22,6 +22,7 @@ export type RunbookInputs = {
   'cluster-create': { name: string; link0: string; link1?: string | undefined }
   'cluster-expected': { node: string }
   'cluster-join': { connection?: string | undefined; address: string; port?: number | undefined; fingerprint: string; password: string | { secret: string; id: string; fingerprint?: string | undefined }; bring?: boolean | undefined; others?: ReadonlyArray<string> | undefined; clusterPassword: string | { secret: string; id: string; fingerprint?: string | undefined } }
+  'cluster-shutdown': {  }
   'cluster-update': { guests?: "migrate" | "shutdown" | undefined; nodes?: ReadonlyArray<string> | undefined }
   'cluster-wake': { nodes: ReadonlyArray<string> }
   'container-clone-keys': { node: string; guests: ReadonlyArray<{ vmid: number; name: string }>; keys: ReadonlyArray<string> }

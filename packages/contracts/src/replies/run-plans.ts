@@ -230,6 +230,33 @@ export const ComparisonRow = z.object({
 })
 export type ComparisonRow = z.infer<typeof ComparisonRow>
 
+export const ShutdownSummary = z
+  .object({
+    name: z.string().describe('The name of the cluster, or of a node without one.'),
+    guests: z.int().describe('The number of guests that ran before.'),
+    nodes: z.array(z.string()),
+    ownNode: z.string().nullable().describe('The node on which Steward runs; null if it runs elsewhere.'),
+    wakeable: z.array(z.string()).describe('The nodes that Steward can start by Wake-on-LAN while all are off.'),
+    outsideStorages: z.array(z.string()).describe('Storages on other hosts, which stay on.'),
+    stops: z.array(
+      z.object({
+        kind: z.enum(['ha', 'boot-flags', 'guests', 'ceph', 'nodes']),
+        names: z.array(z.string()).describe('Its guests or nodes.'),
+        steps: z.array(z.string()).describe('The IDs of its steps.'),
+        expectedSec: z.number(),
+        worstSec: z.number().describe('The time if all guests hang until their timeouts.'),
+      }),
+    ),
+    starts: z.array(
+      z.object({
+        kind: z.enum(['nodes', 'ceph', 'guests', 'ha', 'check']),
+        steps: z.array(z.string()).describe('The IDs of its steps.'),
+      }),
+    ),
+  })
+  .describe('The stages in which `cluster-shutdown` stops everything, and starts it again.')
+export type ShutdownSummary = z.infer<typeof ShutdownSummary>
+
 export const RunPlan = z
   .object({
     runbook: RunbookName,
@@ -244,6 +271,7 @@ export const RunPlan = z
     steps: z.array(PlannedStep),
     impact: RunImpact,
     rebuild: RebuildSummary.exactOptional(),
+    shutdown: ShutdownSummary.exactOptional(),
     comparison: z.array(ComparisonRow).exactOptional().describe('What is true before and after the run, in words.'),
     isConfirmOptional: z
       .literal(true)

@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { changeTopics } from '../resource-kinds.ts'
-import { PlannedStep, RunCheck, RunImpact, RunSubject, RunbookName, StartWindow } from './run-plans.ts'
+import { PlannedStep, RunCheck, RunImpact, RunSubject, RunbookName, ShutdownSummary, StartWindow } from './run-plans.ts'
 import { TranslatableMessage } from './message.ts'
 import { RebuildSummary } from './rebuild.ts'
 import { CreatedGuest } from './run-results.ts'
@@ -57,6 +57,16 @@ export const CancelOutcome = z
   )
 export type CancelOutcome = z.infer<typeof CancelOutcome>
 
+export const ShutdownProgress = z
+  .object({
+    phase: z.enum(['stopping', 'off', 'starting']).describe('`off`: no node answers.'),
+    offSince: z.number().nullable().describe('When the last node was told to shut down; null if none was.'),
+    backAt: z.number().nullable().describe('When the first node answered again.'),
+    isCutShort: z.boolean().describe('A failure or a cancel has ended the shutdown before all nodes were off.'),
+  })
+  .describe('How far a run of `cluster-shutdown` has come.')
+export type ShutdownProgress = z.infer<typeof ShutdownProgress>
+
 export const RunRow = z.object({
   id: z.int(),
   runbook: RunbookName,
@@ -96,6 +106,7 @@ export const RunRow = z.object({
     .number()
     .exactOptional()
     .describe('When a timer undoes the change unless the user confirms it (Unix seconds). Absent otherwise.'),
+  power: ShutdownProgress.exactOptional(),
   againAt: z
     .number()
     .exactOptional()
@@ -197,6 +208,7 @@ export const RunReply = RunRow.extend({
   result: RunResult,
   manual: ManualStep.exactOptional(),
   rebuild: RebuildSummary.exactOptional(),
+  shutdown: ShutdownSummary.exactOptional(),
   input: z.unknown().describe('The input as it is stored, which may use deprecated names.'),
   checks: z.array(RunCheck),
   steps: z.array(RunStepView).describe('Empty for a parent run: see `runs`.'),
@@ -229,7 +241,9 @@ export const RunReply = RunRow.extend({
       giveUp: z.boolean(),
       takeOver: z.boolean(),
       signInAsRoot: z.boolean(),
-      startNow: z.boolean().describe('Start a scheduled run ahead of its time.'),
+      startNow: z
+        .boolean()
+        .describe('Start a scheduled run ahead of its time, or wake the nodes that `cluster-shutdown` has shut down.'),
       keepTime: z.boolean().describe('The run was stopped before its scheduled time and can still start at that time.'),
     })
     .describe('The actions that the user may take now.'),

@@ -226,8 +226,11 @@ export type RuleInput = {
   removedGuests: InputReading<readonly RemovedGuest[]>
   /**
    * Nodes that a change is rebooting or shutting down. `run` is the change's number, and `since` is in Unix seconds.
+   * `isClusterShutdown`: the change shuts down everything, and lists all its nodes until they and their guests are back.
    */
-  stoppingNodes: InputReading<readonly { run: number; node: string; reboots: boolean; since: number }[]> & {
+  stoppingNodes: InputReading<
+    readonly { run: number; node: string; reboots: boolean; since: number; isClusterShutdown?: true }[]
+  > & {
     /** The last shutdown that a run has sent to each node, also after that run has ended. */
     shutdowns?: readonly { run: number; node: string; user: string; since: number }[]
   }

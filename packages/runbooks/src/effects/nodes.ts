@@ -5,13 +5,14 @@ import { say } from '../say.ts'
 import type { InstallsPackages, StopsNode } from '../effect.ts'
 import { checkDisarmedHa, withHaGuests } from './disarmed-ha.ts'
 import { checkNextBoot } from './next-boot.ts'
-import { checkQuorum } from './quorum.ts'
+import { checkQuorum, quorumRules } from './quorum.ts'
 import { overridableBlock, type SafetyContext, type EffectResult } from './result.ts'
 
 const cephRules = ['ceph-unhealthy']
 
 export async function checkNodeStop(effect: StopsNode, { pve }: SafetyContext): Promise<EffectResult> {
   const { node, ownGuestMoves = false } = effect
+  if (effect.withAllNodes) return checkStopWithAllNodes(node, pve)
   const [quorum, ceph, boot, disarmed] = await Promise.all([
     checkQuorum(node, pve),
     checkCeph(node, pve),
@@ -30,6 +31,15 @@ export async function checkNodeStop(effect: StopsNode, { pve }: SafetyContext): 
       stopsSteward && warn('self', say('node-power.self', { node })),
     ),
     replaces: [...(quorum.replaces ?? []), ...(ceph.replaces ?? []), ...disarmed.flatMap(({ rules = [] }) => rules)],
+  }
+}
+
+/** A node that may not come back is still better shut down than cut off from power, so nothing blocks. */
+async function checkStopWithAllNodes(node: string, pve: PveReader): Promise<EffectResult> {
+  const boot = await checkNextBoot(node, pve)
+  return {
+    checks: boot.map(({ id, says }) => ({ ...warn(`${id}-${node}`, says), advisory: true })),
+    replaces: [...quorumRules, ...cephRules],
   }
 }
 

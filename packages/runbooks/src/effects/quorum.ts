@@ -7,7 +7,7 @@ import { say } from '../say.ts'
 import { joinGuestNames } from '../shared/guest/read-guest.ts'
 import { overridableBlock, type EffectResult, type SafetyContext } from './result.ts'
 
-const quorumRules = ['qdevice-disconnected', 'ha-with-two-nodes', 'two-nodes-without-qdevice', 'votes-fragile']
+export const quorumRules = ['qdevice-disconnected', 'ha-with-two-nodes', 'two-nodes-without-qdevice', 'votes-fragile']
 
 export async function checkVoteRisk({ node }: RisksVote, { pve }: SafetyContext): Promise<EffectResult> {
   const nodes = await pve.cluster.nodes()

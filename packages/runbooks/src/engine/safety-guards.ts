@@ -20,6 +20,10 @@ const checkedAgain: ReadonlySet<EffectKind> = new Set([
   'relies-on-backup',
 ])
 
+/** Nothing blocks the shutdown of all nodes, and reading between two of them could let a watchdog expire. */
+const isCheckedAgain = (effect: Effect): boolean =>
+  checkedAgain.has(effect.kind) && !(effect.kind === 'stops-node' && effect.withAllNodes)
+
 type Guard = (pve: PveReader) => Promise<TranslatableMessage | null>
 
 type Run = Pick<RunRecord, 'overrides'> & Partial<Pick<RunRecord, 'steps'>>
@@ -50,7 +54,7 @@ export function withSafetyChecks(steps: readonly Step[], run: Run): Step[] {
     }
   return steps.map((step) => {
     const { id, act, effects = [], undo } = step
-    const late = [...effects, ...otherEffectsOf(act, effects)].filter(({ kind }) => checkedAgain.has(kind))
+    const late = [...effects, ...otherEffectsOf(act, effects)].filter(isCheckedAgain)
     return {
       ...step,
       ...((late.length > 0 || step.guard !== undefined) && {

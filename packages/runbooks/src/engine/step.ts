@@ -249,6 +249,7 @@ async function settleDoubt(
 
 async function followTask(context: StepContext): Promise<StepResult> {
   const { run, step, record, ports } = context
+  if (step.act?.kind === 'pve' && step.act.isDetached) return completeStep(context, 'done')
   // The run stays paused while PVE cannot be reached, without a log line for each poll.
   if (run.state === 'paused') await step.verify(ports.proof, record.before)
   await resumeRun(run, ports)

@@ -48,7 +48,7 @@ const actFor = (verb: 'arm' | 'disarm', mode: Mode): PveAct =>
 const verifyState = (expected: RegExp) => async (pve: PveReader) =>
   expected.test((await readFencing(pve)).state ?? '') ? null : say('ha.not-yet')
 
-function switchStep(verb: 'arm' | 'disarm', mode: Mode): Step {
+export function haSwitchStep(verb: 'arm' | 'disarm', mode: Mode): Step {
   // The watchdogs run until "disarming" has ended.
   const verify = { arm: verifyState(/^(armed|standby)$/), disarm: verifyState(/^disarmed$/) }
   const back = verb === 'arm' ? 'disarm' : 'arm'
@@ -83,7 +83,7 @@ export const haArm = defineRunbook<object, Readings>({
       }),
       moveChecks(settle(readings.ha).moves),
     ),
-  steps: (_, { mode }) => [switchStep('arm', mode)],
+  steps: (_, { mode }) => [haSwitchStep('arm', mode)],
   isNeedless: (_, { state }) => state === 'armed' || state === 'standby',
   impact: (_, { ha }) => ({
     ...noImpact,
@@ -114,6 +114,6 @@ export const haDisarm = defineRunbook<{ mode: Mode }, Readings>({
       readings.ha.isDisarmed && readings.mode !== mode && block('mode', say('ha.other-mode')),
       warn('unprotected', say('ha.disarmed-lead')),
     ),
-  steps: ({ mode }) => [switchStep('disarm', mode)],
+  steps: ({ mode }) => [haSwitchStep('disarm', mode)],
   impact: () => noImpact,
 })

@@ -3,6 +3,7 @@ import { backup } from './en/backup.ts'
 import { many } from './en/batch.ts'
 import { clone } from './en/clone.ts'
 import { cluster } from './en/cluster.ts'
+import { clusterShutdown } from './en/cluster-shutdown.ts'
 import { config } from './en/config.ts'
 import { wanted } from './en/desired-state.ts'
 import { disks } from './en/disks.ts'
@@ -50,6 +51,7 @@ export const en = {
     ...engine,
     ...clone,
     ...cluster,
+    ...clusterShutdown,
     ...many,
     ...outcomes,
     ...plan,

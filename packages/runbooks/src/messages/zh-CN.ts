@@ -3,6 +3,7 @@ import { backup } from './zh-CN/backup.ts'
 import { many } from './zh-CN/batch.ts'
 import { clone } from './zh-CN/clone.ts'
 import { cluster } from './zh-CN/cluster.ts'
+import { clusterShutdown } from './zh-CN/cluster-shutdown.ts'
 import { config } from './zh-CN/config.ts'
 import { wanted } from './zh-CN/desired-state.ts'
 import { disks } from './zh-CN/disks.ts'
@@ -49,6 +50,7 @@ export const zhCN = {
     ...engine,
     ...clone,
     ...cluster,
+    ...clusterShutdown,
     ...many,
     ...outcomes,
     ...plan,

@@ -56,13 +56,19 @@ export const cephChecks = (ceph: CephBeforeReboot | null): RunCheck[] =>
     ? [{ ...warn('noout', say('ceph.noout-by-hand')), command: 'ceph osd set noout' }]
     : []
 
-const nooutAct = ({ via, isPinned }: CephBeforeReboot, value: boolean): PveAct =>
+export const nooutAct = ({ via, isPinned }: Pick<CephBeforeReboot, 'via' | 'isPinned'>, value: boolean): PveAct =>
   pveAct('PUT /cluster/ceph/flags/{flag}', {
     path: { flag: 'noout' },
     parameters: { value },
     shell: ['ceph', 'osd', value ? 'set' : 'unset', 'noout'],
     ...(isPinned && { at: { node: via } }),
   })
+
+/** Whether the `noout` flag is set; null if this node cannot tell. */
+export async function readNoout(via: string, pve: PveReader): Promise<boolean | null> {
+  const now = await pve.safety.ceph(via)
+  return now === null || now === 'none' ? null : now.noout
+}
 
 /**
  * The steps around a reboot. Without `noout`, Ceph begins to copy the node's data elsewhere after ten minutes. A flag
@@ -74,10 +80,7 @@ export function cephSteps(
   reboots: (pve: PveReader) => Promise<boolean> = async () => true,
 ): { before: Step[]; after: Step[] } {
   if (!ceph) return { before: [], after: [] }
-  const noout = async (pve: PveReader) => {
-    const now = await pve.safety.ceph(ceph.via)
-    return now === null || now === 'none' ? null : now.noout
-  }
+  const noout = (pve: PveReader) => readNoout(ceph.via, pve)
   const isCleared = async (pve: PveReader) => ((await noout(pve)) === false ? null : say('ceph.noout-still-set'))
   const set: Step = {
     id: 'noout',

@@ -1,6 +1,10 @@
 import { expect, test } from 'vitest'
 import { guest } from '../guest/testing/guest.ts'
 import type { ShutdownPolicy } from '../shared/node/shutdown-policy.ts'
+import { PveUnreachable } from '../reader/errors.ts'
+import { now } from '../testing/samples.ts'
+import { combine, readerFor, type Situation } from '../testing/situation.ts'
+import { plannedStep, planIn } from '../testing/tables.ts'
 import { nodePower } from './power.ts'
 
 const node = { name: 'alder', online: true, memoryFree: null, version: null, maintenance: false }
@@ -28,4 +32,47 @@ test('with every policy except one, HA stops its guests when their node shuts do
   expect(plan('reboot', 'migrate')).toEqual(['moves', 'none'])
   expect(plan('reboot', 'conditional', true)).toEqual(['moves', 'none'])
   expect(plan('reboot', null)).toEqual(['unknown', 'restart'])
+})
+
+const shutdown: Situation = { input: { node: 'alder', command: 'shutdown' } }
+const alone: Situation = { beech: null, cedar: null }
+const silent: Situation = {
+  'node.uptime': null,
+  'node.liveness': () => {
+    throw new PveUnreachable('no node answers')
+  },
+}
+
+test.each<[string, Situation, boolean]>([
+  ['it still answers', {}, false],
+  ['the others report it as offline', { 'node.uptime': null, alder: { online: false } }, true],
+  ['the others have not noticed yet', silent, false],
+  ['it has booted again', { 'node.uptime': 40, elapsedSec: 600 }, true],
+  ['it has booted again, long ago', { 'node.uptime': 20_000, elapsedSec: 30_000 }, true],
+  ['it was the only node, and is silent', { ...alone, ...silent }, true],
+  ['it is the only node, and is slow', { ...alone, 'node.uptime': null }, false],
+])('a shutdown has ended if %s: %s', async (_, situation, hasEnded) => {
+  const { verify } = await plannedStep('node-power', 'shutdown', shutdown)
+  expect((await verify(readerFor(situation), { uptime: 9000, at: now })) === null).toBe(hasEnded)
+})
+
+test('HA does not start the guests of the last node elsewhere', async () => {
+  const last = {
+    beech: { online: false },
+    cedar: { online: false },
+    guest: { ha: { managed: true, state: 'started' } },
+  }
+  const { checks } = (await planIn('node-power', combine(shutdown, last))).plan
+  expect(checks.find(({ id }) => id === 'ha')?.says.key).toBe('node-power.ha-waits')
+})
+
+test.each([
+  ['shutdown', true],
+  ['reboot', false],
+])('a %s that would reset another node offers to shut down everything: %s', async (command, isOffered) => {
+  const needed = { cedar: { online: false }, 'safety.ha': { resources: [], watched: ['beech'] } }
+  const { checks } = (await planIn('node-power', { ...needed, input: { node: 'alder', command } })).plan
+  const ways = checks.find(({ id }) => id === 'ha-reset')?.waysOut ?? []
+  expect(ways.length).toBeGreaterThan(0)
+  expect(ways.some((way) => 'runbook' in way && way.runbook === 'cluster-shutdown')).toBe(isOffered)
 })

@@ -5,10 +5,12 @@ import { block, defineRunbook, listChecks, ok, warn } from '../define-runbook.ts
 import { joinGuestNames } from '../shared/guest/read-guest.ts'
 import { nodeAclPath } from '../permissions.ts'
 import type { GuestNow, LiveTask, PveReader, NodeNow } from '../pve-reader.ts'
+import { PveUnreachable } from '../reader/errors.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
 import type { WithOptional } from '../stored-readings.ts'
 import { type Json } from '../text.ts'
+import { hasBootedSince } from './boot.ts'
 import { cephChecks, cephSteps, readCephBefore, upgradeCeph, type CephBeforeReboot } from './ceph.ts'
 import { readShutdownPolicy, type ShutdownPolicy } from '../shared/node/shutdown-policy.ts'
 
@@ -31,6 +33,8 @@ type Readings = {
   ceph: CephBeforeReboot | null
   /** Set if HA is disarmed, and has running guests on the node. */
   disarmed?: 'freeze' | 'ignore'
+  /** Set if no other node is online to take HA's guests. */
+  isLast?: true
 }
 
 /**
@@ -40,7 +44,8 @@ export const nodePower = defineRunbook<Input, Readings>({
   id: 'node-power',
   input: Input,
   async read({ node: name, command }, pve) {
-    const node = (await pve.cluster.nodes()).find((candidate) => candidate.name === name) ?? null
+    const nodes = await pve.cluster.nodes()
+    const node = nodes.find((candidate) => candidate.name === name) ?? null
     if (!node?.online)
       return {
         node: node && { ...node },
@@ -62,6 +67,7 @@ export const nodePower = defineRunbook<Input, Readings>({
     return {
       node: { ...node },
       ...(disarmed && { disarmed }),
+      ...(!hasOtherNode(nodes, name) && { isLast: true }),
       guests: [...guests],
       tasks: [...tasks],
       policy,
@@ -85,8 +91,8 @@ export const nodePower = defineRunbook<Input, Readings>({
     const { before, after } = cephSteps(input.node, readings.ceph)
     return [...before, nodePowerStep(input, readings), ...after]
   },
-  impact: ({ command }, { node, guests, policy, disarmed }) => {
-    const movesAway = !disarmed && haFate({ command, policy, node }) === 'moves'
+  impact: ({ command }, { node, guests, policy, disarmed, isLast }) => {
+    const movesAway = !disarmed && haFate(command, { policy, node }, isLast) === 'moves'
     const stops = guests.some((guest) => guest.status === 'running' && !(guest.ha.managed && movesAway))
     return {
       downtime: !stops ? 'none' : command === 'reboot' ? 'restart' : 'off',
@@ -112,7 +118,8 @@ function nodeCheck({ node: name }: Input, { node }: Readings): RunCheck[] {
  * starts them again. In maintenance mode the policy does not apply (pve-ha-manager: src/PVE/HA/LRM.pm,
  * shutdown_request).
  */
-function haFate({ command, policy, node }: Pick<Input, 'command'> & Pick<Readings, 'policy' | 'node'>) {
+function haFate(command: Input['command'], { policy, node }: Pick<Readings, 'policy' | 'node'>, isLast = false) {
+  if (isLast) return 'waits'
   if (node?.maintenance || policy === 'migrate') return 'moves'
   if (policy === null) return 'unknown'
   return policy === 'freeze' || (policy === 'conditional' && command === 'reboot') ? 'waits' : 'recovers'
@@ -120,7 +127,7 @@ function haFate({ command, policy, node }: Pick<Input, 'command'> & Pick<Reading
 
 function forecast(
   { node: name, command }: Input,
-  { node, guests, tasks, policy, allSeen, disarmed }: Readings,
+  { node, guests, tasks, policy, allSeen, disarmed, isLast }: Readings,
 ): RunCheck[] {
   const running = guests.filter((guest) => guest.status === 'running')
   const stays = running.filter((guest) => disarmed || !guest.ha.managed)
@@ -134,7 +141,7 @@ function forecast(
     byHa.length > 0 &&
       warn(
         'ha',
-        say(`node-power.ha-${haFate({ command, policy, node })}`, {
+        say(`node-power.ha-${haFate(command, { policy, node }, isLast)}`, {
           count: byHa.length,
           names: joinGuestNames(byHa),
         }),
@@ -159,7 +166,7 @@ export function nodePowerStep({ node, command, empty }: Input, { uptime }: Pick<
       return running.length === 0 ? null : say('node-power.came', { names: joinGuestNames(running) })
     },
     capture: async (pve): Promise<Json> => ({ uptime: uptime ?? 0, at: pve.now() }),
-    verify: (pve, before) => (command === 'reboot' ? cameBack(pve, node, before) : isGone(pve, node)),
+    verify: (pve, before) => (command === 'reboot' ? cameBack(pve, node, before) : isGone(pve, node, before)),
     // Allows for the firmware, for guests that shut down, and for 80 s of waiting for quorum at boot
     // (docs/dev/pve-behaviour.md §6.10).
     waitSec: 1200,
@@ -174,8 +181,22 @@ async function cameBack(pve: PveReader, node: string, before: Json) {
   return now < Number(uptime) && now <= pve.now() - Number(at) + 5 ? null : say('node-power.not-yet', { node })
 }
 
-async function isGone(pve: PveReader, node: string) {
-  if ((await pve.node.uptime(node)) !== null) return say('node-power.not-yet', { node })
-  const row = (await pve.cluster.nodes()).find((candidate) => candidate.name === node)
-  return row && !row.online ? null : say('node-power.not-yet', { node })
+async function isGone(pve: PveReader, node: string, before: Json) {
+  const stillUp = say('node-power.not-yet', { node })
+  const { uptime = 0, at = pve.now() } = propertiesOf(before)
+  const now = await pve.node.uptime(node)
+  // Steward may have missed the time in between, or have been off with the node.
+  if (now !== null)
+    return hasBootedSince({ uptime: Number(uptime), at: Number(at) }, { uptime: now, at: pve.now() }) ? null : stillUp
+  const nodes = await pve.cluster.nodes()
+  if (nodes.some(({ name, online }) => name === node && !online)) return null
+  if (hasOtherNode(nodes, node)) return stillUp
+  // No node is left to report it as offline. A second call tells a slow node from one that is off.
+  return pve.node.liveness(node).then(
+    () => stillUp,
+    (error: unknown) => (error instanceof PveUnreachable ? null : Promise.reject(error)),
+  )
 }
+
+const hasOtherNode = (nodes: readonly NodeNow[], node: string): boolean =>
+  nodes.some(({ name, online }) => online && name !== node)

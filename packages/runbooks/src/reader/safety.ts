@@ -82,10 +82,16 @@ export type SafetyReader = {
   networkForecast(
     guest: PlannedGuest,
   ): readonly { id: NetworkFault['id']; title: LocalizedText; detail: LocalizedText }[]
-  /** What a running guest provides to others, with the names of those that the user may see. Sends no request. */
+  /** What a running guest provides to others, with the names and VMIDs of those that the user may see. Sends no request. */
   dependents(
     vmid: number,
-  ): readonly { service: GuestService; name: string; names: readonly string[]; isCertain: boolean }[]
+  ): readonly {
+    service: GuestService
+    name: string
+    names: readonly string[]
+    vmids: readonly number[]
+    isCertain: boolean
+  }[]
   /** The current configuration; in a batch, the one that was last read. */
   config(guest: GuestLocation): Promise<ConfigValues | null>
   /** The guests that the user may see, with their configurations as they were last read. */

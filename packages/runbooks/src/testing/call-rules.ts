@@ -15,6 +15,8 @@ const bypasses = [
 ]
 
 const allowed: Partial<Record<RunbookId, readonly string[]>> = {
+  // For `startall` it only includes guests without start at boot.
+  'cluster-shutdown': ['force'],
   'guest-clear-lock': ['skiplock'],
   'guest-delete': ['skiplock'],
   // A VM that may not have booted gets a shutdown before its stop.

@@ -1,5 +1,5 @@
 /** Ways out that several checks share. */
-import type { InputOf } from '@steward/contracts'
+import { propertiesOf, type InputOf } from '@steward/contracts'
 import { say } from '../say.ts'
 import { either, field, form, page, plan, steps, type Blocked, type Offer } from './builders.ts'
 import { creationLocks } from './creation-locks.ts'
@@ -124,3 +124,9 @@ export const endLock: Offer = (blocked) => {
 export const stopAndRemove = plan('way.stop-and-remove', 'guest-delete', ({ runbook, input, vmid }) =>
   runbook === 'guest-delete' && vmid !== null ? { ...input, vmid, stop: true } : null,
 )
+
+/** A user who shuts down a node that the others cannot do without is usually about to shut down all of them. */
+export const shutDownEverything = plan('way.shut-down-everything', 'cluster-shutdown', ({ input }) => {
+  const inputs = Array.isArray(input['runs']) ? input['runs'].map((run) => propertiesOf(run)['input']) : [input]
+  return inputs.some((one) => propertiesOf(one)['command'] === 'shutdown') ? {} : null
+})

@@ -1,4 +1,4 @@
-import { findRunbook, hasRunEnded, isActive, transition, type RunRecord } from '@steward/runbooks'
+import { findRunbook, hasRunEnded, isActive, nodesOfShutdown, transition, type RunRecord } from '@steward/runbooks'
 import { locksOf } from '../../data/store/tables/run-locks.ts'
 import type { RunStore } from '../../data/store/tables/runs.ts'
 import type { Schedule } from '../../data/store/tables/schedules.ts'
@@ -14,6 +14,7 @@ import { assertMayOverride } from './plan/override.ts'
 import { previewRunOf } from './schedule/next-run.ts'
 import type { ScheduledChanges } from './schedule/scheduled-changes.ts'
 import type { Scheduler } from './schedule/scheduler.ts'
+import { wakeNodes } from './wake-on-lan.ts'
 
 type Deps = {
   clock: Clock
@@ -75,6 +76,11 @@ export function createDecider({ clock, store, executor, tokens, scheduler, sched
     // Simultaneous decisions and the engine share one record.
     const { record, plan } = executor.own(stored, reopens)
     await assertMayDecide(actor, record, what)
+    if (what === 'start-now') {
+      await wakeNodes(nodesOfShutdown(record).wakeable, actor.cluster.record.endpoints)
+      await logDecision(actor, record.id, what)
+      return actor.cluster.publishRun(record)
+    }
     if (record.user === actor.user || what === 'take-over') await tokens.keep(actor)
     // The run may have moved on during the two waits above.
     const event = mayDecide(record, actor, what) ? eventForDecision(what, actor, unixSeconds(clock)) : null

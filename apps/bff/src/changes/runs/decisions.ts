@@ -4,6 +4,8 @@ import {
   hasChangesToUndo,
   hasRunEnded,
   isScheduled,
+  nodesOfShutdown,
+  shutdownProgressOf,
   outputLookupFor,
   mayHaveChanged,
   permissionsForPlan,
@@ -33,7 +35,7 @@ export type Decision = keyof typeof allowedBy
 export const mayDecide = (record: RunRecord, viewer: Viewer, decision: Decision): boolean =>
   decisionsFor(record, viewer)[allowedBy[decision]]
 
-/** The engine's event for a decision; null for decisions that only apply to a schedule. */
+/** The engine's event for a decision; null for decisions that do not change a run. */
 export function eventForDecision(decision: Decision, actor: Actor, at: number): RunEvent | null {
   switch (decision) {
     case 'confirm':
@@ -79,10 +81,14 @@ export function decisionsFor(record: RunRecord, viewer: Viewer): RunReply['may']
   const able = own || permissionsToContinue(record).every((need) => hasPrivilege(viewer, need))
   const ahead = isScheduled(record) && !over && !record.cancelling
   const mayStart = ahead && own && !needsNewPlan(record.problem)
+  const power = shutdownProgressOf(record)
+  // From then on the run only brings things back, which a cancel would not stop.
+  const isPastShutdown = power !== null && power.phase !== 'stopping'
   return {
     confirm: own && record.pausedFor === 'confirmation' && !record.cancelling,
-    cancel: !over && !stuck && !record.cancelling && able,
-    retry: stuck && own && !ahead && !record.since,
+    cancel: !over && !stuck && !record.cancelling && able && !isPastShutdown,
+    // It would go on with the shutdown, although the guests run and HA is armed again.
+    retry: stuck && own && !ahead && !record.since && !power?.isCutShort,
     undo:
       own &&
       (stuck
@@ -93,7 +99,7 @@ export function decisionsFor(record: RunRecord, viewer: Viewer): RunReply['may']
     takeOver:
       !over && record.user !== viewer.user && able && mayChangeActor(record) && (stuck || record.state === 'paused'),
     signInAsRoot: record.pausedFor === 'root-sign-in' && own,
-    startNow: mayStart,
+    startNow: mayStart || (own && power?.phase === 'off' && nodesOfShutdown(record).wakeable.length > 0),
     keepTime: mayStart && stuck,
   }
 }

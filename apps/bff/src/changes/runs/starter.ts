@@ -22,9 +22,9 @@ export type StarterDeps = {
 type From = { key: string; parent: number | null; continues?: number; root?: TicketAuth | undefined }
 
 const keptSignInMs = 12 * 3600_000
-/** An update must finish while its user is away, so their sign-in is kept across a restart of Steward. */
+/** These must finish while their user is away, so the sign-in is kept across a restart of Steward. */
 const keepsSignIn = (made: PreparedPlan): boolean =>
-  (made.children ?? [made]).some(({ plan }) => plan.runbook === 'guest-update')
+  (made.children ?? [made]).some(({ plan }) => plan.runbook === 'guest-update' || plan.runbook === 'cluster-shutdown')
 
 /** Stores a plan as a run, ends the runs that it replaces, and starts it. */
 export function createRunStarter({ clock, store, executor, roots, sessions }: StarterDeps) {

@@ -10,10 +10,46 @@ function sending(command: string): RunRecord {
 
 test('a shutdown is remembered after its run, until the node is told to reboot', () => {
   let active = [sending('shutdown')]
-  const of = createStoppingNodes(() => active)
+  const of = createStoppingNodes(
+    () => active,
+    () => 60,
+  )
   of('home')
   active = []
   expect(of('home')).toMatchObject({ value: [], shutdowns: [{ run: 7, node: 'cedar', user: 'root@pam', since: 50 }] })
   active = [sending('reboot')]
   expect(of('home').shutdowns).toEqual([])
+})
+
+function shuttingDownAll(states: Record<string, object>, more: object = {}): RunRecord {
+  const facts = { nodes: [{ name: 'alder' }, { name: 'beech' }], running: [], self: { node: 'alder' } }
+  const steps = ['disarm', 'off', 'quorum'].map((id) => ({ id, state: 'waiting', ...states[id] }))
+  return { ...sending('shutdown'), runbook: 'cluster-shutdown', startedAt: 10, facts, steps, ...more } as never
+}
+
+const isBack = { disarm: { state: 'done' }, off: { state: 'done', endedAt: 1000 } }
+const signedOut = { state: 'paused', pausedFor: 'sign-in' }
+
+test.each<[string, RunRecord, number, boolean]>([
+  ['before its first write', shuttingDownAll({}), 20, true],
+  ['after days off', shuttingDownAll({ off: { state: 'doing' } }, signedOut), 500_000, true],
+  ['while guests start', shuttingDownAll({ ...isBack, quorum: { state: 'done' } }), 5000, true],
+  ['while the nodes boot', shuttingDownAll({ ...isBack, quorum: { state: 'doing' } }, signedOut), 1900, true],
+  ['long without quorum', shuttingDownAll({ ...isBack, quorum: { state: 'doing' } }), 1901, false],
+  ['long without a sign-in', shuttingDownAll(isBack, signedOut), 1901, false],
+  ['while it waits for a decision', shuttingDownAll(isBack, { state: 'needs-attention' }), 1100, false],
+])('a shutdown of everything lists all its nodes %s', (_, run, now, isListed) => {
+  const entries = ['alder', 'beech'].map((node) => ({
+    run: 7,
+    node,
+    reboots: false,
+    since: 10,
+    isClusterShutdown: true,
+  }))
+  expect(
+    createStoppingNodes(
+      () => [run],
+      () => now,
+    )('home').value,
+  ).toEqual(isListed ? entries : [])
 })

@@ -1,5 +1,5 @@
 import type { InternalRuleInput } from '@steward/diagnostics'
-import type { RunRecord } from '@steward/runbooks'
+import { isStartHeldUp, nodesOfShutdown, shutdownProgressOf, type RunRecord } from '@steward/runbooks'
 import { ownerOf } from '../../users/access/actor.ts'
 
 type StoppingNodes = InternalRuleInput['stoppingNodes']
@@ -13,19 +13,41 @@ const stoppingIn = ({ id, state, steps }: RunRecord): StoppingNodes['value'] =>
     return [{ run: id, node, reboots: parameters['command'] === 'reboot', since: intent.at }]
   })
 
+/** Long enough for all nodes to boot, and for their user to sign in. */
+const heldUpSec = 900
+
+/**
+ * All nodes of a shutdown of everything, from its first step to its end. Once a node is back, what stays off because the
+ * run waits for its user is no longer off on purpose, and nothing else would tell them.
+ */
+function shutDownBy(run: RunRecord, now: number): StoppingNodes['value'] {
+  const progress = shutdownProgressOf(run)
+  if (!progress || (run.state !== 'running' && run.state !== 'paused')) return []
+  if (progress.backAt !== null && now - progress.backAt > heldUpSec && isStartHeldUp(run)) return []
+  const entry = { run: run.id, reboots: false, since: run.startedAt, isClusterShutdown: true } as const
+  return nodesOfShutdown(run).names.map((node) => ({ ...entry, node }))
+}
+
 /** Tracks the nodes that runs are stopping, as a rule input that is the same object as long as nothing has changed. */
-export function createStoppingNodes(active: () => readonly RunRecord[]): (cluster: string) => StoppingNodes {
+export function createStoppingNodes(
+  active: () => readonly RunRecord[],
+  nowSec: () => number,
+): (cluster: string) => StoppingNodes {
   const last = new Map<string, StoppingNodes>()
   return (cluster) => {
     const runs = active().filter((run) => run.cluster === cluster)
-    const value = runs.flatMap(stoppingIn)
+    const value = runs.flatMap((run) =>
+      run.runbook === 'cluster-shutdown' ? shutDownBy(run, nowSec()) : stoppingIn(run),
+    )
     const before = last.get(cluster)
     if (before && JSON.stringify(before.value) === JSON.stringify(value)) return before
     const shutdowns = [
       ...(before?.shutdowns ?? []).filter(({ node }) => !value.some((entry) => entry.node === node)),
-      ...runs.flatMap((run) =>
-        stoppingIn(run).flatMap(({ reboots, ...entry }) => (reboots ? [] : { ...entry, user: ownerOf(run) })),
-      ),
+      ...runs
+        .filter(({ runbook }) => runbook !== 'cluster-shutdown')
+        .flatMap((run) =>
+          stoppingIn(run).flatMap(({ reboots, ...entry }) => (reboots ? [] : { ...entry, user: ownerOf(run) })),
+        ),
     ]
     const now = { value, shutdowns, readAt: Math.max(0, ...value.map(({ since }) => since)), call: 'sent by Steward' }
     last.set(cluster, now)

@@ -2,6 +2,8 @@ import type { RunReply, RunRow, RunStepView } from '@steward/contracts'
 import {
   stepAwaitingConfirmation,
   confirmationDeadline,
+  describeShutdown,
+  shutdownProgressOf,
   resolveInputRefs,
   resolveKnownOutputs,
   findRunbook,
@@ -44,6 +46,7 @@ export async function toRunRow({ record, plan }: StoredRun, store: RunStore): Pr
   const changes = new Set(
     [record, ...(batch?.runs ?? [])].flatMap(({ runbook }) => findRunbook(runbook)?.changes ?? []),
   )
+  const power = shutdownProgressOf(record)
   return {
     id: record.id,
     runbook: record.runbook,
@@ -75,6 +78,7 @@ export async function toRunRow({ record, plan }: StoredRun, store: RunStore): Pr
     ...(record.planned?.follows !== undefined && { follows: record.planned.follows }),
     ...(record.planned?.schedule !== undefined && { schedule: record.planned.schedule }),
     ...timerOf(record),
+    ...(power && { power }),
     ...(againAt !== undefined && { againAt }),
   }
 }
@@ -150,6 +154,7 @@ export async function toRunReply(
     ...(record.undoing && { undoing: true }),
     ...askingOf(record, steps),
     ...waiting,
+    ...describeShutdown(record),
     ...(await readRebuildDetails(viewer.cluster, plan.subject, { ...record, ...waiting })),
     steps: toPlannedSteps(steps, ({ id }) => wayOf(record, heldOf(id))).map((step) => {
       const { startedAt, endedAt, upid, problem, words, unanswered, unneeded, outputs, ...held } = heldOf(step.id)

@@ -188,6 +188,13 @@ export const callEffects = {
     changesNode,
     needsCluster,
   ).outdates('nodeStatus', 'nodeServices', 'nodePackages', 'nodeNetwork'),
+  'POST /nodes/{node}/stopall': withoutEffects(
+    'only sent before the node itself shuts down, which stops the same guests',
+    changesNode,
+  ).outdates(),
+  'POST /nodes/{node}/startall': withoutEffects('only starts guests that ran on the node before', changesNode).outdates(
+    'guestConfigs',
+  ),
   'PUT /nodes/{node}/network': withEffects([risksVote], changesNode, needsCluster).outdates('nodeNetwork'),
   'POST /nodes/{node}/network': stagedNetwork,
   'DELETE /nodes/{node}/network': stagedNetwork,

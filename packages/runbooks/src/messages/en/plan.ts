@@ -21,6 +21,7 @@ export const plan = {
   'way.clear-ha-error': 'Clear HA error',
   'way.agent': 'Set up the guest agent',
   'way.backup': 'Backup now',
+  'way.shut-down-everything': 'Shut down everything',
   'way.wake': 'Wake the node',
   'way.discard-network': 'Discard pending changes',
   'way.disarm-ha': 'Disarm HA',

@@ -21,6 +21,7 @@ export const plan = {
   'way.clear-ha-error': '清除 HA 错误',
   'way.agent': '设置 Guest Agent',
   'way.backup': '立即备份',
+  'way.shut-down-everything': '全部关闭',
   'way.wake': '唤醒节点',
   'way.discard-network': '丢弃待应用的更改',
   'way.disarm-ha': '停用 HA',

@@ -173,9 +173,10 @@ export function createRunExecutor(deps: ExecutorDeps): RunExecutor {
     all,
     networkChange: createNetworkChanges(all),
     corosyncRestart: createCorosyncRestarts(all),
-    stoppingNodes: createStoppingNodes(all),
+    stoppingNodes: createStoppingNodes(all, () => unixSeconds(clock)),
     interrupts(cluster, guest) {
       for (const { record, plan } of held.values()) {
+        if (record.runbook === 'cluster-shutdown' && record.cluster === cluster && isActive(record)) return true
         if (record.state !== 'running' || plan.impact.downtime === 'none' || record.cluster !== cluster) continue
         const { kind, id } = plan.subject
         if (kind === 'guest' ? id === guest.id : kind === 'node' && id === guest.node) return true

@@ -7,6 +7,7 @@ import {
   block,
   withWaysOut,
   checkOutages,
+  describeShutdown,
   findRunbook,
   outagesOf,
   makePlan,
@@ -101,13 +102,14 @@ export function createPlanner(deps: Deps): Planner {
   type Making = { made: BuiltPlan; input: Json; shared?: SharedGuests | undefined }
   /** Adds what currently keeps this user from starting the plan. */
   async function finish(actor: Actor, book: Runbook, { made, input, shared }: Making): Promise<RunPlan> {
-    const { readings: _, needs, locks, identity, settled: __, ...shown } = made
+    const { readings, needs, locks, identity, settled: _, ...shown } = made
     const missing = await missingIn(actor, needs, shared)
     // A user can enter root's password for one run, but a token only ever has its own permissions.
     const lacksRoot = shown.needsRoot && actor.kind === 'token'
     const rootCheck = block('token-needs-root', say('engine.token-needs-root'))
     return withOverrideKeys({
       ...shown,
+      ...describeShutdown({ runbook: book.id, facts: readings }),
       ...(lacksRoot && { checks: [...shown.checks, rootCheck] }),
       input,
       missing,

@@ -28,9 +28,10 @@ export const dependencyReads = (view: () => ReaderView): Pick<SafetyReader, 'net
     return guestServices.flatMap((service) => {
       // An assumption is not worth revealing that a hidden guest exists.
       const all = dependentsOf(vmid, service, topology).filter(({ guest, isAssumed }) => !(guest.isHidden && isAssumed))
-      const names = all.flatMap(({ guest }) => (guest.isHidden ? [] : guest.name))
+      const visible = all.flatMap(({ guest }) => (guest.isHidden ? [] : guest))
+      const [names, vmids] = [visible.map(({ name }) => name), visible.map((guest) => guest.vmid)]
       const isCertain = all.every(({ isAssumed }) => !isAssumed)
-      return all.length > 0 ? { service, name: provider.name, names, isCertain } : []
+      return all.length > 0 ? { service, name: provider.name, names, vmids, isCertain } : []
     })
   },
 })

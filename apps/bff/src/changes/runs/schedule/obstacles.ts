@@ -29,7 +29,8 @@ export function findObstacle(schedule: Schedule, made: PreparedPlan, viewer: Vie
   const [block] = lastingFirst(checks.filter(({ level }) => level === 'block'))
   if (block) return block
   if (made.plan.blocked) return { says: say('planned.changed') }
-  if (!mustMatch) return null
+  // It covers whatever runs at its time, and the power goes whether or not the cluster is as it was.
+  if (!mustMatch || made.plan.runbook === 'cluster-shutdown') return null
   const known = new Set(confirmed.plan.checks.map(keyOf))
   const changes = [...differencesFrom(confirmed, made), newCriticalProblems(viewer.cluster, createdAt)]
   const obstacles: Obstacle[] = [

@@ -72,6 +72,8 @@ export type HarnessCase = {
   refusesTwice?: string
   /** The event that stands for a manual step whose commands cannot simply be sent to a node's terminal. */
   byHand?: { type: string; [key: string]: unknown }
+  /** The nodes that a user powers on while the run waits for PVE. */
+  powersOn?: readonly string[]
   /** The output of reading commands there, before and after the one that changes something. */
   prints?: { before: string; after: string }
   /** Commands run over SSH on the simulated nodes; the world is slower, as they take real time. */

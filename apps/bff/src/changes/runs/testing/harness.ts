@@ -58,7 +58,7 @@ class Killed extends RunReplaced {}
 export async function tryRun(simulator: Simulator, testCase: HarnessCase, trial: Trial = {}): Promise<Outcome> {
   const rig = await openRig(simulator, testCase)
   const outcome = await playTrial(rig, testCase, trial)
-  if (testCase.prepare || rig.saved) await leaveRig(rig)
+  if (testCase.prepare || testCase.powersOn || rig.saved) await leaveRig(rig)
   return outcome
 }
 
@@ -91,6 +91,7 @@ export async function playTrial(rig: HarnessRig, testCase: HarnessCase, trial: T
   let run = record()
   for (let rounds = 0; rounds < 60 && !hasRunEnded(run) && run.state !== 'needs-attention'; rounds += 1) {
     await advanceRun(run, book, portsFor({ rig, pve, reach, one: testCase, trial, disk, counts, secrets }))
+    if (run.pausedFor === 'pve' && testCase.powersOn) await bootNodes(rig, testCase.powersOn)
     // The server checks waiting runs every few seconds.
     if (run.pausedFor === 'pve') await rig.clock.sleep(5000)
     if (run.pausedFor === 'person' && testCase.byHand) {
@@ -115,6 +116,11 @@ export async function playTrial(rig: HarnessRig, testCase: HarnessCase, trial: T
     world: await worldText(rig.simulator),
     worldBefore: rig.worldBefore,
   }
+}
+
+async function bootNodes({ simulator }: HarnessRig, nodes: readonly string[]): Promise<void> {
+  for (const node of nodes) await simulator.event('node-power-on', { node })
+  await simulator.advance(40)
 }
 
 /** Resets each step that may be repeated as if it had not been sent; results of steps that only read are kept. */

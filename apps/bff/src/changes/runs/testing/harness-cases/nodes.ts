@@ -92,6 +92,19 @@ export const nodeCases: readonly HarnessCase[] = [
   },
   { runbook: 'node-power', scenario: 'healthy', input: { node: 'chestnut', command: 'reboot' } },
   {
+    runbook: 'cluster-shutdown',
+    scenario: 'pair-with-ha',
+    world: {
+      cluster: { name: 'pair' },
+      nodes: [{ name: 'pve1' }, { name: 'pve2' }],
+      storages: [{ id: 'local-lvm', type: 'lvmthin', content: 'rootdir' }],
+      guests: [{ vmid: 101, type: 'lxc', name: 'web', node: 'pve1' }],
+      ha: { resources: [{ sid: 'ct:101' }] },
+    },
+    input: {},
+    powersOn: ['pve1', 'pve2'],
+  },
+  {
     runbook: 'node-start-service',
     scenario: 'healthy',
     input: { node: 'ash', service: 'pvestatd' },

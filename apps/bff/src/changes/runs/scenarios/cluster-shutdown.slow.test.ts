@@ -1,0 +1,160 @@
+import type { RunReply } from '@steward/contracts'
+import { afterEach, expect, test } from 'vitest'
+import { eventually, guestsOf } from '../../../testing/steward.ts'
+import type { WorldDump } from '../testing/harness-rig.ts'
+import { cluster, openWorldOf, params, type RunWorld } from '../testing/world.ts'
+import { thin } from './safety/testing.ts'
+
+let world: RunWorld
+afterEach(() => world.end())
+
+const names = ['pve1', 'pve2', 'pve3']
+const container = (vmid: number, name: string, node: string, more: object = {}) => ({
+  vmid,
+  type: 'lxc',
+  name,
+  node,
+  ...more,
+})
+const lab = {
+  cluster: { name: 'lab' },
+  nodes: names.map((name, at) => ({ name, wakeOnLan: `BC:24:11:00:00:0${at}` })),
+  storages: [thin],
+  guests: [
+    container(101, 'photos', 'pve1'),
+    container(102, 'wiki', 'pve2', { config: { onboot: 1, startup: 'order=1' } }),
+    container(103, 'games', 'pve3', { config: { onboot: 0 } }),
+    container(104, 'old', 'pve2', { run: 'stopped', config: { onboot: 1 } }),
+  ],
+  ha: { resources: [{ sid: 'ct:101' }] },
+}
+const asBefore = ['101 running', '102 running', '103 running', '104 stopped']
+
+async function open(description: object, pve = '9.2'): Promise<void> {
+  world = await openWorldOf(description, { pve, speed: 40 })
+  const endpoints = world.simulator.nodes.map(({ name, host, port }) => ({ node: name, host, port }))
+  await world.root.call('updateConnection', { params, body: { endpoints } })
+  await world.root.signIn(cluster)
+  await eventually(async () => (await guestsOf(world.root, cluster)).length > 0, 'the first reading')
+}
+
+async function begin(description: object = lab, pve = '9.2'): Promise<number> {
+  await open(description, pve)
+  return (await world.start('cluster-shutdown', {}, { confirm: 'lab' })).id
+}
+
+const until = (id: number, what: string, isReached: (run: RunReply) => boolean): Promise<RunReply> =>
+  eventually(
+    async () => {
+      world.steward.clock.jump(2)
+      const run = await world.read(id)
+      return isReached(run) ? run : null
+    },
+    what,
+    { withinSec: 30 },
+  )
+const untilOff = (id: number) => until(id, 'all to be off', ({ power }) => power?.phase === 'off')
+const untilSettled = (id: number) =>
+  until(id, 'the end', ({ endedAt, state }) => endedAt !== null || state === 'needs-attention')
+const decide = (id: number, what: 'start-now' | 'cancel' | 'retry') =>
+  world.root.call('decideRun', { params: { cluster, run: String(id) }, body: { what } })
+
+const dump = () => world.simulator.ask<WorldDump>('/world')
+const guestStates = async () => (await dump()).guests.map(({ vmid, state }) => `${vmid} ${state}`)
+const stepStates = ({ steps }: RunReply) => Object.fromEntries(steps.map(({ id, state }) => [id, state]))
+const powerOn = async (...nodes: string[]) => {
+  for (const node of nodes) await world.simulator.event('node-power-on', { node })
+}
+
+test.each([
+  ['9.2', { disarm: 'done', arm: 'done' }],
+  ['8.4', { 'ha-stopped-101': 'done', 'ha-started-101': 'done' }],
+])('on PVE %s, no node is reset, and Start everything brings back what ran', async (pve, haSteps) => {
+  const id = await begin(lab, pve)
+  expect((await untilOff(id)).may).toMatchObject({ startNow: true, cancel: false })
+  // A watchdog would have started its node again by now.
+  await world.simulator.advance(300)
+  expect((await dump()).nodes.map(({ power }) => power)).toEqual(['off', 'off', 'off'])
+  await decide(id, 'start-now')
+  const run = await untilSettled(id)
+  expect(run).toMatchObject({ state: 'succeeded', problem: null })
+  expect(stepStates(run)).toMatchObject(haSteps)
+  expect(await guestStates()).toEqual(asBefore)
+  expect(Number((await dump()).guests[3]?.config['onboot'])).toBe(1)
+})
+
+test('goes on without a sign-in after Steward was off with the nodes, and one node wakes the others', async () => {
+  const id = await begin()
+  await until(id, 'the nodes to be told', (run) => stepStates(run)['shutdown-pve3'] === 'done')
+  await world.restart(undefined, async () => {
+    await world.simulator.advance(60)
+    await powerOn('pve2')
+  })
+  await eventually(
+    async () => {
+      world.steward.clock.jump(2)
+      return String(await guestStates()) === String(asBefore)
+    },
+    'the guests',
+    { withinSec: 30 },
+  )
+  await world.root.signIn(cluster)
+  expect(await untilSettled(id)).toMatchObject({ state: 'succeeded' })
+})
+
+test('waits for a sign-in after an outage that has outlasted the ticket', async () => {
+  const id = await begin()
+  await untilOff(id)
+  world.steward.clock.jump(3 * 3600)
+  await world.simulator.advance(3 * 3600)
+  await powerOn(...names)
+  const waiting = await until(id, 'the nodes', (run) => stepStates(run)['tasks'] === 'done' && run.state === 'paused')
+  expect(waiting).toMatchObject({ pausedFor: 'sign-in', power: { phase: 'starting' } })
+  await world.root.signIn(cluster)
+  expect(await untilSettled(id)).toMatchObject({ state: 'succeeded' })
+  expect(await guestStates()).toEqual(asBefore)
+})
+
+test('a node that stays off holds up only its own guests, which a retry starts', async () => {
+  const id = await begin({ ...lab, nodes: names.map((name) => ({ name })) })
+  await untilOff(id)
+  await powerOn('pve1', 'pve2')
+  const stuck = await untilSettled(id)
+  expect(stuck).toMatchObject({ problem: { key: 'cluster-shutdown.node-missing', params: { node: 'pve3' } } })
+  expect(stepStates(stuck)).toMatchObject({ arm: 'done' })
+  expect(await guestStates()).toEqual(asBefore.with(2, '103 stopped'))
+  await powerOn('pve3')
+  await world.simulator.advance(60)
+  await decide(id, 'retry')
+  expect(await untilSettled(id)).toMatchObject({ state: 'succeeded' })
+  expect(await guestStates()).toEqual(asBefore)
+})
+
+test('a cancel halfway starts the guests again and arms HA', async () => {
+  const id = await begin()
+  await until(id, 'the first guests', (run) => stepStates(run)['stop-0-pve1'] === 'done')
+  await decide(id, 'cancel')
+  const run = await untilSettled(id)
+  expect(run).toMatchObject({ state: 'cancelled', power: { offSince: null } })
+  expect(stepStates(run)).toMatchObject({ 'start-1-pve1': 'done', arm: 'done' })
+  expect(await guestStates()).toEqual(asBefore)
+})
+
+test('sets and clears noout around the nodes of Ceph', async () => {
+  const hosts = names.map((node) => ({ node, osds: 1, monitor: node !== 'pve3' }))
+  const id = await begin({ ...lab, ceph: { health: 'HEALTH_OK', hosts } })
+  const order = (await untilOff(id)).steps.flatMap((step) => (/^(noout|shutdown-.*)$/.test(step.id) ? step.id : []))
+  expect(order).toEqual(['noout', 'shutdown-pve3', 'shutdown-pve1', 'shutdown-pve2'])
+  await powerOn(...names)
+  const run = await untilSettled(id)
+  expect([run.state, stepStates(run)['noout-end']]).toEqual(['succeeded', 'done'])
+})
+
+test('a scheduled shutdown covers a guest that was started after it was confirmed', async () => {
+  await open(lab)
+  const from = Math.floor(world.steward.clock.now() / 1000) + 300
+  const { id } = await world.start('cluster-shutdown', {}, { confirm: 'lab', planned: { from, until: from + 3600 } })
+  await world.run('guest-power', { vmid: 104, action: 'start' })
+  expect((await untilOff(id)).shutdown).toMatchObject({ guests: 4 })
+  expect(await world.root.call('listRuns', { params })).toContainEqual(expect.objectContaining({ id, planned: null }))
+})

@@ -1,0 +1,53 @@
+import * as z from 'zod'
+import { defineRunbook, type Permission } from '../../define-runbook.ts'
+import { say } from '../../say.ts'
+import { shutdownChecks } from './checks.ts'
+import { haHandlingOf } from './order.ts'
+import { readBeforeShutdown } from './read.ts'
+import type { Readings } from './readings.ts'
+import { startStagesOf } from './start-steps.ts'
+import { stopStagesOf } from './stop-steps.ts'
+
+/** Shuts down all guests and nodes, waits while they are off, and brings back what ran. */
+export const clusterShutdown = defineRunbook<object, Readings>({
+  id: 'cluster-shutdown',
+  input: z
+    .object({})
+    .describe('Shut down all guests and nodes. The run ends when the nodes are back and all guests that ran run again'),
+  subject: () => ({ kind: 'cluster', id: 'power' }),
+  changes: ['ha'],
+  read: (_, pve) => readBeforeShutdown(pve),
+  title: () => say('cluster-shutdown.title'),
+  checks: (_, readings) => shutdownChecks(readings),
+  // Guests are not locked, so that a user can start one while the run waits for a late node.
+  locks: (_, { nodes }) => [
+    { kind: 'cluster', id: 'ha' },
+    ...nodes.map(({ name }) => ({ kind: 'node', id: name }) as const),
+  ],
+  steps: (_, readings, known) =>
+    [...stopStagesOf(readings), ...startStagesOf(readings, known)].flatMap(({ steps }) => steps),
+  impact: (_, { running }) =>
+    running.length === 0
+      ? { downtime: 'none', data: 'none', says: null }
+      : { downtime: 'off', data: 'unsaved-work', says: say('cluster-shutdown.costs') },
+  confirm: (_, { name }) => name,
+  permissions: [
+    { privilege: 'Sys.PowerMgmt' },
+    { privilege: 'Sys.Audit', on: '/', beforeReading: true },
+    // A guest that the user cannot see would go off with its node, and not be started again.
+    { privilege: 'VM.Audit', on: '/vms', beforeReading: true },
+    { privilege: 'VM.PowerMgmt', on: '/vms', beforeReading: true },
+    (_, readings) => furtherPermissions(readings),
+  ],
+})
+
+function furtherPermissions(readings: Readings): Permission[] {
+  const { nodes, held, ceph } = readings
+  const { disarms, byRequest } = haHandlingOf(readings)
+  return [
+    ...nodes.map(({ name }) => ({ path: `/nodes/${name}`, privilege: 'Sys.PowerMgmt' })),
+    ...held.map(({ vmid }) => ({ path: `/vms/${vmid}`, privilege: 'VM.Config.Options' })),
+    ...(disarms || byRequest ? [{ path: '/', privilege: 'Sys.Console' }] : []),
+    ...(typeof ceph === 'object' && !ceph.noout ? [{ path: '/', privilege: 'Sys.Modify' }] : []),
+  ]
+}

@@ -1,0 +1,140 @@
+import { describe, expect, test } from 'vitest'
+import { PveUnreachable } from '../../reader/errors.ts'
+import { combine, readerFor, type Situation } from '../../testing/situation.ts'
+import { plannedCalls, plannedStep, plannedSteps } from '../../testing/tables.ts'
+import { clusterWith, membersOnline, type TestGuest } from './testing/situation.ts'
+
+const id = 'cluster-shutdown'
+const on = (vmid: number, more: Partial<TestGuest> = {}): TestGuest => ({ vmid, node: 'alder', ...more })
+const order = (place: number) => ({ config: { startup: `order=${place}` } })
+
+async function listsOf(call: string, situation: Situation): Promise<string> {
+  const calls = (await plannedCalls(id, situation)).filter((line) => line.includes(`/${call} `))
+  return calls.map((line) => /vms=(\S+)/.exec(line)?.[1]).join(' ')
+}
+
+const stepsLike = async (pattern: RegExp, situation: Situation): Promise<string> =>
+  (await plannedSteps(id, situation)).flatMap((step) => (pattern.test(step.id) ? step.id : [])).join(' ')
+
+describe('guests', () => {
+  test.each<[string, TestGuest[], string]>([
+    ['in reverse start order', [on(101, order(1)), on(102, order(2)), on(103), on(104)], '103,104 102 101'],
+    [
+      'a NAS after its users, whatever their order',
+      [on(101, { serves: { nas: [102] } }), on(102, order(1))],
+      '102 101',
+    ],
+    [
+      'a router after the DNS server that it uses itself',
+      [on(101, { serves: { gateway: [102, 103] } }), on(102, { serves: { dns: [101, 103] } }), on(103)],
+      '103 102 101',
+    ],
+    ['only those that run', [on(101), on(102, { status: 'stopped' })], '101'],
+  ])('are shut down %s, and started the other way round', async (_, guests, expected) => {
+    expect(await listsOf('stopall', clusterWith(guests))).toBe(expected)
+    expect(await listsOf('startall', clusterWith(guests))).toBe(expected.split(' ').toReversed().join(' '))
+  })
+
+  test('that Steward needs are left to their nodes', async () => {
+    const guests = [on(101), on(102, { serves: { nas: [101] } }), on(103, { serves: { gateway: [104] } }), on(104)]
+    const inside = { ...clusterWith(guests), self: { vmid: 101, node: 'alder' } }
+    expect(await listsOf('stopall', inside)).toBe('104 103')
+    expect(await listsOf('stopall', { ...inside, 'guest.isInOwnSubnet': false })).toBe('104')
+  })
+
+  test('that are stopped do not start at the next boot', async () => {
+    const guests = [on(101, { status: 'stopped', config: { onboot: '1' } }), on(102, { status: 'stopped' })]
+    expect((await plannedCalls(id, clusterWith(guests))).filter((line) => line.startsWith('PUT'))).toEqual([
+      'PUT /nodes/alder/lxc/101/config onboot=0',
+      'PUT /nodes/alder/lxc/101/config onboot=1',
+    ])
+  })
+
+  test('are waited for, unless they are locked or their node has booted again', async () => {
+    const { verify } = await plannedStep(id, 'stopped-0', clusterWith([on(101)]))
+    const seen = async (situation: Situation) => (await verify(readerFor(situation), null))?.key ?? null
+    expect(await seen(clusterWith([on(101)]))).toBe('cluster-shutdown.still-running')
+    expect(await seen(clusterWith([on(101, { lock: 'backup' })]))).toBeNull()
+    expect(await seen({ ...clusterWith([on(101)]), 'node.uptime': 40 })).toBeNull()
+  })
+
+  test('wait for their storage', async () => {
+    const guest = on(101, { config: { rootfs: 'nas:101/disk.raw,size=8G' } })
+    const { verify } = await plannedStep(id, 'storage-0', clusterWith([guest]))
+    const stopped = clusterWith([{ ...guest, status: 'stopped' }])
+    expect(await verify(readerFor({ ...stopped, nas: null }), null)).toMatchObject({ params: { names: 'nas' } })
+    expect(await verify(readerFor(stopped), null)).toBeNull()
+  })
+})
+
+describe('HA', () => {
+  const guests = [on(101, { isHa: true })]
+  const ha = /^(ha-|arm|disarm|stop-|start-)/
+  test.each([
+    ['is disarmed first and armed last', {}, 'disarm stop-0-alder start-0-alder arm'],
+    ['stops its guests itself on PVE 8', { state: 'fixed' }, 'ha-stopped-101 ha-idle ha-started-101'],
+    [
+      'does so first if its agents would wait',
+      { policy: 'freeze' },
+      'ha-stopped-101 ha-idle disarm arm ha-started-101',
+    ],
+    ['stays disarmed if it was', { state: 'ignore' }, 'stop-0-alder start-0-alder'],
+  ] as const)('%s', async (_, setting, expected) => {
+    expect(await stepsLike(ha, clusterWith(guests, setting))).toBe(expected)
+  })
+
+  test('on PVE 8 leaves Steward’s own guest to its node', async () => {
+    const inside = { ...clusterWith(guests, { state: 'fixed' }), self: { vmid: 101, node: 'alder' } }
+    expect(await stepsLike(ha, inside)).toBe('ha-ignored-101 ha-idle ha-started-101')
+  })
+})
+
+describe('nodes', () => {
+  const nodes = /^(shutdown|down)-/
+  const self = { vmid: 101, node: 'alder' }
+  const withCeph: Situation = {
+    'safety.cephDaemons': [{ kind: 'mon', id: 'beech', node: 'beech' }],
+    'safety.ceph': { osds: [], monitors: [], hosts: [], degraded: 0, noout: false },
+  }
+  const hurried = 'shutdown-beech shutdown-cedar shutdown-alder down-0'
+  test.each<[string, Situation, string]>([
+    ['Steward’s node goes last', {}, 'shutdown-beech shutdown-cedar down-0 shutdown-alder down-1'],
+    ['monitors go after the others', withCeph, 'shutdown-cedar down-0 shutdown-beech down-1 shutdown-alder down-2'],
+    ['none waits while watchdogs run', clusterWith([on(101, { isHa: true })], { state: 'fixed' }), hurried],
+    [
+      'none waits if Steward’s disk is shared',
+      clusterWith([on(101, { config: { rootfs: 'nas:101/disk.raw' } })]),
+      hurried,
+    ],
+    [
+      'the only one that Steward reaches goes last',
+      { self: { vmid: null, node: null }, at: async () => readerFor({ 'node.uptime': null }) },
+      hurried,
+    ],
+  ])('%s', async (_, change, expected) => {
+    expect(await stepsLike(nodes, combine(clusterWith([on(101)]), { self }, change))).toBe(expected)
+  })
+
+  test('are told at their own addresses', async () => {
+    expect((await plannedStep(id, 'shutdown-beech', clusterWith([]))).act).toMatchObject({ at: { node: 'beech' } })
+  })
+
+  test.each<[string, Situation, boolean]>([
+    ['is slow', { 'node.uptime': null }, true],
+    ['has lost power', { 'node.uptime': null, ...membersOnline('alder', 'cedar') }, false],
+    ['has booted again', { 'node.uptime': 40 }, false],
+    ['has booted again, long ago', { 'node.uptime': 20_000, elapsedSec: 30_000 }, false],
+    ['has run all along', { 'node.uptime': 39_000, elapsedSec: 30_000 }, true],
+  ])('one that %s is still shut down: %s', async (_, change, expected) => {
+    const step = await plannedStep(id, 'shutdown-beech', clusterWith([]))
+    expect(await step.isNeeded?.(readerFor(combine(clusterWith([]), change)))).toBe(expected)
+  })
+
+  test('are waited for until one has booted again', async () => {
+    const { verify } = await plannedStep(id, 'off', { ...clusterWith([]), outputs: { name: 'told' } })
+    const withUptime = (uptime: number | null) => verify(readerFor({ 'node.uptime': uptime }), null)
+    expect(await withUptime(9000)).toMatchObject({ key: 'cluster-shutdown.still-up' })
+    await expect(withUptime(null)).rejects.toThrow(PveUnreachable)
+    expect(await withUptime(40)).toBeNull()
+  })
+})

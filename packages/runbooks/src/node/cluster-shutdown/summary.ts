@@ -1,0 +1,97 @@
+import type { ShutdownProgress, ShutdownSummary } from '@steward/contracts'
+import { hasRunEnded, isScheduled, isStepFinished, outputLookupFor, type RunRecord } from '../../engine/record.ts'
+import { wakeableNodesOf } from './checks.ts'
+import { keptGuestsOf } from './order.ts'
+import type { Readings, RunningGuest } from './readings.ts'
+import { startStagesOf } from './start-steps.ts'
+import { stepIds } from './step-ids.ts'
+import { stageSec, stopStagesOf, type StopStage } from './stop-steps.ts'
+
+type Stored = Pick<RunRecord, 'facts'> & { runbook: string }
+
+/** The readings of a shutdown of everything; null for other runbooks, and for a plan that could read nothing. */
+const readingsOf = ({ runbook, facts }: Stored): Readings | null =>
+  // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- a run only stores its own runbook's readings
+  runbook === 'cluster-shutdown' ? (facts as Readings | null) : null
+
+const estimatedSec = { qemu: 30, lxc: 10, ha: 30, write: 2, node: 60 }
+const usualSec = ({ lastShutdownSec, kind }: RunningGuest): number => Math.max(1, lastShutdownSec ?? estimatedSec[kind])
+
+function rowOf(stage: StopStage, readings: Readings): ShutdownSummary['stops'][number] {
+  const row = { kind: stage.kind, steps: stage.steps.map(({ id }) => id) }
+  const timed = (guests: readonly RunningGuest[], baseSec: number) => ({
+    expectedSec: baseSec + stageSec(guests, usualSec),
+    worstSec: baseSec + stageSec(guests, ({ timeoutSec }) => timeoutSec),
+  })
+  switch (stage.kind) {
+    case 'guests': {
+      const guests = readings.running.filter((guest) => stage.guests.includes(guest))
+      return { ...row, names: guests.map(({ name }) => name), ...timed(guests, 0) }
+    }
+    case 'nodes': {
+      const names = stage.nodes.map(({ name }) => name)
+      const kept = keptGuestsOf(readings).filter(({ node }) => names.includes(node))
+      return { ...row, names, ...timed(kept, estimatedSec.node) }
+    }
+    case 'boot-flags':
+      return { ...row, names: stage.guests.map(({ name }) => name), ...timed([], estimatedSec.write) }
+    case 'ha':
+    case 'ceph':
+      return { ...row, names: [], ...timed([], stage.kind === 'ha' ? estimatedSec.ha : estimatedSec.write) }
+  }
+}
+
+/** The order and the times of a shutdown of everything, for its plan and its run. */
+export function describeShutdown(stored: Stored): { shutdown?: ShutdownSummary } {
+  const readings = readingsOf(stored)
+  if (!readings) return {}
+  const starts = Map.groupBy(
+    startStagesOf(readings, outputLookupFor({ steps: [] })).filter(({ steps }) => steps.length > 0),
+    ({ kind }) => kind,
+  )
+  return {
+    shutdown: {
+      name: readings.name,
+      guests: readings.running.length,
+      nodes: readings.nodes.map(({ name }) => name),
+      ownNode: readings.self.node,
+      wakeable: wakeableNodesOf(readings).map(({ name }) => name),
+      outsideStorages: [...readings.outsideStorages],
+      stops: stopStagesOf(readings).map((stage) => rowOf(stage, readings)),
+      starts: [...starts].map(([kind, stages]) => ({
+        kind,
+        steps: stages.flatMap(({ steps }) => steps.map(({ id }) => id)),
+      })),
+    },
+  }
+}
+
+/** How far a shutdown of everything has come; null for other runs, and before a scheduled one has begun. */
+export function shutdownProgressOf(run: RunRecord): ShutdownProgress | null {
+  const readings = readingsOf(run)
+  const at = run.steps.findIndex(({ id }) => id === stepIds.off)
+  const off = run.steps[at]
+  if (!readings || !off || isScheduled(run)) return null
+  const isCutShort = !run.steps.slice(0, at).every(isStepFinished)
+  const isBack = isStepFinished(off)
+  const isTurning = run.cancelling || Boolean(run.outcome) || run.state === 'needs-attention' || hasRunEnded(run)
+  const told = readings.nodes.map(({ name }) => run.steps.find(({ id }) => id === stepIds.shutDown(name)))
+  // Steward does not see its own node go off.
+  const sentAt = told.flatMap((step) => step?.intent?.at ?? [])
+  return {
+    phase: off.state === 'doing' && run.state === 'paused' ? 'off' : isBack || isTurning ? 'starting' : 'stopping',
+    offSince: sentAt.length > 0 ? Math.max(...sentAt) : null,
+    backAt: isBack ? off.endedAt : null,
+    isCutShort: isCutShort && isTurning,
+  }
+}
+
+/** The nodes that such a run shuts down, and the addresses by which Steward can wake them. */
+export function nodesOfShutdown(run: Stored): { names: string[]; wakeable: { name: string; mac: string }[] } {
+  const readings = readingsOf(run)
+  return { names: readings?.nodes.map(({ name }) => name) ?? [], wakeable: readings ? wakeableNodesOf(readings) : [] }
+}
+
+/** Whether the run cannot bring anything back until a user signs in or powers on more nodes. */
+export const isStartHeldUp = ({ pausedFor, steps }: RunRecord): boolean =>
+  pausedFor === 'sign-in' || steps.some(({ id, state }) => id === stepIds.quorum && state === 'doing')
