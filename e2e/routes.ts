@@ -44,6 +44,7 @@ export const routes = [
   '/c/{cluster}/storage/{node}/local',
   '/c/{cluster}/storage/{node}/local/content',
   '/c/{cluster}/cluster/ha',
+  '/c/{cluster}/cluster/power',
   '/c/{cluster}/cluster/users',
   '/c/{cluster}/cluster/pools',
   '/c/{cluster}/cluster/firewall',

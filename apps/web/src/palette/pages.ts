@@ -74,6 +74,11 @@ function listIn(t: T, { context }: SearchSource, { administers, isFrozen }: Pale
     ...run('backup-job-run', t('backups:searchRun'), paths.backups(cluster)),
     ...run('backup-job-edit', t('backups:searchEdit'), paths.backups(cluster)),
     ...run('ha-arm', t('system:ha-arm'), paths.planRun(cluster, toPlanSearch({ runbook: 'ha-arm', input: {} }))),
+    ...run(
+      'cluster-shutdown',
+      t('power:shutDown'),
+      paths.planRun(cluster, toPlanSearch({ runbook: 'cluster-shutdown', input: {} })),
+    ),
     ...run('ha-disarm', t('system:ha-disarm'), paths.askRun(cluster, { runbook: 'ha-disarm' })),
     ...run('backup-prune', t('backups:prune'), paths.askRun(cluster, { runbook: 'backup-prune' })),
     ...run(

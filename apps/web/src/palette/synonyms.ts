@@ -12,6 +12,7 @@ const synonyms: Readonly<Record<string, string>> = {
   'clear-lock': 'locked 锁定',
   share: 'invite friend 分享 邀请',
   clone: 'copy duplicate 复制 拷贝',
+  'cluster-shutdown': 'power-cut power-outage all-off 停电 断电 全部关机',
   'cloud-init': 'password ssh key 密码 密钥',
   console: 'terminal vnc 终端',
   cpu: 'cores processor vcpu 核心 核数',
@@ -64,6 +65,7 @@ const synonyms: Readonly<Record<string, string>> = {
   tfa: '2fa mfa totp webauthn 两步验证',
   theme: 'dark light mode 深色 浅色 夜间',
   updates: 'upgrade apt patches packages 升级 补丁 软件包',
+  'tab-power': 'power-cut outage start-everything 停电 全部启动',
   'tab-users': 'user account password group access role token acl permissions 账户 密码 群组 角色 令牌 权限',
   zfs: 'raid mirror zpool 阵列',
 }

@@ -48,7 +48,7 @@ export const paths = {
       to: '/c/$cluster/storage/$node/$storage/{-$tab}',
       params: { cluster, node, storage, tab: segmentOf(tab) },
     }) as const,
-  cluster: (cluster: string, tab?: 'ha' | 'users' | 'pools' | 'firewall' | 'options') =>
+  cluster: (cluster: string, tab?: 'ha' | 'power' | 'users' | 'pools' | 'firewall' | 'options') =>
     ({ to: '/c/$cluster/cluster/{-$tab}', params: { cluster, tab } }) as const,
   backups: (cluster: string, tab?: Exclude<BackupTab, 'jobs'>) =>
     ({ to: '/c/$cluster/backups/{-$tab}', params: { cluster, tab } }) as const,

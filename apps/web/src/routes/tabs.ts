@@ -12,7 +12,7 @@ export const guestTabs = [
 ] as const
 export const nodeTabs = ['summary', 'disks', 'network', 'firewall', 'system', 'updates', 'log', 'activity'] as const
 export const storageTabs = ['summary', 'content', 'options', 'activity'] as const
-export const clusterTabs = ['quorum', 'health', 'ha', 'users', 'pools', 'firewall', 'options'] as const
+export const clusterTabs = ['quorum', 'health', 'ha', 'power', 'users', 'pools', 'firewall', 'options'] as const
 export const backupTabs = ['jobs', 'removed', 'tests', 'replication'] as const
 export const updateTabs = ['available', 'packages', 'repositories', 'history'] as const
 

@@ -42,7 +42,13 @@ export { StepItem } from './StepItem.tsx'
 export { StepList } from './StepList.tsx'
 export { StopTask } from './StopTask.tsx'
 export { type PlanView, usePlan } from './plan/use-plan.ts'
-export { useRunNeedsCurrentUser, useOfferedRunbooks, useRuns, useRunsWithChildren } from './use-runs.ts'
+export {
+  useRunNeedsCurrentUser,
+  useOfferedRunbooks,
+  useRuns,
+  useRunsWithChildren,
+  useShutdownUnderWay,
+} from './use-runs.ts'
 export { isHarmless, startIfHarmless, useInlineRun } from './use-inline-run.ts'
 export {
   maxBulkGuests,

@@ -43,3 +43,7 @@ export function useOfferedRunbooks(): ReadonlySet<RunbookId> {
 }
 const nothing: ReadonlySet<RunbookId> = new Set()
 const toSet = (ids: readonly RunbookId[]): ReadonlySet<RunbookId> => new Set(ids)
+
+/** The shutdown of everything that has begun and not ended yet, if any. */
+export const useShutdownUnderWay = (): RunRow | undefined =>
+  useRuns().rows.find(({ power, endedAt }) => power !== undefined && endedAt === null)

@@ -25,6 +25,7 @@ import { reinstalled } from './pages/reinstalled.ts'
 import { ownData } from './pages/own-data.ts'
 import { palette } from './pages/palette.ts'
 import { permissions } from './pages/permissions.ts'
+import { power } from './pages/power.ts'
 import { restoreTests } from './pages/restore-tests.ts'
 import { schedules } from './pages/schedules.ts'
 import { session } from './pages/session.ts'
@@ -52,6 +53,7 @@ export const pages = {
   setup,
   settings,
   permissions,
+  power,
   palette,
   about,
   causes,

@@ -5,6 +5,7 @@ import { type ClusterTab, clusterTabs, tabsOfCluster, useTab } from '../../route
 import { WithLazyStrings, Loading, PageHead, PageTabs } from '../../ui/index.ts'
 import { LazyFirewallTab } from '../firewall/index.ts'
 import { HealthTab } from '../health/index.ts'
+import { PowerPage } from '../power/index.ts'
 import { QuorumHead, QuorumTab } from '../quorum/index.ts'
 import { ResourceHead, ResourceLists } from '../resources/index.ts'
 import { UsersPage } from '../users/index.ts'
@@ -14,6 +15,7 @@ import { VersionsSection } from './VersionsSection.tsx'
 
 export function ClusterPage() {
   const tab = useTab(clusterTabs)
+  if (tab === 'power') return <PowerPage />
   return tab === 'users' ? <UsersPage /> : <Page tab={tab} />
 }
 export const HealthPage = () => <Page tab="health" />

@@ -12,9 +12,9 @@ import {
   useStorages,
   useTasks,
 } from '../../cluster/index.ts'
-import { useT } from '../../messages/index.ts'
+import { useT, withPageStrings } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { ActiveRuns } from '../../runs/index.ts'
+import { ActiveRuns, useShutdownUnderWay } from '../../runs/index.ts'
 import { cx, SpiritLevel, Loading, PageHead } from '../../ui/index.ts'
 import { chartMetricByRule } from './chart-metrics.ts'
 import { ConnectionProblem } from './ConnectionProblem.tsx'
@@ -31,10 +31,22 @@ import { ComingUp } from './RecentEvents.tsx'
 const Cause = lazy(async () => ({ default: (await import('./HeadlineProblemDetails.tsx')).HeadlineProblemDetails }))
 const SinceYesterday = lazy(async () => ({ default: (await import('./SinceYesterday.tsx')).SinceYesterday }))
 const MapSection = lazy(async () => ({ default: (await import('../../map/index.ts')).MapSection }))
+const PowerHeadline = lazy(
+  withPageStrings(async () => ({ default: (await import('../power/index.ts')).PowerHeadline })),
+)
 
 export function OverviewPage() {
   const t = useT()
   const { clusterData, isLoading, error, again, readAt, isStale } = useClusterData()
+  const shutdown = useShutdownUnderWay()
+  // Once it waits for a decision, what is still off is a problem like any other.
+  if (shutdown && shutdown.state !== 'needs-attention')
+    return (
+      <Suspense fallback={<Loading rows={6} />}>
+        <PowerHeadline run={shutdown} />
+        {clusterData && shutdown.power?.phase === 'starting' && <NodesComingBack clusterData={clusterData} />}
+      </Suspense>
+    )
   if (error || !clusterData || isLoading)
     return (
       <>
@@ -43,6 +55,17 @@ export function OverviewPage() {
       </>
     )
   return <Known clusterData={clusterData} readAt={readAt} isStale={isStale} />
+}
+
+/** The last state before the shutdown would look like the present one. */
+function NodesComingBack({ clusterData }: { clusterData: ClusterData }) {
+  const { cluster, nodes, guests } = clusterData
+  if (cluster.connection.state !== 'connected') return null
+  return needsMap(nodes, guests) ? (
+    <MapSection clusterData={clusterData} />
+  ) : (
+    <NodeColumns clusterData={clusterData} brief />
+  )
 }
 
 const levels = { fine: 'levelFine', warn: 'levelWarn', critical: 'levelCritical', unknown: 'levelUnknown' } as const

@@ -33,7 +33,7 @@ export function useRunDecision(run: RunReply) {
 }
 
 /** Stopping the run is possible at any time, so it is offered at the header of the page. */
-export function RunHeaderActions({ run }: { run: RunReply }) {
+export function RunHeaderActions({ run, cancelNote }: { run: RunReply; cancelNote?: string }) {
   const t = useT()
   const submit = useRunDecision(run)
   const works = run.state === 'running'
@@ -66,7 +66,7 @@ export function RunHeaderActions({ run }: { run: RunReply }) {
       </Button>
       {run.cancels && !cancels && (
         <p className="w-full text-xs whitespace-pre-line text-ink-3">
-          {whatCancels(run.cancels, run, t)}
+          {(!isAhead && cancelNote) || whatCancels(run.cancels, run, t)}
           {run.runbook === 'guest-update' && `\n${t('run:cancelUpdate')}`}
         </p>
       )}

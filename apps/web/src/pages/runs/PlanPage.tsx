@@ -2,7 +2,7 @@ import { traitsOf, propertiesOf, type RunPlan } from '@steward/contracts'
 import { Link, useRouter, useSearch } from '@tanstack/react-router'
 import { type ReactNode, useMemo } from 'react'
 import { useClusterId } from '../../cluster/index.ts'
-import { useT } from '../../messages/index.ts'
+import { useLocale, useT } from '../../messages/index.ts'
 import { paths, useUrlSearch } from '../../routes/index.ts'
 import {
   endsWithSignInDetails,
@@ -31,6 +31,7 @@ import {
   FoldedSection,
 } from '../../ui/index.ts'
 import { TryOnCopy } from '../../world-file/index.ts'
+import { planHeadlineOf, ShutdownOrder } from '../power/index.ts'
 import { ExportSection } from './ExportSection.tsx'
 import { PlannedSteps } from './PlannedSteps.tsx'
 import { RunCrumbs } from './RunCrumbs.tsx'
@@ -115,8 +116,9 @@ type Props = {
 }
 
 function Shown({ view, plan, runRequest, onBack, summary }: Props) {
-  const t = useT()
-  const title = translateRunMessage(t, plan.title)
+  const { t, locale } = useLocale()
+  const shutdown = plan.shutdown && !plan.blocked ? planHeadlineOf(plan.shutdown, t, locale) : null
+  const title = shutdown?.head ?? translateRunMessage(t, plan.title)
   const again = (
     <Button variant="quiet" size="small" icon="restart" busy={view.isReading} onClick={view.again}>
       {t('run:planAgain')}
@@ -140,7 +142,7 @@ function Shown({ view, plan, runRequest, onBack, summary }: Props) {
       <PageHead
         title={title}
         size="headline"
-        lead={reason ? joinSentences([...explanation, unchanged]) : t(leadOf(plan))}
+        lead={reason ? joinSentences([...explanation, unchanged]) : (shutdown?.lead ?? t(leadOf(plan)))}
       >
         <HeadlineClauses text={headline} />
       </PageHead>
@@ -170,6 +172,7 @@ function Shown({ view, plan, runRequest, onBack, summary }: Props) {
           {again}
         </StartBar>
       </div>
+      {plan.shutdown && !plan.blocked && <ShutdownOrder summary={plan.shutdown} />}
       <PlanDetails
         plan={plan}
         open={isComparison(plan.runbook) || plan.steps.some(({ wayBack }) => wayBack)}
@@ -210,6 +213,7 @@ const big = new Set([
   'node-retire',
   'cluster-update',
   'nodes-and-guests-update',
+  'cluster-shutdown',
   'cluster-create',
   'cluster-join',
   'cluster-expected',

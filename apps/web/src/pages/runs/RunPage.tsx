@@ -26,6 +26,7 @@ import { RunHead } from './RunHead.tsx'
 import { RunProgressLine } from './RunProgressLine.tsx'
 
 const RebuildRun = lazy(async () => ({ default: (await import('./rebuild/RebuildRun.tsx')).RebuildRun }))
+const ShutdownRun = lazy(async () => ({ default: (await import('./ShutdownRun.tsx')).ShutdownRun }))
 const UpdateOfRun = lazy(() => import('../guest-updates/index.ts').then((module) => ({ default: module.UpdateOfRun })))
 
 /** The polling interval: a fallback in case the live stream is lost. */
@@ -56,6 +57,10 @@ function OneRun({ id }: { id: string }) {
     return query.data.rebuild ? (
       <Suspense fallback={<Loading rows={6} />}>
         <RebuildRun run={query.data} rebuild={query.data.rebuild} />
+      </Suspense>
+    ) : query.data.shutdown ? (
+      <Suspense fallback={<Loading rows={6} />}>
+        <ShutdownRun run={query.data} summary={query.data.shutdown} />
       </Suspense>
     ) : (
       <Shown run={query.data} />

@@ -121,6 +121,7 @@ export const shell = {
   'tab-quorum': 'Quorum',
   'tab-health': 'Health',
   'tab-ha': 'HA',
+  'tab-power': 'Power',
   'tab-users': 'Users',
   'tab-pools': 'Pools',
   'tab-jobs': 'Guests and jobs',

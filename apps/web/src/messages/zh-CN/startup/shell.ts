@@ -118,6 +118,7 @@ export const shell = translationOf<typeof english>()({
   'tab-quorum': '仲裁',
   'tab-health': '健康状况',
   'tab-ha': 'HA',
+  'tab-power': '电源',
   'tab-users': '用户',
   'tab-pools': '资源池',
   'tab-jobs': '客户机与作业',

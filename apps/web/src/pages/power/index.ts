@@ -1,0 +1,7 @@
+export { PowerHeadline } from './PowerHeadline.tsx'
+export { PowerPage } from './PowerPage.tsx'
+export { powerTextOf } from './power-text.ts'
+export { ShutdownOrder } from './ShutdownOrder.tsx'
+export { ShutdownStages } from './ShutdownStages.tsx'
+export { StartEverything } from './StartEverything.tsx'
+export { planHeadlineOf } from './stage-texts.ts'
