@@ -12,6 +12,7 @@ import { SignInLink, useCluster, useLastRead } from '../cluster/index.ts'
 import { formatAge, formatClock, formatDateTime } from '../format/index.ts'
 import { useLocale, useT } from '../messages/index.ts'
 import { paths } from '../routes/index.ts'
+import { useShutdownUnderWay } from '../runs/index.ts'
 import { cleanText, cx, StatusIcon, type StatusIconName, UntrustedText } from '../ui/index.ts'
 
 /** Reasons for old data: the session, Steward itself, or the connection to the cluster. */
@@ -93,9 +94,23 @@ function SaveBanner() {
   ) : null
 }
 
-function ConnectionBanner({ cluster }: { cluster: string }) {
+function AwayBanner({ since, nextTryAt, message }: { since: number; nextTryAt: number; message: string }) {
   const { t, locale } = useLocale()
   const now = useNow()
+  const shutdown = useShutdownUnderWay()
+  if (shutdown && shutdown.state !== 'needs-attention' && shutdown.power?.offSince)
+    return <Banner kind="stale">{t('shell:bannerShutDown')}</Banner>
+  const age = formatAge(now - since, locale)
+  const left = nextTryAt - now
+  return (
+    <Banner kind="critical" end={<UntrustedText text={message} max={120} mono />}>
+      {left > 0 ? t('shell:bannerAway', { age, next: formatAge(left, locale) }) : t('shell:bannerAwayNow', { age })}
+    </Banner>
+  )
+}
+
+function ConnectionBanner({ cluster }: { cluster: string }) {
+  const t = useT()
   const { connection, reinstalled } = useCluster().clusterStatus ?? {}
   const admin = useIsClusterAdmin(cluster)
   if (!connection) return null
@@ -125,15 +140,8 @@ function ConnectionBanner({ cluster }: { cluster: string }) {
       )
     case 'waiting-for-sign-in':
       return <Banner kind="stale">{t('shell:bannerWaiting')}</Banner>
-    case 'away': {
-      const age = formatAge(now - connection.since, locale)
-      const left = connection.nextTryAt - now
-      return (
-        <Banner kind="critical" end={<UntrustedText text={connection.message} max={120} mono />}>
-          {left > 0 ? t('shell:bannerAway', { age, next: formatAge(left, locale) }) : t('shell:bannerAwayNow', { age })}
-        </Banner>
-      )
-    }
+    case 'away':
+      return <AwayBanner {...connection} />
     case 'certificate-changed':
       return <ChangedCertificate cluster={cluster} endpoint={connection.endpoint} kind="critical" />
     case 'token-refused':

@@ -38,6 +38,7 @@ import { createReadCache } from '../reader/read-cache.ts'
 import { createPveReader } from '../reader/pve-reader.ts'
 import { shellReads } from '../reader/shell-reads.ts'
 import type { OpenSecrets } from '../secrets.ts'
+import { refreshDuringRun } from './refresh-during.ts'
 import type { RootTickets } from './root-tickets.ts'
 import { sendCall } from './send.ts'
 import { createTargetConnector, userConnection, type DirectConnections } from './target-connections.ts'
@@ -122,6 +123,7 @@ export function createPorts(deps: PortDeps, taken: Taken): EnginePorts {
       if (record.parent === null && (line.text === 'step-done' || line.text === 'step-undone'))
         for (const { vmid, status, qmp } of seen.values())
           cluster.noteGuest({ vmid, status: status === 'running' ? (qmp ?? status) : status })
+      if (line.kind === 'state' && line.step !== null) await refreshDuringRun(run, cluster)
       if (line.kind === 'state' && hasRunEnded(run) && line.text === run.state) {
         verified.handOver(run)
         await deps.onEnd(run)

@@ -61,6 +61,7 @@ export const shell = {
   bannerTerminal:
     'Read-only: last known data, opened with a terminal code. Only a changed certificate can be confirmed.',
   bannerSteward: 'Steward unreachable for {{age}}. Data from {{time}}.',
+  bannerShutDown: 'Shut down on purpose. Pages show the last known state.',
   bannerAway: 'Cluster unreachable for {{age}}. Retry in {{next}}.',
   bannerAwayNow: 'Cluster unreachable for {{age}}. Retrying now.',
   bannerCertificate: 'Certificate of {{endpoint}} changed. Compare the fingerprint.',

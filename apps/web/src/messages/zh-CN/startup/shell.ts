@@ -59,6 +59,7 @@ export const shell = translationOf<typeof english>()({
   bannerKnown: 'PVE 登录已失效，重新登录后可查看详情和执行操作。',
   bannerTerminal: '只读：通过终端代码显示最后已知数据，只能确认已变更的证书。',
   bannerSteward: 'Steward 已 {{age}}无法连接，数据截至 {{time}}。',
+  bannerShutDown: '已按计划关闭。页面显示的是最后已知的状态。',
   bannerAway: '集群已 {{age}}无法连接，{{next}}后重试。',
   bannerAwayNow: '集群已 {{age}}无法连接，正在重试。',
   bannerCertificate: '{{endpoint}} 的证书已变更，请核对指纹。',
