@@ -132,12 +132,7 @@ export {
   type RunRecord,
   type StepRecord,
 } from './engine/record.ts'
-export {
-  describeShutdown,
-  isStartHeldUp,
-  nodesOfShutdown,
-  shutdownProgressOf,
-} from './node/cluster-shutdown/summary.ts'
+export { describeShutdown, nodesOfShutdown, shutdownProgressOf } from './node/cluster-shutdown/summary.ts'
 export { describeRecovery } from './rebuild/recovery-plan.ts'
 export { describeRebuild, lostDisksAfter } from './rebuild/summary.ts'
 export { changesMembership, findRunbook, runbooks } from './registry.ts'

@@ -52,8 +52,8 @@ test.each<[string, Situation, boolean]>([
   ['it was the only node, and is silent', { ...alone, ...silent }, true],
   ['it is the only node, and is slow', { ...alone, 'node.uptime': null }, false],
 ])('a shutdown has ended if %s: %s', async (_, situation, hasEnded) => {
-  const { verify } = await plannedStep('node-power', 'shutdown', shutdown)
-  expect((await verify(readerFor(situation), { uptime: 9000, at: now })) === null).toBe(hasEnded)
+  const step = await plannedStep('node-power', 'shutdown', shutdown)
+  expect((await step.verify(readerFor(situation), { uptime: 9000, at: now })) === null).toBe(hasEnded)
 })
 
 test('HA does not start the guests of the last node elsewhere', async () => {

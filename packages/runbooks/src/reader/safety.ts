@@ -83,9 +83,7 @@ export type SafetyReader = {
     guest: PlannedGuest,
   ): readonly { id: NetworkFault['id']; title: LocalizedText; detail: LocalizedText }[]
   /** What a running guest provides to others, with the names and VMIDs of those that the user may see. Sends no request. */
-  dependents(
-    vmid: number,
-  ): readonly {
+  dependents(vmid: number): readonly {
     service: GuestService
     name: string
     names: readonly string[]

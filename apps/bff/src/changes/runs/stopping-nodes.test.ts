@@ -24,7 +24,15 @@ test('a shutdown is remembered after its run, until the node is told to reboot',
 function shuttingDownAll(states: Record<string, object>, more: object = {}): RunRecord {
   const facts = { nodes: [{ name: 'alder' }, { name: 'beech' }], running: [], self: { node: 'alder' } }
   const steps = ['disarm', 'off', 'quorum'].map((id) => ({ id, state: 'waiting', ...states[id] }))
-  return { ...sending('shutdown'), runbook: 'cluster-shutdown', startedAt: 10, facts, steps, ...more } as never
+  return {
+    ...sending('shutdown'),
+    runbook: 'cluster-shutdown',
+    pausedFor: null,
+    startedAt: 10,
+    facts,
+    steps,
+    ...more,
+  } as never
 }
 
 const isBack = { disarm: { state: 'done' }, off: { state: 'done', endedAt: 1000 } }
@@ -35,7 +43,12 @@ test.each<[string, RunRecord, number, boolean]>([
   ['after days off', shuttingDownAll({ off: { state: 'doing' } }, signedOut), 500_000, true],
   ['while guests start', shuttingDownAll({ ...isBack, quorum: { state: 'done' } }), 5000, true],
   ['while the nodes boot', shuttingDownAll({ ...isBack, quorum: { state: 'doing' } }, signedOut), 1900, true],
-  ['long without quorum', shuttingDownAll({ ...isBack, quorum: { state: 'doing' } }), 1901, false],
+  [
+    'long without quorum',
+    shuttingDownAll({ ...isBack, quorum: { state: 'doing' } }, { state: 'paused', pausedFor: 'pve' }),
+    1901,
+    false,
+  ],
   ['long without a sign-in', shuttingDownAll(isBack, signedOut), 1901, false],
   ['while it waits for a decision', shuttingDownAll(isBack, { state: 'needs-attention' }), 1100, false],
 ])('a shutdown of everything lists all its nodes %s', (_, run, now, isListed) => {

@@ -1,5 +1,5 @@
 import type { InternalRuleInput } from '@steward/diagnostics'
-import { isStartHeldUp, nodesOfShutdown, shutdownProgressOf, type RunRecord } from '@steward/runbooks'
+import { nodesOfShutdown, shutdownProgressOf, type RunRecord } from '@steward/runbooks'
 import { ownerOf } from '../../users/access/actor.ts'
 
 type StoppingNodes = InternalRuleInput['stoppingNodes']
@@ -18,12 +18,12 @@ const heldUpSec = 900
 
 /**
  * All nodes of a shutdown of everything, from its first step to its end. Once a node is back, what stays off because the
- * run waits for its user is no longer off on purpose, and nothing else would tell them.
+ * run waits for a sign-in or for quorum is no longer off on purpose, and nothing else would tell them.
  */
 function shutDownBy(run: RunRecord, now: number): StoppingNodes['value'] {
   const progress = shutdownProgressOf(run)
   if (!progress || (run.state !== 'running' && run.state !== 'paused')) return []
-  if (progress.backAt !== null && now - progress.backAt > heldUpSec && isStartHeldUp(run)) return []
+  if (progress.backAt !== null && now - progress.backAt > heldUpSec && run.state === 'paused') return []
   const entry = { run: run.id, reboots: false, since: run.startedAt, isClusterShutdown: true } as const
   return nodesOfShutdown(run).names.map((node) => ({ ...entry, node }))
 }

@@ -30,7 +30,7 @@ export function powerTextOf(run: Run, t: T, locale: Locale): Text | null {
     }
   const { ownNode } = shutdown
   const isOwnTurn = run.steps.some((step) => step.id === `shutdown-${ownNode}` && step.state !== 'waiting')
-  return isOwnTurn
+  return ownNode !== null && isOwnTurn
     ? {
         head: t('power:ownTurn', { node: ownNode }),
         leads: [joinSentences([t('power:lights'), wayBackOf(run, shutdown, t)])],

@@ -40,7 +40,7 @@ export const clusterShutdown = {
   'cluster-shutdown.down': 'Wait until offline: {{names}}',
   'cluster-shutdown.still-up': 'Still online: {{names}}',
   'cluster-shutdown.off': 'Wait until a node is powered on',
-  'cluster-shutdown.quorum': 'Wait for quorum',
+  'cluster-shutdown.quorum': 'Wait until enough nodes are on for quorum',
   'cluster-shutdown.no-quorum': 'No quorum yet, so no guest can start. Power on more nodes.',
   'cluster-shutdown.nodes': 'Wait for all nodes',
   'cluster-shutdown.still-off': 'Still offline: {{names}}',

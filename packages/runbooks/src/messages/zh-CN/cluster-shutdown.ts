@@ -40,7 +40,7 @@ export const clusterShutdown = translationOf<typeof english>()({
   'cluster-shutdown.down': '等待离线：{{names}}',
   'cluster-shutdown.still-up': '仍然在线：{{names}}',
   'cluster-shutdown.off': '等待节点开机',
-  'cluster-shutdown.quorum': '等待仲裁',
+  'cluster-shutdown.quorum': '等待足够多的节点开机以达到仲裁',
   'cluster-shutdown.no-quorum': '尚无仲裁，无法启动客户机。请为更多节点开机。',
   'cluster-shutdown.nodes': '等待所有节点',
   'cluster-shutdown.still-off': '仍然离线：{{names}}',

@@ -86,14 +86,16 @@ function wakeStep({ name }: OnlineNode): StartStep {
   }
 }
 
-/** Nothing can start without quorum, so a limit would gain nothing. */
-const quorumStep = (): StartStep =>
-  waitStep({
-    id: stepIds.quorum,
-    title: say('cluster-shutdown.quorum'),
-    verify: async (pve) => ((await readMembers(pve)).isQuorate ? null : say('cluster-shutdown.no-quorum')),
-    waitSec: unlimitedSec,
-  })
+/** Nothing can start without quorum, so the run pauses for it without a limit. */
+const quorumStep = (): StartStep => ({
+  id: 'quorum',
+  title: say('cluster-shutdown.quorum'),
+  act: null,
+  async verify(pve) {
+    if (!(await readMembers(pve)).isQuorate) throw new PveUnreachable('there is no quorum')
+    return null
+  },
+})
 
 /** A node can be a member before its API answers. */
 async function missingNodes(nodes: readonly OnlineNode[], pve: PveReader): Promise<TranslatableMessage | null> {

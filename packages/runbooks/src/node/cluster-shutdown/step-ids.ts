@@ -3,5 +3,4 @@ export const stepIds = {
   shutDown: (node: string): string => `shutdown-${node}`,
   /** Waits for the first node to return. */
   off: 'off',
-  quorum: 'quorum',
 } as const

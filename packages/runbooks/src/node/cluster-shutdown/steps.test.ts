@@ -51,8 +51,8 @@ describe('guests', () => {
   })
 
   test('are waited for, unless they are locked or their node has booted again', async () => {
-    const { verify } = await plannedStep(id, 'stopped-0', clusterWith([on(101)]))
-    const seen = async (situation: Situation) => (await verify(readerFor(situation), null))?.key ?? null
+    const step = await plannedStep(id, 'stopped-0', clusterWith([on(101)]))
+    const seen = async (situation: Situation) => (await step.verify(readerFor(situation), null))?.key ?? null
     expect(await seen(clusterWith([on(101)]))).toBe('cluster-shutdown.still-running')
     expect(await seen(clusterWith([on(101, { lock: 'backup' })]))).toBeNull()
     expect(await seen({ ...clusterWith([on(101)]), 'node.uptime': 40 })).toBeNull()
@@ -60,10 +60,10 @@ describe('guests', () => {
 
   test('wait for their storage', async () => {
     const guest = on(101, { config: { rootfs: 'nas:101/disk.raw,size=8G' } })
-    const { verify } = await plannedStep(id, 'storage-0', clusterWith([guest]))
+    const step = await plannedStep(id, 'storage-0', clusterWith([guest]))
     const stopped = clusterWith([{ ...guest, status: 'stopped' }])
-    expect(await verify(readerFor({ ...stopped, nas: null }), null)).toMatchObject({ params: { names: 'nas' } })
-    expect(await verify(readerFor(stopped), null)).toBeNull()
+    expect(await step.verify(readerFor({ ...stopped, nas: null }), null)).toMatchObject({ params: { names: 'nas' } })
+    expect(await step.verify(readerFor(stopped), null)).toBeNull()
   })
 })
 
@@ -131,8 +131,8 @@ describe('nodes', () => {
   })
 
   test('are waited for until one has booted again', async () => {
-    const { verify } = await plannedStep(id, 'off', { ...clusterWith([]), outputs: { name: 'told' } })
-    const withUptime = (uptime: number | null) => verify(readerFor({ 'node.uptime': uptime }), null)
+    const step = await plannedStep(id, 'off', { ...clusterWith([]), outputs: { name: 'told' } })
+    const withUptime = (uptime: number | null) => step.verify(readerFor({ 'node.uptime': uptime }), null)
     expect(await withUptime(9000)).toMatchObject({ key: 'cluster-shutdown.still-up' })
     await expect(withUptime(null)).rejects.toThrow(PveUnreachable)
     expect(await withUptime(40)).toBeNull()

@@ -91,7 +91,3 @@ export function nodesOfShutdown(run: Stored): { names: string[]; wakeable: { nam
   const readings = readingsOf(run)
   return { names: readings?.nodes.map(({ name }) => name) ?? [], wakeable: readings ? wakeableNodesOf(readings) : [] }
 }
-
-/** Whether the run cannot bring anything back until a user signs in or powers on more nodes. */
-export const isStartHeldUp = ({ pausedFor, steps }: RunRecord): boolean =>
-  pausedFor === 'sign-in' || steps.some(({ id, state }) => id === stepIds.quorum && state === 'doing')

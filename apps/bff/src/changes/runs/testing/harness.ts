@@ -54,6 +54,11 @@ export type Outcome = {
 /** Simulates the end of the process, which loses everything in memory. */
 class Killed extends RunReplaced {}
 
+/** The engine passes this on if it comes while a pause is saved. */
+function unlessKilled(error: unknown): void {
+  if (!(error instanceof Killed)) throw error
+}
+
 /** Uses the real engine and calls with a simulated PVE, and a store that can be killed at each save. */
 export async function tryRun(simulator: Simulator, testCase: HarnessCase, trial: Trial = {}): Promise<Outcome> {
   const rig = await openRig(simulator, testCase)
@@ -90,7 +95,9 @@ export async function playTrial(rig: HarnessRig, testCase: HarnessCase, trial: T
 
   let run = record()
   for (let rounds = 0; rounds < 60 && !hasRunEnded(run) && run.state !== 'needs-attention'; rounds += 1) {
-    await advanceRun(run, book, portsFor({ rig, pve, reach, one: testCase, trial, disk, counts, secrets }))
+    await advanceRun(run, book, portsFor({ rig, pve, reach, one: testCase, trial, disk, counts, secrets })).catch(
+      unlessKilled,
+    )
     if (run.pausedFor === 'pve' && testCase.powersOn) await bootNodes(rig, testCase.powersOn)
     // The server checks waiting runs every few seconds.
     if (run.pausedFor === 'pve') await rig.clock.sleep(5000)

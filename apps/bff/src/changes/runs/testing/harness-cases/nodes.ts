@@ -97,7 +97,7 @@ export const nodeCases: readonly HarnessCase[] = [
     world: {
       cluster: { name: 'pair' },
       nodes: [{ name: 'pve1' }, { name: 'pve2' }],
-      storages: [{ id: 'local-lvm', type: 'lvmthin', content: 'rootdir' }],
+      storages: [{ id: 'local-lvm', type: 'lvmthin', content: 'rootdir', total: 2 ** 37 }],
       guests: [{ vmid: 101, type: 'lxc', name: 'web', node: 'pve1' }],
       ha: { resources: [{ sid: 'ct:101' }] },
     },
