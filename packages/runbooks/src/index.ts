@@ -120,6 +120,7 @@ export {
   type StopState,
   resolveKnownOutputs,
   isScheduled,
+  isStepFinished,
   isActive,
   hasRunEnded,
   outputLookupFor,

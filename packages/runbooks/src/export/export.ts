@@ -36,8 +36,9 @@ const erasesDisk = ({ act }: ExportablePlan['steps'][number]): boolean =>
  * Exports a plan to a script or a tool's format. The notes list what the format cannot express; the text is null if it
  * can express nothing.
  */
-export const exportPlan = (form: ExportForm, plan: ExportablePlan): ExportResult =>
-  plan.steps.some(erasesDisk)
+export function exportPlan(form: ExportForm, plan: ExportablePlan): ExportResult {
+  if (plan.runbook === 'cluster-shutdown') return { text: null, notes: [say('cluster-shutdown.no-export')] }
+  return plan.steps.some(erasesDisk)
     ? { text: null, notes: [say('disks.no-export')] }
     : forms[form]({
         ...plan,
@@ -45,3 +46,4 @@ export const exportPlan = (form: ExportForm, plan: ExportablePlan): ExportResult
           .filter((step) => !isOfThisMoment(step))
           .map((step) => withoutDigest(step, plan.configs)),
       })
+}

@@ -55,5 +55,7 @@ export const clusterShutdown = {
   'cluster-shutdown.not-running': 'Not running: {{names}}',
   'cluster-shutdown.check': 'Check that all guests that ran are running',
   'cluster-shutdown.check-nodes': 'Check that all nodes are online',
+  'cluster-shutdown.no-export':
+    'A script would not wait for guests and nodes between its calls, so this plan cannot be exported',
   'done.cluster-shutdown.title': 'Everything is back',
 } as const

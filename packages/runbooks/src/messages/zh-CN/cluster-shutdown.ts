@@ -55,5 +55,6 @@ export const clusterShutdown = translationOf<typeof english>()({
   'cluster-shutdown.not-running': '未运行：{{names}}',
   'cluster-shutdown.check': '检查之前运行的客户机是否都在运行',
   'cluster-shutdown.check-nodes': '检查所有节点是否在线',
+  'cluster-shutdown.no-export': '脚本不会在调用之间等待客户机和节点，因此无法导出该执行计划',
   'done.cluster-shutdown.title': '一切已恢复',
 })

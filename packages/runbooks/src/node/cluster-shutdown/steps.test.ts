@@ -1,7 +1,8 @@
 import { describe, expect, test } from 'vitest'
+import { exportPlan } from '../../export/export.ts'
 import { PveUnreachable } from '../../reader/errors.ts'
 import { combine, readerFor, type Situation } from '../../testing/situation.ts'
-import { plannedCalls, plannedStep, plannedSteps } from '../../testing/tables.ts'
+import { plannedCalls, plannedStep, plannedSteps, planIn } from '../../testing/tables.ts'
 import { clusterWith, membersOnline, type TestGuest } from './testing/situation.ts'
 
 const id = 'cluster-shutdown'
@@ -137,4 +138,9 @@ describe('nodes', () => {
     await expect(withUptime(null)).rejects.toThrow(PveUnreachable)
     expect(await withUptime(40)).toBeNull()
   })
+})
+
+test('is not exported as a script, which would send all calls without waiting', async () => {
+  const { plan } = await planIn(id, clusterWith([on(101)]))
+  expect(exportPlan('shell', { ...plan, input: {}, translate: ({ key }) => key, configs: {} }).text).toBeNull()
 })

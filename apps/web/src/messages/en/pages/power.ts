@@ -16,7 +16,7 @@ export const power = {
   takes: 'Takes',
   source: 'Guests as in their last shutdown; the rest is estimated',
   expected: 'expected',
-  worst: '{{time}} if guests hang',
+  worst: 'if guests hang: {{time}}',
   'stage-ha': 'HA',
   'stageWhy-ha': 'stops acting, so that nothing migrates or resets',
   'stage-ceph': 'Ceph',
