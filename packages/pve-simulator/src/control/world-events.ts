@@ -81,6 +81,8 @@ export const worldEvents: Readonly<Record<string, WorldEvent>> = {
       arrayField(body, 'lines').map(String),
     ),
   'dns-remove-nodes': removeFromDns,
+  // Like a power cut, this drops a shutdown that is under way, but the node stays up.
+  'node-shutdown-abort': (world, body) => void (nodeOf(world, body).powerCuts += 1),
   'node-hang': (world, body) => setNodeHung(world, nodeOf(world, body), true),
   'node-unhang': (world, body) => setNodeHung(world, nodeOf(world, body), false),
   'node-maintenance': (world, body) => {

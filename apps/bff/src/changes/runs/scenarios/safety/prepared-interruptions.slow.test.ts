@@ -97,10 +97,8 @@ test('HA is armed again after a shutdown that only succeeds when it is retried',
     world.steward.clock.jump(1)
     return hasSent(id, 1)
   }, 'the shutdown')
-  // A reset drops the request, so the node stays up.
   const { node } = nodeShutdown.input
-  await world.simulator.event('node-power-off', { node })
-  await world.simulator.event('node-power-on', { node })
+  await world.simulator.event('node-shutdown-abort', { node })
   await world.simulator.advance(120)
   const failed = await ended(id, 100)
   expect(offersOf(failed)).toEqual(['ha-arm'])
