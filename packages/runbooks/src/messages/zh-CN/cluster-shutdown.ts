@@ -20,7 +20,7 @@ export const clusterShutdown = translationOf<typeof english>()({
   'cluster-shutdown.ha-stays-disarmed': 'HA 已经停用，之后仍保持停用',
   'cluster-shutdown.ha-stops': 'HA 会关闭其客户机，60 秒后强制停止：{{names}}',
   'cluster-shutdown.back-by-wake':
-    '要恢复，请在概览中选择“全部启动”，或为任一节点开机。之前运行的客户机随后会重新启动。',
+    '要恢复，请在总览中选择“全部启动”，或为任一节点开机。之前运行的客户机随后会重新启动。',
   'cluster-shutdown.back-by-hand': '要恢复，请为 {{names}} 开机。之前运行的客户机随后会重新启动。',
   'cluster-shutdown.late-node': '达到仲裁后，最多等待未开机的节点 {{minutes}} 分钟',
   'cluster-shutdown.sign-in':

@@ -26,7 +26,7 @@ export async function readMembers(pve: PveReader): Promise<{ online: string[]; i
   const rows = await pve.get('/cluster/status').catch(nullIfUnreadable)
   if (!rows) throw new PveUnreachable('no node answers')
   return {
-    online: rows.flatMap(({ type, name, online }) => (type === 'node' && online ? name : [])),
+    online: rows.flatMap(({ type, name, online }) => (type === 'node' && online ? name : [])).toSorted(),
     isQuorate: rows.every(({ type, quorate }) => type !== 'cluster' || quorate),
   }
 }
