@@ -1,5 +1,6 @@
 import type { RunReply, ShutdownProgress, ShutdownSummary } from '@steward/contracts'
 import type { Locale } from '@steward/messages'
+import { serverNow } from '../../api/index.ts'
 import { formatDuration } from '../../format/index.ts'
 import type { T } from '../../messages/index.ts'
 import { joinSentences, translateRunMessage } from '../../runs/index.ts'
@@ -22,7 +23,11 @@ export function powerTextOf(run: Run, t: T, locale: Locale): Text | null {
       ? { head: t(`power:ended-${state}`), leads: [...reason, t('power:endedLead')] }
       : null
   if (state !== 'running' && state !== 'paused') return null
-  if (power.phase === 'off') return { head: t('power:off', { name }), leads: [wayBackOf(run, shutdown, t)] }
+  if (power.phase === 'off')
+    return {
+      head: t('power:off', { name }),
+      leads: [...(isJustOff(power) ? [t('power:lights')] : []), wayBackOf(run, shutdown, t)],
+    }
   if (power.phase === 'starting')
     return {
       head: t(power.isCutShort ? 'power:turning' : 'power:starting', { name }),
@@ -37,6 +42,9 @@ export function powerTextOf(run: Run, t: T, locale: Locale): Text | null {
       }
     : { head: t('power:stopping', { name }), leads: currentOf(run, t) }
 }
+
+/** A node stops answering some time before its disks are unmounted. */
+const isJustOff = ({ offSince }: ShutdownProgress): boolean => offSince !== null && serverNow() - offSince < 300
 
 const offFor = ({ offSince, backAt }: ShutdownProgress, t: T, locale: Locale): string[] =>
   offSince === null || backAt === null

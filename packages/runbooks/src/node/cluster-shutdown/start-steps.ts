@@ -30,7 +30,7 @@ export function startStagesOf(readings: Readings, known: OutputLookup): StartSta
   const guestStages = [kept, ...guestStagesOf(readings).toReversed()].filter(({ length }) => length > 0)
   const wakeable = nodes.length > 1 ? nodes.filter(({ mac }) => mac !== null) : []
   const stages: [StartStage['kind'], StartStep[]][] = [
-    ['nodes', [offStep(nodes, known), ...wakeable.map(wakeStep), quorumStep(), nodesStep(nodes), tasksStep()]],
+    ['nodes', [offStep(nodes, known), ...wakeable.map(wakeStep), quorumStep(), nodesStep(nodes), tasksStep(nodes)]],
     ['nodes', held.map(releaseStep)],
     ['ceph', typeof ceph === 'object' && !ceph.noout ? cephSteps(ceph) : []],
     ['ha', byRequest ? arm : []],
@@ -118,19 +118,29 @@ const nodesStep = (nodes: readonly OnlineNode[]): StartStep =>
   })
 
 /** A guest that PVE is still starting, or after a cancel still shutting down, cannot be started. */
-const tasksStep = (): StartStep =>
+const tasksStep = (nodes: readonly OnlineNode[]): StartStep =>
   waitStep({
     id: 'tasks',
     title: say('cluster-shutdown.tasks'),
     async verify(pve) {
       const { online } = await readMembers(pve)
-      const lists = await Promise.all(online.map((node) => pve.node.activeTasks(node).catch(nullIfUnreadable)))
-      const busy = online.filter((_, at) => lists[at]?.some(({ type }) => type === 'startall' || type === 'stopall'))
+      const present = nodes.filter(({ name }) => online.includes(name))
+      const areBusy = await Promise.all(present.map((node) => isBusyWithGuests(node, pve).catch(nullIfUnreadable)))
+      const busy = present.flatMap(({ name }, at) => (areBusy[at] ? name : []))
       return busy.length === 0 ? null : say('cluster-shutdown.tasks-running', { names: listNames(busy) })
     },
     waitSec: 900,
     optional: true,
   })
+
+/** The API answers before a booting node begins to start its guests, which it may also delay on purpose. */
+async function isBusyWithGuests(node: OnlineNode, pve: PveReader): Promise<boolean> {
+  const active = await pve.node.activeTasks(node.name)
+  if (active.some(({ type }) => type === 'startall' || type === 'stopall')) return true
+  if ((await conditionOf(node, pve)) !== 'new-boot') return false
+  const ended = await pve.get('/nodes/{node}/tasks', { node: node.name, typefilter: 'startall', limit: 1 })
+  return !ended.some(({ starttime }) => starttime >= node.boot.at)
+}
 
 /** Without quorum, `startall` would wait for ever. */
 async function unavailableReason(node: string | null, pve: PveReader): Promise<TranslatableMessage | null> {

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { exportPlan } from '../../export/export.ts'
 import { PveUnreachable } from '../../reader/errors.ts'
+import { now } from '../../testing/samples.ts'
 import { combine, readerFor, type Situation } from '../../testing/situation.ts'
 import { plannedCalls, plannedStep, plannedSteps, planIn } from '../../testing/tables.ts'
 import { clusterWith, membersOnline, type TestGuest } from './testing/situation.ts'
@@ -57,6 +58,18 @@ describe('guests', () => {
     expect(await seen(clusterWith([on(101)]))).toBe('cluster-shutdown.still-running')
     expect(await seen(clusterWith([on(101, { lock: 'backup' })]))).toBeNull()
     expect(await seen({ ...clusterWith([on(101)]), 'node.uptime': 40 })).toBeNull()
+  })
+
+  test('are not started before a node that has booted has started its own', async () => {
+    const step = await plannedStep(id, 'tasks', clusterWith([]))
+    const seen = async (starttime: number, uptime: number) =>
+      step.verify(
+        readerFor({ ...clusterWith([]), 'GET /nodes/{node}/tasks': [{ starttime }], 'node.uptime': uptime }),
+        null,
+      )
+    expect(await seen(now - 9000, 40)).toMatchObject({ key: 'cluster-shutdown.tasks-running' })
+    expect(await seen(now + 600, 40)).toBeNull()
+    expect(await seen(now - 9000, 9000)).toBeNull()
   })
 
   test('wait for their storage', async () => {

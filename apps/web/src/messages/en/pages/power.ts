@@ -36,7 +36,7 @@ export const power = {
   since: 'since {{time}}, by {{user}}',
   stopping: '{{name}} is shutting down',
   ownTurn: '{{node}} is shutting down, and Steward with it',
-  lights: 'Wait until the nodes’ lights are off',
+  lights: 'Wait until the nodes’ lights are off before you cut the power',
   off: '{{name}} is shut down',
   storageFirst: 'Power on the host of {{names}} first',
   wakes_one: 'Steward can wake {{count}} node',

@@ -35,7 +35,7 @@ export const power = translationOf<typeof english>()({
   since: '自 {{time}} 起，由 {{user}} 发起',
   stopping: '{{name}} 正在关闭',
   ownTurn: '{{node}} 正在关闭，Steward 也随之关闭',
-  lights: '请等待节点的指示灯熄灭',
+  lights: '请等待节点的指示灯熄灭后再断电',
   off: '{{name}} 已关闭',
   storageFirst: '请先为 {{names}} 所在的主机开机',
   wakes_other: 'Steward 可以唤醒 {{count}} 个节点',
