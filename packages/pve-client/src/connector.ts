@@ -1,9 +1,9 @@
-import { lookup as systemLookup } from 'node:dns'
 import { isIP, type LookupFunction } from 'node:net'
 import { createSecureContext, type SecureContext } from 'node:tls'
 import { Agent, buildConnector } from 'undici'
 import type { PveEndpoint } from './endpoint.ts'
 import type { PveErrorKind } from './errors.ts'
+import { lookupOrRecall } from './lookup.ts'
 
 /** The connection could not be made, and no part of the request was sent. */
 export class ConnectFailure extends Error {
@@ -107,7 +107,7 @@ function createConnector(
 /** Creates a DNS resolver that filters out disallowed addresses. */
 export function guardedLookup(isAllowedAddress: AddressFilter): LookupFunction {
   return (hostname, options, callback) => {
-    systemLookup(hostname, { ...options, all: true }, (failure, addresses) => {
+    lookupOrRecall(hostname, options, (failure, addresses) => {
       if (failure) return callback(failure, '', 0)
       const allowed = addresses.filter(({ address }) => isAllowedAddress(address))
       const [first] = allowed
