@@ -47,3 +47,21 @@ export function readStoryRecordings(story: string): Recording[] {
     return { ...usual, ...recording, at: Date.parse(recording.at) }
   })
 }
+
+/** What one node answered during an outage. A list that is left out has not changed; all are null without an answer. */
+export interface OutageFrame {
+  /** Unix seconds. */
+  readonly at: number
+  readonly node: string
+  readonly status?: readonly object[] | null
+  /** By `id`, the fields that have changed. */
+  readonly resources?: readonly { id: string }[] | null
+  readonly ha?: readonly object[] | null
+  readonly tasks?: readonly object[] | null
+}
+
+export const readOutageRecording = (name: string): OutageFrame[] =>
+  readFileSync(new URL(`../outages/${name}.jsonl`, import.meta.url), 'utf8')
+    .trimEnd()
+    .split('\n')
+    .map((line) => JSON.parse(line))
