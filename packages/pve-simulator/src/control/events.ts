@@ -2,6 +2,7 @@ import type { Simulator } from '../simulator.ts'
 import { UsageError } from '../usage-error.ts'
 import type { InvalidResponseKind } from './fault-injector.ts'
 import { numberField, stringField, type JsonFields } from './input.ts'
+import { upsEvents } from './ups-events.ts'
 import { worldEvents } from './world-events.ts'
 
 type Event = (simulator: Simulator, body: JsonFields) => unknown
@@ -34,7 +35,7 @@ const clientEvents: Readonly<Record<string, Event>> = {
 
 export async function applyEvent(simulator: Simulator, body: JsonFields): Promise<object> {
   const type = stringField(body, 'type') ?? ''
-  const ofClient = clientEvents[type]
+  const ofClient = clientEvents[type] ?? upsEvents[type]
   const ofWorld = worldEvents[type]
   if (ofClient) await ofClient(simulator, body)
   else if (ofWorld) await ofWorld(simulator.world, body)

@@ -13,6 +13,7 @@ import { setGuestSystem } from './guest-system.ts'
 import { jsonFieldsOf, arrayField, numberField, stringField, type JsonFields } from './input.ts'
 import { patchWorld } from './patch.ts'
 import { readTruth } from './truth.ts'
+import { nutPortOf } from './ups-events.ts'
 
 type Route = (simulator: Simulator, body: JsonFields) => unknown
 
@@ -42,6 +43,7 @@ const routes: Readonly<Record<string, Route>> = {
   },
   'GET /world': (simulator) => dumpWorld(simulator.world),
   'GET /truth': (simulator) => readTruth(simulator.world),
+  'GET /ups': async (simulator) => ({ port: await nutPortOf(simulator) }),
   'POST /world': changeWorld,
   'POST /terminal': ({ world }, body) => {
     const node = world.node(stringField(body, 'node') ?? [...world.nodes.keys()][0] ?? '')
