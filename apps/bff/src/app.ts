@@ -120,6 +120,7 @@ function periodicJobsOf(services: Services): PeriodicJob[] {
     },
     { everyMs: second, quietMs: idleIntervalMs, work: () => Promise.all(registry.all().map(learn)) },
     { everyMs: 4 * second, quietMs: idleIntervalMs, work: () => runs.wake() },
+    { everyMs: second, quietMs: idleIntervalMs, work: () => runs.upsMonitor.round() },
     {
       everyMs: 4 * second,
       quietMs: idleIntervalMs,

@@ -46,6 +46,7 @@ export const ownInput =
     failingTargets: isHome ? notifications.notifier.failing() : emptyInternalInput.failingTargets,
     newerVersions: isHome ? releases.newer() : emptyInternalInput.newerVersions,
     lockedDevices: isHome ? devices.locked() : emptyInternalInput.lockedDevices,
+    ups: runs.upsMonitor.ruleInput(cluster),
     resolvers: pages.resolvers,
     pageDiagnoses: pageDiagnoses(findCluster(cluster)),
     nodeLinks: nodeLinksInput(findCluster(cluster), clock),

@@ -2,6 +2,7 @@ export const demoTroubles = [
   'fill-storage',
   'hang-shutdown',
   'unplug-node',
+  'cut-power',
   'break-guest',
   'wrong-vlan',
   'refuse-boot',

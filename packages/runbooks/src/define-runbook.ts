@@ -118,6 +118,8 @@ type Execution<Input, Readings> = {
   locks?(input: Input, readings: Readings): readonly RunLock[]
   /** Not even its subject, because no other run can conflict with it. */
   locksNothing?: true
+  /** Not running would do more harm than anything that a check can find, so blocks only warn. */
+  cannotWait?(readings: Readings): boolean
   /** Acts refer to results of earlier steps with `output(step, name)`; a step's functions get them from `known`. */
   steps(input: Input, readings: Readings, known: OutputLookup): Step[]
   /** Child runs, for a runbook that has no steps of its own. */

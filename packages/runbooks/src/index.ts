@@ -21,7 +21,7 @@ export { nodesJoinedByRun } from './cluster/join.ts'
 export { aliasesOf, apiNamesOf, resolveAliases, snapshotRetentionAliases, type Aliases } from './form/aliases.ts'
 export { isSecretValue, secret, TypedSecret, type Secret } from './form/fields.ts'
 export type { FormContext } from './form/field-types.ts'
-export { serializePlanIdentity } from './engine/plan.ts'
+export { serializePlanIdentity, withoutBlock } from './engine/plan.ts'
 export { fieldsOf, formOf, toTyped, validationMessages, withoutSecrets } from './form/form.ts'
 export { containsPrivateKey } from './form/private-key.ts'
 export { configFixesByRule } from './guest/config/fixes.ts'
@@ -133,7 +133,12 @@ export {
   type RunRecord,
   type StepRecord,
 } from './engine/record.ts'
-export { describeShutdown, nodesOfShutdown, shutdownProgressOf } from './node/cluster-shutdown/summary.ts'
+export {
+  describeShutdown,
+  isPowerCutShutdown,
+  nodesOfShutdown,
+  shutdownProgressOf,
+} from './node/cluster-shutdown/summary.ts'
 export { describeRecovery } from './rebuild/recovery-plan.ts'
 export { describeRebuild, lostDisksAfter } from './rebuild/summary.ts'
 export { changesMembership, findRunbook, runbooks } from './registry.ts'
@@ -179,3 +184,5 @@ export { describeFailedReturn } from './save-point/failed-return.ts'
 export { checkOutages, outagesOf } from './effects/batch-outages.ts'
 export { CloneKeysInput, containerKeysOf } from './guest/ssh-keys/clone-keys.ts'
 export { addKeysCommand, appendKeysScript, inContainers } from './guest/ssh-keys/commands.ts'
+export type { PowerCut } from './reader/safety.ts'
+export { rulesStatedBy } from './effects/forecast/new-problems.ts'

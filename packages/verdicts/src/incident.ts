@@ -12,7 +12,7 @@ export const causeOfIncident = ({
 }: Pick<Incident, 'problems' | 'cause'>): IncidentProblem | undefined => problems.findLast(({ id }) => id === cause)
 
 /** Headlines with these contexts announce what happens next, which is wrong afterwards. */
-const momentaryContexts = new Set<unknown>(['ha', 'back'])
+const momentaryContexts = new Set<unknown>(['ha', 'back', 'countdown'])
 
 /** The parameters for naming a problem that is over. */
 export function pastParamsOf({ params }: Pick<IncidentProblem, 'params'>): IncidentProblem['params'] {

@@ -31,3 +31,4 @@ export {
   pastParamsOf,
   type GuestOutcome,
 } from './incident.ts'
+export { isRehearsing } from './ups.ts'

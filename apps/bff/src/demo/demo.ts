@@ -16,6 +16,7 @@ import type { Sessions } from '../users/sessions/sessions.ts'
 import { seedDemoGuestUpdates } from './guest-updates.ts'
 import { seedDemoRestoreTests, seedDemoSchedules } from './schedules.ts'
 import { seedDemoSettingsHistory } from './settings-history.ts'
+import { seedDemoUps } from './power-cut.ts'
 
 const World = z.object({
   scenario: z.string(),
@@ -97,6 +98,7 @@ const troubles: Readonly<Record<DemoTrouble, readonly object[]>> = {
   // A visitor could not start the network's rollback timer, which needs a shell on a node outside the cluster.
   'lose-boot-disk': [{ type: 'node-reinstall', node: 'cedar', keepNetwork: true }],
   'unplug-node': [{ type: 'node-power-off', node: 'cedar' }],
+  'cut-power': [{ type: 'mains-off', endsAfterShutdown: true }],
   'break-guest': [
     { type: 'directory-remove', node: 'cedar', path: '/dev/dri/card1' },
     { type: 'guest-set', vmid: 112, state: 'stopped', config: { dev0: '/dev/dri/card1,gid=44' } },
@@ -268,6 +270,8 @@ export function createDemo(
         await seeding
         await settingsSaver.saveNow(registry.get(homeLab), 'cedar')
       }
+      const root = trouble === 'cut-power' ? await signInAsRoot(world) : null
+      if (root) await seedDemoUps(root, runs, z.object({ port: z.number() }).parse(await send('/ups')).port)
       for (const event of [...troubles[trouble], { type: 'status-refresh' }]) await send('/event', event)
       registry.find(homeLab)?.wake()
     },

@@ -56,6 +56,8 @@ export async function wireRegistry(core: Core & { updateTasks: UpdateTaskService
     savedSettings: (cluster) => savedSettingsStore(database, seal, cluster),
     isInRun: (cluster, guest) => runs.executor.interrupts(cluster, guest),
     isBrokenByUpdate: (cluster, vmid) => runs.guestUpdates.isBroken(cluster, vmid),
+    powerCutFor: runs.powerCutFor,
+    upsOf: (cluster) => runs.upsMonitor.status(cluster),
     connections: connectionStore(database, seal),
     own: ownInput({
       ...core,
@@ -97,7 +99,7 @@ export function wireConnections(core: Core, runs: Runs, registry: ClusterRegistr
     audit,
     clock,
     useCode: (code) => accessCode.use(code),
-    tokenRemovalSteps: (id) => runs.schedules.tokenRemovalSteps(id),
+    tokenRemovalSteps: (id) => [...runs.schedules.tokenRemovalSteps(id), ...runs.ups.tokenRemovalSteps(id)],
     async onMoved(id) {
       await sessions.forgetCluster(id, 'ending')
       await runs.forgetCredentials(id)

@@ -17,6 +17,7 @@ export function wireRuns(core: Core, { registry, boardTokens, accessChanges }: L
     registry,
     boardTokens,
     accessChanges,
+    wasSent: notifications.notifier.wasSent,
     checkRollback: () => ownData.checkRollback(),
   })
 }

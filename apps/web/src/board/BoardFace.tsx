@@ -4,6 +4,7 @@ import { useCallback, useEffect, useLayoutEffect, useRef, useState } from 'react
 import { fitBoard } from './fit-board.ts'
 import { boardHeadline } from './headline.ts'
 import { Notices } from './Notices.tsx'
+import { batteryTextOf, powerTextOf, type PowerText } from './power-text.ts'
 import { ReportNotes } from './ReportNotes.tsx'
 import { type BoardStrings, daysAgo, formatBoardTime, boardStringsFor } from './strings.ts'
 import { type TileActionSender, TileDialog, type TileReportSender } from './TileDialog.tsx'
@@ -23,17 +24,13 @@ type Props = {
 }
 
 /** A board's headline and tiles, scaled to fill the available space. */
-export function BoardFace({
-  board: { locale, notices, isMaintained, photos, tiles },
-  staleSince,
-  press,
-  sendReport,
-  clock,
-  isPreview = false,
-}: Props) {
+export function BoardFace({ board, staleSince, press, sendReport, clock, isPreview = false }: Props) {
+  const { locale, notices, isMaintained, photos, tiles } = board
   const Sentence = isPreview ? 'h2' : 'h1'
   const strings = boardStringsFor(locale)
   const shown = staleSince === null ? tiles : tiles.map(forgotten)
+  const power = powerTextOf(board, staleSince !== null, strings)
+  const battery = staleSince === null ? batteryTextOf(board, strings) : null
   const [face, list] = useFit()
   const [opened, setOpened] = useState<string | null>(null)
   const isPressable = press !== undefined && sendReport !== undefined && staleSince === null
@@ -42,20 +39,24 @@ export function BoardFace({
     <div ref={face} className="board-face" lang={locale}>
       <header className="board-header">
         <Sentence className="board-headline">
-          {staleSince === null ? boardHeadline(shown, strings) : strings.offline}
+          {power?.headline ?? (staleSince === null ? boardHeadline(shown, strings) : strings.offline)}
         </Sentence>
         <p className="board-muted">
           {staleSince !== null && strings.asOf(formatBoardTime(staleSince, locale))}
+          {battery}
           {clock !== undefined && <time className="board-clock">{formatBoardTime(clock / 1000, locale)}</time>}
         </p>
       </header>
-      {isPressable && tiles.length > 0 && <p className="board-invite board-muted">{strings.invite}</p>}
-      <Notices notices={notices} isMaintained={isMaintained} locale={locale} strings={strings} />
+      {power && <p className="board-invite">{power.lead}</p>}
+      {!power && isPressable && tiles.length > 0 && <p className="board-invite board-muted">{strings.invite}</p>}
+      <Notices notices={notices} isMaintained={isMaintained && !power} locale={locale} strings={strings} />
       <ul ref={list} className="board-tiles">
         {shown.map((tile) => (
           <Tile
             key={tile.id}
             tile={tile}
+            // A tile that is off or broken already has nothing to announce.
+            override={power?.tile && (board.power?.state !== 'battery' || tile.state === 'works') ? power.tile : null}
             photo={photos?.[tile.id]}
             strings={strings}
             locale={locale}
@@ -94,20 +95,21 @@ const signs: Readonly<Record<TileState, string>> = { works: '✓', 'cared-for': 
 
 type TileProps = {
   tile: TileView
+  override: PowerText['tile']
   photo: string | undefined
   strings: BoardStrings
   locale: BoardView['locale']
   onOpen: (() => void) | undefined
 }
 
-function Tile({ tile, photo, strings, locale, onOpen }: TileProps) {
+function Tile({ tile, override, photo, strings, locale, onOpen }: TileProps) {
   const { name, picture, since, help, backupAt, pressed, report } = tile
   const isReported = report?.fixedAt === null
-  const state = pressed?.state === 'running' ? 'cared-for' : tile.state
+  const state = override?.state ?? (pressed?.state === 'running' ? 'cared-for' : tile.state)
   const hasTrouble = state !== 'works' && state !== 'unknown'
-  const says = pressed?.state === 'running' ? strings.doing[pressed.action] : strings[state]
-  const isSince = hasTrouble && !pressed && !isReported && since !== null
-  const isHelped = state !== 'works' && help !== ''
+  const says = override?.says ?? (pressed?.state === 'running' ? strings.doing[pressed.action] : strings[state])
+  const isSince = hasTrouble && !override && !pressed && !isReported && since !== null
+  const isHelped = state !== 'works' && !override && help !== ''
   const backupDays = backupAt === null ? null : daysAgo(new Date(backupAt * 1000))
   // Nobody fears for the data of the internet or the heating, so only a late copy is news there.
   const showsBackup = backupDays !== null && (backupDays > 1 || (picture !== 'internet' && picture !== 'heating'))

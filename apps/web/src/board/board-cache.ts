@@ -10,13 +10,15 @@ const everySec = 300
 
 export type CachedBoard = { reply: Extract<BoardReply, { state: 'shown' }>; heardAt: number }
 
-let last = { version: -1, at: 0 }
+let last = { version: -1, power: '', at: 0 }
 
 export function saveCachedBoard(reply: BoardReply, heardAt: number): void {
   if (reply.state !== 'shown') return clearCachedBoard()
   const { version } = reply.board
-  if (version === last.version && Math.abs(heardAt - last.at) < everySec) return
-  last = { version, at: heardAt }
+  // This may be the last message before Steward goes off.
+  const power = reply.board.power?.state ?? ''
+  if (version === last.version && power === last.power && Math.abs(heardAt - last.at) < everySec) return
+  last = { version, power, at: heardAt }
   try {
     localStorage.setItem(place, JSON.stringify({ reply, heardAt } satisfies CachedBoard))
   } catch {
@@ -33,7 +35,7 @@ export function readCachedBoard(): CachedBoard | null {
 }
 
 export function clearCachedBoard(): void {
-  last = { version: -1, at: 0 }
+  last = { version: -1, power: '', at: 0 }
   try {
     localStorage.removeItem(place)
   } catch {

@@ -81,3 +81,21 @@ test.each([{ staleSince: null }, { staleSince: 1, ...senders }])(
     expect(screen.queryByRole('button')).toBeNull()
   },
 )
+
+test.each([
+  ['mains', null, 'Everything works', 'Works'],
+  ['battery', null, 'The power is out', /^Switches off at about/],
+  ['stopping', 5, 'Switched off for the power cut', /^Switched off at/],
+  ['starting', 5, 'No connection', 'Cannot tell'],
+])('with the power state %s and stale since %s, the board says “%s”', (state, staleSince, headline, says) => {
+  const power = { state, isPowerCut: true, at: Date.now() / 1000, chargePercent: 91, runtimeSec: 1320 }
+  render(
+    <BoardFace
+      board={{ locale: 'en', notices: [], photos: {}, tiles: [tile], power } as never}
+      staleSince={staleSince}
+    />,
+  )
+  expect(screen.getByRole('heading').textContent).toBe(headline)
+  expect(screen.queryAllByText(says)).toHaveLength(1)
+  expect(screen.queryByText('Battery: 91 % · 22 min') !== null).toBe(staleSince === null)
+})

@@ -87,7 +87,7 @@ export function TextField({
         id={id}
         className={cx(innerInputClass, mono && 'font-mono text-sm')}
       />
-      {unit !== undefined && <span className="text-sm text-ink-3">{unit}</span>}
+      {unit !== undefined && <span className="text-sm whitespace-nowrap text-ink-3">{unit}</span>}
     </FieldFrame>
   )
 }

@@ -27,6 +27,7 @@ export const replyTextPlaces: Partial<Record<RouteName, TextPlaces>> = {
   pauseSchedule: {"title":"message","paused.reason":"message","results.*.says":"message","problem":"message"},
   planRun: {"title":"message","checks.*":"check","checks.*.waysOut.*.label":"message","steps.*.title":"message","steps.*.act.says":"message","steps.*.undo.says":"message","steps.*.wayBack.says":"message","impact.says":"message","rebuild.guests.*.obstacles.*":"message","rebuild.guests.*.notes.*":"message","rebuild.todo.*":"message","comparison.*.label":"message","comparison.*.before.*":"message","comparison.*.after.*":"message","declares":"message","rollback":"message","missing.*":"permission"},
   planSchedule: {"title":"message","checks.*":"check","checks.*.waysOut.*.label":"message"},
+  planUpsShutdown: {"checks.*":"check","checks.*.waysOut.*.label":"message"},
   readDisks: {"disks.*.obstacle":"message"},
   readFirewall: {"builtIn.*":"message"},
   readGuestDiagnosis: {"stuck":"stuck-verdict","stuck.stations.*":"stuck-station","stuck.forecast":"stuck-forecast"},

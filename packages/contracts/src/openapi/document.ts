@@ -22,6 +22,7 @@ const areaDescriptions: Readonly<Record<RouteArea, string>> = {
   diagnosis: 'Problems, and the rules that find them.',
   runs: 'Planning, starting and following changes.',
   schedules: 'Recurring schedules and restore tests.',
+  ups: 'A UPS, and the automatic shutdown.',
   savedSettings: 'The saved settings of nodes, and reinstalled nodes.',
   guestUpdates: 'Updates inside guests.',
   images: 'Templates, cloud images and package mirrors.',

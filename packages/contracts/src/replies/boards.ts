@@ -118,6 +118,16 @@ export type TileView = z.infer<typeof TileView>
 export const BoardView = Board.pick({ name: true, locale: true, notices: true }).extend({
   tiles: z.array(TileView),
   isMaintained: z.boolean().describe('A running change may interrupt services for a while.'),
+  power: z
+    .object({
+      state: z.enum(['mains', 'battery', 'stopping', 'off', 'starting']),
+      isPowerCut: z.boolean().describe('False for a shutdown that a user has planned.'),
+      at: z.number().nullable().describe('When the shutdown begins, or has begun.'),
+      chargePercent: z.number().nullable(),
+      runtimeSec: z.number().nullable(),
+    })
+    .exactOptional()
+    .describe('The UPS, and a shutdown of everything. Absent if there is neither.'),
   version: z.int(),
   photos: z
     .record(z.string(), z.string())

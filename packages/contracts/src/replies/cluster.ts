@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { UpsStatus } from './ups.ts'
 import { ErrorCode } from './errors.ts'
 import { DiagnosisStatus } from './findings.ts'
 import { QuorumStatus } from './quorum-status.ts'
@@ -90,6 +91,7 @@ export const ClusterStatus = z.object({
   requestsPerMinute: z.number().describe('What Steward sends to PVE.'),
   requestBudget: z.number(),
   judgement: DiagnosisStatus,
+  ups: UpsStatus.exactOptional().describe('Absent without a UPS.'),
   incidents: z
     .array(z.object({ id: z.string(), awaited: z.int().describe('The number of guests that do not work again yet.') }))
     .exactOptional()

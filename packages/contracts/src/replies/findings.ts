@@ -68,6 +68,10 @@ export const FindingRow = z
       .describe('The problem is a past event at this time, and can be marked as seen.'),
     seen: z.object({ at: z.number(), by: z.string() }).exactOptional().describe('Only a later event opens it again.'),
     flaps: z.int().describe('How often the problem has recently come and gone.'),
+    shownAt: z
+      .number()
+      .exactOptional()
+      .describe('When a user saw the same in a plan or result. It is not notified then.'),
     mayPass: z
       .literal(true)
       .exactOptional()

@@ -58,7 +58,9 @@ export const Incident = z
     cause: z.string().describe('The ID of the problem that explains it best.'),
     failures: z
       .array(z.string())
-      .describe('What has failed by itself: `node/pve1`, `storage/nas`, `guest/101`, or `cluster` for the quorum.'),
+      .describe(
+        'What has failed by itself: `node/pve1`, `storage/nas`, `guest/101`, `cluster` for the quorum, `ups` for the mains.',
+      ),
     problems: z.array(IncidentProblem).describe('The one that began it comes first.'),
     guests: z.array(IncidentGuest),
     recurrences: z.int().describe('How many incidents with the same beginning came shortly before it.'),

@@ -82,7 +82,7 @@ export const ProblemDeliveryState = z
   ])
   .describe(
     'Whether a problem was sent to a target (`told`), will be in the next message (`due`), or why not. ' +
-      '`expected`: a node was shut down in order, which is only sent if it stays away. ' +
+      '`expected`: a node was shut down in order, which is only sent if it stays away, or a user has seen the problem in a plan or result. ' +
       '`unconfirmed`: the problem must persist for a while first. `brought-along`: it already existed when the ' +
       'cluster was added. `folded`: it is caused by another problem, which is sent instead. `minor`: it is less ' +
       "severe than the target's threshold. `elsewhere`: it is outside the target's clusters, areas or tags. " +

@@ -14,6 +14,7 @@ import { notifications } from './notifications.ts'
 import { runs } from './runs.ts'
 import { savedSettings } from './saved-settings.ts'
 import { schedules } from './schedules.ts'
+import { ups } from './ups.ts'
 import { server } from './server.ts'
 import { session } from './session.ts'
 import { storage } from './storage.ts'
@@ -25,6 +26,7 @@ export const routeAreas = {
   diagnosis,
   runs,
   schedules,
+  ups,
   guestUpdates,
   images,
   storage,
@@ -48,6 +50,7 @@ export const contract = {
   ...diagnosis,
   ...runs,
   ...schedules,
+  ...ups,
   ...guestUpdates,
   ...images,
   ...storage,

@@ -59,6 +59,7 @@ const kinds: Readonly<Record<InputName, 'lasting' | 'passing' | 'context'>> = {
   guestUsage: 'passing',
   ha: 'passing',
   lockedDevices: 'passing',
+  ups: 'passing',
   networkChange: 'passing',
   newerVersions: 'passing',
   unfinishedSetup: 'passing',

@@ -1,5 +1,5 @@
 import type { Knowledge } from '@steward/causes'
-import type { GuestCause } from '@steward/contracts'
+import type { GuestCause, UpsStatus } from '@steward/contracts'
 import type { ConfigValues, PendingRow, ZfsPool } from '@steward/pve-format'
 import type { DiskHistory } from '@steward/verdicts/disks'
 import type { FirewallConfig } from '@steward/verdicts/firewall'
@@ -185,3 +185,26 @@ export type RemovedGuest = {
 
 /** Why a guest's web page is down with this status, as far as Steward's token can see. */
 export type PageDiagnosis = { status: number | null; startedAt: number; isRunning: boolean; cause: GuestCause | null }
+
+/** A cluster's UPS. Times are Unix seconds. */
+export type UpsFacts = {
+  name: string
+  host: string
+  failure: UpsStatus['failure']
+  wornSince: number | null
+  isAutomatic: boolean
+  /** Why the automatic shutdown would not work. */
+  obstacle: { reason: 'token' | 'permission' | 'plan'; detail: string } | null
+  /** Lasts until the mains have been back for a moment. */
+  outage: {
+    since: number
+    isOnBattery: boolean
+    isRehearsal: boolean
+    shutdownInMin: number | null
+    runtimeMin: number | null
+  } | null
+  /** Set if the slowest shutdown would outlast the charged battery; `unknown` unless it is charged. */
+  shortfall: { batteryMin: number; shutdownMin: number } | 'unknown' | null
+  /** The automatic shutdown that is stopping everything, or keeps it off. */
+  shuttingDownBy: number | null
+}

@@ -59,6 +59,7 @@ import type {
   User,
   Vnet,
   ZfsPoolStatus,
+  UpsFacts,
 } from './input-values.ts'
 
 /** Re-exports the types of PVE's replies, so that rules can import them together with their inputs. */
@@ -184,6 +185,8 @@ export type RuleInput = {
   >
   /** Shared tablets that were locked because their key was copied. Only the first cluster gets this input. */
   lockedDevices: InputReading<readonly { id: string; name: string }[]>
+  /** null without a UPS. */
+  ups: InputReading<UpsFacts | null>
   /** Of the node on which Steward runs. */
   settingsCopy: InputReading<{ node: string; state: SettingsCopy['state'] } | null>
   /** Problems with Steward's own data; a field is null if nothing is wrong. Only the first cluster gets this input. */
@@ -258,6 +261,7 @@ export type InternalRuleInput = Pick<
   | 'tileReports'
   | 'installations'
   | 'lockedDevices'
+  | 'ups'
   | 'ownData'
   | 'settingsCopy'
   | 'overload'

@@ -218,6 +218,12 @@ import { templateAgentOff } from './cloud-init/template-agent-off.ts'
 import { thinPoolDataFilling } from './storage/thin-pool-data-filling.ts'
 import { thinPoolMetadataFilling } from './storage/thin-pool-metadata-filling.ts'
 import { twoNodesWithoutQdevice } from './quorum/two-nodes-without-qdevice.ts'
+import { upsBatteryWorn } from './power/ups-battery-worn.ts'
+import { upsNotAnswering } from './power/ups-not-answering.ts'
+import { upsOnBattery } from './power/ups-on-battery.ts'
+import { upsRuntimeShort } from './power/ups-runtime-short.ts'
+import { upsShutdownNotReady } from './power/ups-shutdown-not-ready.ts'
+import { upsShutdownRunning } from './power/ups-shutdown-running.ts'
 import { userEnabledButExpired } from './access/user-enabled-but-expired.ts'
 import { vcpusOverNode } from './guest/vcpus-over-node.ts'
 import { vlanTagOnUnawareBridge } from './guest/vlan-tag-on-unaware-bridge.ts'
@@ -450,6 +456,12 @@ export const rules: readonly AnyRule[] = [
   thinPoolDataFilling,
   thinPoolMetadataFilling,
   twoNodesWithoutQdevice,
+  upsBatteryWorn,
+  upsNotAnswering,
+  upsOnBattery,
+  upsRuntimeShort,
+  upsShutdownNotReady,
+  upsShutdownRunning,
   userEnabledButExpired,
   vcpusOverNode,
   vlanTagOnUnawareBridge,

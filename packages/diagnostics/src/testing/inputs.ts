@@ -141,6 +141,7 @@ export function inputsOf(values: Partial<RuleInput>): RuleInputs {
     'tileReports',
     'installations',
     'lockedDevices',
+    'ups',
     'ownData',
     'settingsCopy',
     'overload',

@@ -61,7 +61,7 @@ async function readAndCheck(
   // SSH access is checked after the readings, one of which may have found that the node presents another host key.
   const wayOf = (await readWays?.()) ?? alwaysManual
   const own = planFromReadings(book, input, readings, { wayOf })
-  if (own.blocked) return own
+  if (own.blocked || book.cannotWait?.(readings)) return own
   const ofRun = book.effects?.(input, readings) ?? []
   const steps = await withAllEffects(book.steps(input, readings, outputLookupFor({ steps: [] })), ofRun, pve)
   const safety = await checkEffects([...steps.flatMap(({ effects = [] }) => effects), ...ofRun], pve, {
@@ -126,7 +126,8 @@ export function planFromReadings(
   readings: Json,
   { wayOf = alwaysManual, siblings = [], isBlocked = false }: Making = {},
 ): BuiltPlan {
-  const checks = book.checks(input, readings)
+  const given = book.checks(input, readings)
+  const checks = book.cannotWait?.(readings) ? given.map(withoutBlock) : given
   const settled = book.resolveInput?.(input, readings) ?? input
   const blocked = isBlocked || checks.some((check) => check.level === 'block')
   const steps = blocked ? [] : book.steps(input, readings, outputLookupFor({ steps: [] }))
@@ -171,6 +172,9 @@ export function planFromReadings(
     ]),
   }
 }
+
+export const withoutBlock = (check: RunCheck): RunCheck =>
+  check.level === 'block' ? { ...check, level: 'warning' } : check
 
 const manualNotices = (steps: readonly Step[], wayOf: ShellModeOf): RunCheck[] =>
   steps.flatMap(({ id, act }) =>

@@ -82,6 +82,8 @@ export type SafetyReader = {
   networkForecast(
     guest: PlannedGuest,
   ): readonly { id: NetworkFault['id']; title: LocalizedText; detail: LocalizedText }[]
+  /** null unless the automatic shutdown of a UPS is reading. */
+  powerCut(): PowerCut | null
   /** What a running guest provides to others, with the names and VMIDs of those that the user may see. Sends no request. */
   dependents(vmid: number): readonly {
     service: GuestService
@@ -118,4 +120,11 @@ export type SafetyReader = {
     node: string,
     daemons: Pick<CephNow, 'osds' | 'monitors' | 'metadataServers'>,
   ): Promise<{ reason: string | null } | null>
+}
+
+export type PowerCut = {
+  /** The mains are back, and nothing else calls for the shutdown. */
+  keepsNodesOn: boolean
+  /** The readings of the unfinished shutdown that a new one would replace. */
+  previous: unknown
 }

@@ -76,6 +76,7 @@ const synchronous = new Set([
   'safety.forecast',
   'safety.networkForecast',
   'safety.dependents',
+  'safety.powerCut',
   'guestUpdate.webPage',
   'guestUpdate.isUpdating',
 ])
@@ -220,6 +221,7 @@ function nodeAnswers(situation: Situation): Answers {
     'safety.forecast': () => [],
     'safety.networkForecast': () => [],
     'safety.dependents': () => [],
+    'safety.powerCut': () => null,
     'safety.problemsOf': [],
     'safety.problems': { open: [], unchecked: [] },
   }

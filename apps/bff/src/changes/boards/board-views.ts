@@ -6,6 +6,7 @@ import type { BackupWatch } from '../../users/boards/backups.ts'
 import type { BoardClusterState } from '../../users/boards/cluster-state.ts'
 import type { TileActionService } from './tile-actions.ts'
 import { tileBackupTimeOf, tileOutageStartOf, tileStateOf } from '../../users/boards/tiles.ts'
+import { boardPowerOf, type ClusterPower } from './board-power.ts'
 
 export type BoardInput = Pick<Board, 'name' | 'locale' | 'notices' | 'tiles'>
 
@@ -23,10 +24,20 @@ export type BoardViewDeps = {
     id: string
   }) => Promise<RunImpact['downtime'] | null>
   presses: TileActionService
+  powerOf: (cluster: string) => ClusterPower
 }
 
 /** Works out the state of each tile of a board. */
-export function createBoardViews({ clock, seen, pages, backups, isStopping, downtimeOf, presses }: BoardViewDeps) {
+export function createBoardViews({
+  clock,
+  seen,
+  pages,
+  backups,
+  isStopping,
+  downtimeOf,
+  presses,
+  powerOf,
+}: BoardViewDeps) {
   /** Since when each tile has its state; null if it had it at the first reading. */
   const since = new Map<string, { state: TileState; at: number | null }>()
 
@@ -84,6 +95,7 @@ export function createBoardViews({ clock, seen, pages, backups, isStopping, down
       name,
       locale,
       isMaintained,
+      ...boardPowerOf([...new Set(tiles.flatMap(({ watches }) => watches.map(({ cluster }) => cluster)))].map(powerOf)),
       version: board?.version ?? 0,
       photos: board && photos !== board.version ? photosOf(board) : null,
       notices: notices.filter(({ until }) => until === null || until > now),

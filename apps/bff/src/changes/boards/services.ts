@@ -78,6 +78,7 @@ export function createBoardServices(deps: Deps) {
       service: runs.service,
       live: (id) => runs.executor.live(id),
     }),
+    powerOf: (cluster) => ({ ups: runs.upsMonitor.status(cluster), shutdown: runs.automaticRuns.current(cluster) }),
     isStopping: (cluster, node) =>
       runs.executor.stoppingNodes(cluster).value.some((candidate) => candidate.node === node),
     async downtimeOf({ cluster, kind, id }) {

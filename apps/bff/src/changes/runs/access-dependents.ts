@@ -13,6 +13,7 @@ type Deps = {
   runs: () => readonly RunRecord[]
   boardTokens: () => BoardTokens
   testToken: RestoreTestToken
+  upsTokenOf: (cluster: string) => string | undefined
 }
 
 /** A message cannot contain another, so these are passed as parameters in both languages. */
@@ -60,7 +61,7 @@ function listsGuest({ recurring }: Schedule, vmid: number): boolean {
 
 /** Lists what in Steward relies on a user or token of PVE. Only administrators learn what the others' are about. */
 export const createDependentsOf =
-  ({ schedules, runs, boardTokens, testToken }: Deps): DependentsOf =>
+  ({ schedules, runs, boardTokens, testToken, upsTokenOf }: Deps): DependentsOf =>
   async (cluster, user, vmid) => {
     const { id, token } = cluster.record
     const isAdmin = isAdminOfAllGuests({ cluster, user })
@@ -80,6 +81,7 @@ export const createDependentsOf =
       ...(await boardTokens().inCluster(id)).map(({ identity, name }) =>
         ofToken('board', identity, isAdmin ? name : identity),
       ),
+      ...[upsTokenOf(id) ?? []].flat().map((holder) => ofToken('ups', holder)),
       ...inCluster.map(describe),
       ...runs()
         .filter((run) => run.cluster === id && run.parent === null && run.user !== user)

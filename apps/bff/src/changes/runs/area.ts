@@ -52,6 +52,7 @@ import type { AccessChanges } from '../../users/access/access-changes.ts'
 import type { Account, RevocationReason } from '../../users/access/revocation.ts'
 import { createShareEndCheck } from './schedule/share-ends.ts'
 import type { OnClusterRemoved } from '../../runtime/cluster-removal.ts'
+import { createUpsServices } from '../ups/services.ts'
 
 type Deps = {
   clock: Clock
@@ -73,6 +74,7 @@ type Deps = {
   accessChanges: () => AccessChanges
   /** Looks for a rollback of Steward's own guest. Returns false while it is too early to tell. */
   checkRollback: () => Promise<boolean>
+  wasSent: (cluster: string, problem: string) => Promise<boolean>
 }
 
 /** Creates the services that plan, start, schedule and follow changes. */
@@ -103,6 +105,7 @@ export async function createRuns(deps: Deps) {
     runs: (): RunRecord[] => executor.all(),
     boardTokens,
     testToken,
+    upsTokenOf: (cluster): string | undefined => upsMonitor.stored(cluster)?.automatic?.token,
   })
   const newSecrets = createNewSecrets(clock)
   const makePlan = createPlanner({
@@ -210,6 +213,15 @@ export async function createRuns(deps: Deps) {
   })
   const guestUpdates = createGuestUpdateService({ clock, auditSettings, clusters, records: updateRecords })
 
+  const { upsMonitor, ...power } = await createUpsServices({
+    ...deps,
+    tokens,
+    executor,
+    service,
+    findCluster,
+    auditSettings,
+  })
+
   function checkScheduleProblems() {
     Promise.all([scheduleProblems.check(), monitor.check()]).catch((error: unknown) =>
       log.error({ err: error }, 'schedules could not be checked'),
@@ -232,6 +244,7 @@ export async function createRuns(deps: Deps) {
   })
 
   async function forget(cluster: string) {
+    await upsMonitor.change(cluster, () => null)
     await scheduler.forget(cluster)
     await executor.forget(cluster)
     await tokens.forget(cluster)
@@ -243,6 +256,8 @@ export async function createRuns(deps: Deps) {
   deps.onClusterRemoved(forget)
 
   return {
+    ...power,
+    upsMonitor,
     cleanUps,
     newSecrets,
     store,
@@ -290,7 +305,11 @@ export async function createRuns(deps: Deps) {
       await cleanUps.check()
       const user = await testToken.idOf()
       const testTokens = clusters().map(({ record }) => ({ cluster: record.id, user }))
-      await tokens.sweep([...testTokens, ...needed, ...cleanUps.pending(), ...scheduler.all()])
+      const upsTokens = testTokens.map(({ cluster }) => ({
+        cluster,
+        user: upsMonitor.stored(cluster)?.automatic?.token ?? '',
+      }))
+      await tokens.sweep([...testTokens, ...upsTokens, ...needed, ...cleanUps.pending(), ...scheduler.all()])
     },
     /** Removes the credentials that runs would send to a cluster, after its address was changed. */
     async forgetCredentials(cluster: string) {

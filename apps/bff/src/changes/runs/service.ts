@@ -46,6 +46,8 @@ export type RunService = {
   plan(actor: Actor, wanted: ClientRequest): Promise<RunPlan>
   /** Starts exactly the shown plan; a repeated request returns the same run. */
   start(actor: Actor, start: StartRequest): Promise<{ id: number }>
+  /** Starts a run that cannot wait, whatever its checks say and although changes are paused. */
+  startUnattended(actor: Actor, start: PlanRequest & { key: string; replaces: number | null }): Promise<{ id: number }>
   /** Starts one child run of a batch, which is checked again but not shown. */
   startChild(actor: Actor, child: ChildStart): Promise<{ id: number }>
   /** Schedules the run that cleans up after the run `follows`, unless nothing is left to remove. */
@@ -132,6 +134,15 @@ export function createRunService(deps: Deps): RunService {
       await tokens.keep(actor)
       if (made.children) confirmed = { key, user: actor.user, cluster: actor.cluster.record.id, cache }
       return begin(actor, made, { key, parent: null, root, ...(continues !== undefined && { continues }) })
+    },
+    async startUnattended(actor, { key, replaces, ...wanted }) {
+      const made = await makePlan(actor, wanted).catch(throwUnavailable)
+      // Such a plan was refused its readings.
+      if (made.plan.steps.length === 0) throw blockedError(made)
+      const other = replaces === null ? null : await store.find(actor.cluster.record.id, replaces)
+      const reserved = await store.reserveId()
+      if (other) await executor.overtake(other, reserved)
+      return begin(actor, { ...made, since: await store.moment() }, { key, parent: null, reserved })
     },
     async startChild(actor, { key, parent, shared, forecast, onPlanned, ...wanted }) {
       const cache = takeConfirmedReplies(actor, parent)

@@ -19,7 +19,7 @@ export type StarterDeps = {
   roots: Pick<RootTickets, 'put'>
   sessions: Pick<Sessions, 'keepFor'>
 }
-type From = { key: string; parent: number | null; continues?: number; root?: TicketAuth | undefined }
+type From = { key: string; parent: number | null; continues?: number; root?: TicketAuth | undefined; reserved?: number }
 
 const keptSignInMs = 12 * 3600_000
 /** These must finish while their user is away, so the sign-in is kept across a restart of Steward. */
@@ -28,14 +28,18 @@ const keepsSignIn = (made: PreparedPlan): boolean =>
 
 /** Stores a plan as a run, ends the runs that it replaces, and starts it. */
 export function createRunStarter({ clock, store, executor, roots, sessions }: StarterDeps) {
-  async function begin(actor: Actor, made: PreparedPlan, { root, ...from }: From): Promise<{ id: number }> {
+  async function begin(
+    actor: Actor,
+    made: PreparedPlan,
+    { root, reserved: id, ...from }: From,
+  ): Promise<{ id: number }> {
     const { plan } = recordFromPlan(made)
     const record = newRecord(actor, made, { ...from, at: unixSeconds(clock) })
     const requester = actor.user
     // A child run uses the readings of its batch, and the batch's own changes since then.
     let created = await store.create(
       { record, plan },
-      { requester, ...(from.parent === null && { since: made.since }) },
+      { requester, ...(id !== undefined && { reserved: id }), ...(from.parent === null && { since: made.since }) },
     )
     const reserved = created.kind === 'busy' ? await makeRoom(actor, created.id, made) : null
     if (reserved !== null) created = await store.create({ record, plan }, { requester, reserved })

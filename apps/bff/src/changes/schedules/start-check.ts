@@ -107,6 +107,7 @@ export function createRecurringStartCheck(deps: Deps): (schedule: RecurringSched
       return { kind: 'fail', result: resultOf('missed', say(wasBusy ? 'schedule.busy' : 'schedule.missed')) }
     const cluster = findCluster(schedule.cluster)
     if (!cluster || cluster.freeze) return { kind: 'wait', reason: cluster ? 'freeze' : 'pve' }
+    if (cluster.upsStatus()?.outage) return { kind: 'wait', reason: 'busy' }
 
     const earlier = attempts.get(id)?.from === window.from ? attempts.get(id) : undefined
     if (earlier && wasBusy && clock.monotonic() - earlier.lastMs < retryMs) return { kind: 'wait', reason: 'busy' }

@@ -66,6 +66,7 @@ import { reinstalledHandlers } from './reinstalled.ts'
 import { runHandlers } from './runs.ts'
 import { savedSettingsHandlers } from './saved-settings.ts'
 import { scheduleHandlers } from './schedules.ts'
+import { upsHandlers } from './ups.ts'
 import { sessionHandlers } from './session.ts'
 import { installSetupBackupRoute, type Restart } from './setup-backup.ts'
 import { firewallHandlers } from './firewall.ts'
@@ -152,6 +153,7 @@ export async function installRoutes(app: FastifyInstance, parts: Parts): Promise
     ...updateTaskHandlers(parts),
     ...nodeLogHandlers(parts),
     ...scheduleHandlers(parts),
+    ...upsHandlers(parts),
     ...guestUpdateHandlers(parts),
     ...draftHandlers(parts),
     ...uploadHandlers(parts),

@@ -29,6 +29,7 @@ import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import { AppError } from '../../runtime/app-error.ts'
 import { actorOf, signedInActor, viewerOf, type RequestAuth } from './auth.ts'
 import type { Handlers } from './register-handlers.ts'
+import { noteShownByRun } from '../../changes/runs/shown-by-run.ts'
 
 type Names =
   | 'listRunbooks'
@@ -52,7 +53,7 @@ type Deps = {
   executor: RunExecutor
   roots: RootTickets
   newSecrets: NewSecrets
-  store: Pick<RunStore, 'ofRunbooks'>
+  store: Pick<RunStore, 'ofRunbooks' | 'childrenOf'>
   audit: AuditLog
   webClient: ExternalClient
   wake: () => void
@@ -184,8 +185,12 @@ export function runHandlers({
         ...(auth && { root: auth }),
       })
     },
-    readRun: async ({ params }, { request }) =>
-      runs.read(await viewerOf(requestAuth, request, params.cluster), Number(params.run)),
+    async readRun({ params }, { request }) {
+      const viewer = await viewerOf(requestAuth, request, params.cluster)
+      const run = await runs.read(viewer, Number(params.run))
+      await noteShownByRun(viewer, run, store, unixSeconds(clock))
+      return run
+    },
     checkCreatedGuest: async ({ params }, { request }) => {
       const actor = await actorOf(requestAuth, request, params.cluster)
       const run = await runs.read(actor, Number(params.run))

@@ -4,6 +4,7 @@ import { exporterServiceMetrics } from './exporter-metrics.ts'
 import { guestIdLabel, quorateValue, type MetricsSource } from './metrics-source.ts'
 import { metricsOfResources } from './resources.ts'
 import { lazySamples, serializeMetrics, type Metric } from './text-format.ts'
+import { upsMetrics } from './ups-metrics.ts'
 
 /**
  * Uses the names and labels of prometheus-pve-exporter, so that users' dashboards and alerts keep working. Metrics with
@@ -15,6 +16,7 @@ export const renderClusterMetrics = (measured: MetricsSource, now: number): Iter
     ...exporterServiceMetrics(measured),
     ...ownMetrics(measured, now),
     ...backupMetrics(measured),
+    ...upsMetrics(measured.clusterStatus.ups),
   ])
 
 const worksValues = { works: 1, down: 0, off: null, changing: null, unknown: null } as const

@@ -66,7 +66,14 @@ function causeLines({ whole }: DueIncident['part'], named: string | undefined, p
   // The problem that began an incident is only its cause for a target that was not told of that problem.
   const isKnown = cause === whole.problems[0] && named !== undefined
   if (!cause || cause.id === named || isKnown) return []
-  const title = cause.endedAt === null ? phrases.titleOf(cause) : pastTitleOf(cause, phrases)
+  // After a power cut, each node has the same event.
+  const alike = whole.problems.filter(
+    ({ rule, role, params }) =>
+      role === 'event' && rule === cause.rule && params['because'] === cause.params['because'],
+  )
+  const nodes = [...new Set(alike.flatMap(({ params }) => params['node']?.toString() ?? []))].toSorted()
+  const shown = nodes.length > 1 ? { ...cause, params: { ...cause.params, node: phrases.listOf(nodes) } } : cause
+  const title = cause.endedAt === null ? phrases.titleOf(shown) : pastTitleOf(shown, phrases)
   const key = cause.role === 'event' ? 'notification:causeAt' : 'notification:cause'
   return [phrases.say(key, { title, time: phrases.timeOf(cause.since) })]
 }
@@ -135,12 +142,13 @@ function describeOver({ part, event }: DueIncident, phrases: Phrases, findings: 
   })
   const names = listOf(guests.map(({ name }) => name))
   const subject = first ? pastTitleOf(first, phrases) : say('notification:outageOf', { names })
+  const isOff = (row: FindingRow) => guests.some((guest) => isAwaited(guest) && objectOf(row) === `guest/${guest.vmid}`)
   const stillOpen = [...new Set(problems.flatMap(({ id, role }) => (role === 'event' ? [] : (findings.get(id) ?? []))))]
   const lines = [
     ...causeLines(part, first?.id, phrases),
     ...guestLines(part, phrases),
     ...stillOpen
-      .filter((row) => row.state === 'open')
+      .filter((row) => row.state === 'open' && (row.explanation || !isOff(row)))
       .slice(0, maxOtherProblems)
       .map((row) => say('notification:stillOpen', { title: phrases.titleOf(row) })),
   ]

@@ -144,7 +144,9 @@ function judgeOver(part: IncidentPart, before: NotifiedProblem | undefined, quer
 function deservesSummary(part: IncidentPart, query: IncidentQuery): boolean {
   const { severity, updatedAt, startedAt, endedAt, guests, whole } = part
   const { choices, targetSince, now } = query
-  const isHeldBack = rowsOf(whole.problems, query).some(({ tellFrom = 0 }) => tellFrom > now) && severity !== 'critical'
+  const isHeldBack =
+    rowsOf(whole.problems, query).some(({ tellFrom = 0, shownAt }) => tellFrom > now || shownAt !== undefined) &&
+    severity !== 'critical'
   const isNotable =
     (endedAt ?? now) - startedAt >= notableSec ||
     guests.some(({ state }) => state === 'back' || state === 'down') ||

@@ -9,6 +9,7 @@ import {
   type TargetSettings,
 } from '@steward/contracts'
 import type { NotifiedProblem } from '../../data/store/tables/notifications.ts'
+import { isAboutUps } from '@steward/diagnostics'
 import { expectedAbsenceSec } from '@steward/verdicts'
 import { memoizeByObject } from '@steward/verdicts/memoize'
 import { isIntended } from '../../pve/diagnosis/expected-problems.ts'
@@ -154,8 +155,8 @@ export function deliveryStatusResolver({
     now - since < expectedAbsenceSec &&
     nodeOutages.some(({ startedAt }) => since >= startedAt)
   /** A message may have been held for a while, and what it says has to be true when it is sent. */
-  const isCurrent = ({ id, area, unseenSince }: FindingRow) =>
-    !isFading(id) && unseenSince === null && (isReadable || area === 'steward')
+  const isCurrent = ({ id, area, subject, unseenSince }: FindingRow) =>
+    !isFading(id) && unseenSince === null && (isReadable || area === 'steward' || isAboutUps({ subject }))
   const isNews = (row: FindingRow, before: NotifiedProblem) =>
     weight[row.severity] < weight[before.severity] ||
     (row.severity === 'critical' && row.flaps > 0 && row.since > before.at && now - row.since >= newOutageSec) ||
@@ -171,7 +172,7 @@ export function deliveryStatusResolver({
     if (row.onPurpose !== null) return { fate: 'ignored', at: null }
     if (row.snooze !== null && row.snooze.until > now) return { fate: 'snoozed', at: row.snooze.until }
     if (weight[severity] > weight[choices.severity]) return { fate: 'minor', at: null }
-    if (isIntended(row)) return { fate: 'expected', at: null }
+    if (isIntended(row) || row.shownAt !== undefined) return { fate: 'expected', at: null }
     if (isFolded(row)) return { fate: 'folded', at: null }
     const effect = before ? undefined : sentAsEffect(row)
     if (effect && !isNews(row, { ...row, at: effect.at })) return { fate: 'told', at: effect.at }

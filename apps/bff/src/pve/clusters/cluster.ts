@@ -6,9 +6,10 @@ import type {
   GuestRow,
   Realm,
   ChangedTopic,
+  UpsStatus,
 } from '@steward/contracts'
 import type { PveApi, PveAuth, PveTransport } from '@steward/pve-client'
-import type { RunRecord } from '@steward/runbooks'
+import type { PowerCut, RunRecord } from '@steward/runbooks'
 import type { StoredConnection } from '../../data/store/tables/connections.ts'
 import type { AccessFilter } from '../permissions/visibility.ts'
 import type { ClusterPoller } from '../readers/cluster-poller.ts'
@@ -21,6 +22,7 @@ import type { NewObjectTracker } from './new-objects.ts'
 import type { UserAccess } from './user-access.ts'
 import type { ClusterView } from './views.ts'
 import type { Repair } from '../diagnosis/recent-repairs.ts'
+import type { ShownByRun } from '../diagnosis/shown-problems.ts'
 import type { IncidentStatus, IncidentTracker } from '../incidents/tracker.ts'
 
 /** One connected cluster: its connection, its readers, and its views for users with different access. */
@@ -59,6 +61,9 @@ export type Cluster = {
   readonly incidents: Pick<IncidentTracker, 'all' | 'markSeen'>
   /** Brings the incidents up to date, also while PVE does not answer; null in sign-in mode. */
   followIncidents(): IncidentStatus | null
+  upsStatus(): UpsStatus | null
+  /** null unless this is the token of the automatic shutdown. */
+  powerCutFor(user: string): PowerCut | null
   /** Sends the messages about the cluster's existing problems now. */
   tellNow(): Promise<void>
   /** Whether readings, checks and saving work. A cluster that does not respond is not Steward's fault. */
@@ -98,6 +103,7 @@ export type Cluster = {
   noteGuest(guest: { vmid: number; status: string }): void
   /** Lets the problems that these runs repair close as soon as they are no longer found. */
   noteRepairs(repairs: readonly Repair[]): void
+  noteShown(shown: ShownByRun): void
   /** A run has written to a guest, so earlier readings of it are outdated. */
   noteWritten(vmid: string): void
   /** Rebuilds the cluster state at once, after a change to data that Steward adds to the rows. */

@@ -1,6 +1,7 @@
-import type { ClusterStatus, GuestRow } from '@steward/contracts'
+import type { ClusterStatus, UpsStatus, GuestRow } from '@steward/contracts'
 import type { InternalRuleInput } from '@steward/diagnostics'
 import { createApi, type TicketAuth } from '@steward/pve-client'
+import type { PowerCut } from '@steward/runbooks'
 import PQueue from 'p-queue'
 import { budgetFor, createClusterTransport, endpointsOf } from './cluster-transport.ts'
 import { pollerDelegates } from './poller-delegates.ts'
@@ -55,6 +56,8 @@ export type ClusterDeps = {
   savedSettings(cluster: string): SavedSettingsStore
   isInRun(cluster: string, guest: Pick<GuestRow, 'id' | 'node'>): boolean
   isBrokenByUpdate(cluster: string, vmid: number): boolean
+  upsOf(cluster: string): UpsStatus | null
+  powerCutFor(cluster: string, user: string): PowerCut | null
   backupHistory: StoredBackups
   /** Another connected cluster that this single node has joined. */
   joined(record: StoredConnection): { cluster: string; name: string } | null
@@ -174,6 +177,7 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
     statusOf(poller): ClusterStatus {
       const pollerStatus = poller.status()
       const connection = connectionState(record, { transport, joined: joined(), reading: pollerStatus.connection })
+      const ups = deps.upsOf(id)
       const reinstalled = connection.state !== 'joined' && installations.sighted()
       return {
         ...pollerStatus,
@@ -181,6 +185,7 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
         connection,
         judgement: pollers.diagnosisOf(poller).judgement(),
         freeze: cluster.freeze,
+        ...(ups && { ups }),
         ...(poller === pollers.shared() && summarizeIncidents(incidents.all())),
       }
     },
@@ -224,6 +229,8 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
     webPages,
     incidents,
     followIncidents,
+    upsStatus: () => deps.upsOf(id),
+    powerCutFor: (user) => deps.powerCutFor(id, user),
     checkWebPage: (vmid) => deps.pages.checkGuestNow(id, vmid),
     api: (auth) => createApi(divided.of(auth), auth),
     ...pollerDelegates(pollers),

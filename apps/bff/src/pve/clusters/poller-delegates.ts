@@ -34,6 +34,9 @@ export const pollerDelegates = (pollers: ReturnType<typeof createPollers>) =>
     noteRepairs(repairs) {
       for (const poller of pollers.all()) pollers.diagnosisOf(poller).noteRepairs(repairs)
     },
+    noteShown(shown) {
+      for (const poller of pollers.all()) pollers.diagnosisOf(poller).noteShown(shown)
+    },
     noteWritten(vmid) {
       for (const poller of pollers.all()) poller.noteWritten(vmid)
     },

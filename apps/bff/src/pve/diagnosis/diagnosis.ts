@@ -43,6 +43,7 @@ import { observeVms } from './vm-observations.ts'
 import { againAtOf, createRuleRunner } from './rule-runner.ts'
 import { refuseOddThreshold, ruleRow, withChanges } from './rule-settings.ts'
 import { createRecentRepairs, type Repair } from './recent-repairs.ts'
+import { createShownProblems, type ShownByRun } from './shown-problems.ts'
 
 /** Some rules depend on the time, so all of them run again this often even when nothing has changed. */
 const rerunAllMs = 5 * 60_000
@@ -61,6 +62,7 @@ export type Diagnosis = {
   /** Drops the findings, and their notes, of a guest whose VMID was reused. */
   forgetGuest(vmid: string): void
   noteRepairs(repairs: readonly Repair[]): void
+  noteShown(shown: ShownByRun): void
   /** When time alone may change the findings, so that a new cluster state is needed (Unix seconds). */
   nextTurnAt(): number
   /** A rule's newest result, including the subjects that the settings ignore. */
@@ -124,8 +126,7 @@ type Deps = {
 
 export function createDiagnosis({ cluster, clock, log, remembered, own }: Deps): Diagnosis {
   const store = remembered?.store ?? null
-  let settings = remembered?.settings ?? defaultRuleSettings
-  settings = { ...settings, thresholds: withCurrentThresholdNames(settings.thresholds) }
+  let settings = upgradedSettings(remembered?.settings ?? defaultRuleSettings)
   const limitsNow = () => meterLimitsOf(rules.map((rule) => ruleRow(rule, undefined, settings)))
   let meters = limitsNow()
   const startedAt = unixSeconds(clock)
@@ -138,6 +139,7 @@ export function createDiagnosis({ cluster, clock, log, remembered, own }: Deps):
   const wasCheckedBefore = parseLastCheckedAt(remembered?.observed ?? null)
   let initialScan = clampInitialScanTime(parseInitialScan(remembered?.observed ?? null), startedAt)
   const recentRepairs = createRecentRepairs(() => unixSeconds(clock))
+  const shown = createShownProblems(() => unixSeconds(clock))
   const memory = newInputCache()
   let lastAllMs = 0
   let checkedAt: number | null = null
@@ -177,12 +179,7 @@ export function createDiagnosis({ cluster, clock, log, remembered, own }: Deps):
     const inputs = ruleInputsOf(poller, observed, memory, ownInput, reused)
     const hasChanged = runner.run(inputs, runSettings, { all, hasIgnores: settings.ignores.length > 0 })
     checkedAt = now
-    const absenceOf = (row: FindingRow): Absence => {
-      const rule = byId.get(row.rule)
-      if (!rule || runSettings.ignores(rule.id, row.subject)) return 'obsolete'
-      const absence = classifyAbsence(rule, row, inputs)
-      return absence === 'gone' && recentRepairs.covers(row, rule) ? 'repaired' : absence
-    }
+    const absenceOf = absenceLookup(inputs, runSettings, recentRepairs)
     if (hasChanged || all || now >= nextTurnAt || deferred.some((row) => absenceOf(row) !== 'unchecked'))
       follow(now, before, absenceOf)
     if (store) void saver.saveChanges(life.rows, poller)
@@ -197,11 +194,9 @@ export function createDiagnosis({ cluster, clock, log, remembered, own }: Deps):
     before: ReadonlyMap<string, RuleOutcome> | null,
     absenceOf: (row: FindingRow) => Absence,
   ) {
-    judgement = {
-      complete:
-        judgement.complete || isCheckComplete(outcomes.values(), now - (wasCheckedBefore ?? 0) < findingsValidSec),
-      unchecked: summarizeMissingInputs(outcomes.values()),
-    }
+    const isRecent = now - (wasCheckedBefore ?? 0) < findingsValidSec
+    const complete = judgement.complete || isCheckComplete(outcomes.values(), isRecent)
+    judgement = { complete, unchecked: summarizeMissingInputs(outcomes.values()) }
     const scan = initialScan
     const results = [...outcomes.values()].map((outcome) => withoutSeenEvents(outcome, life.rows))
     const found = results.flatMap((outcome) => (outcome.state === 'found' ? outcome.findings : []))
@@ -211,7 +206,8 @@ export function createDiagnosis({ cluster, clock, log, remembered, own }: Deps):
       under: underOf(found),
       absenceOf,
       isShutDown: isShutDown(),
-      ruleOf: (id) => byId.get(id),
+      isShown: (finding) => shown.includes(finding),
+      ruleOf,
       tellFrom: (finding) => scan && deferredNotifyTimeOf(scan, finding, before?.get(finding.rule)),
     })
     deferred = [...life.rows.values()].filter(
@@ -220,10 +216,7 @@ export function createDiagnosis({ cluster, clock, log, remembered, own }: Deps):
     initialScan = scan && advanceInitialScan(scan, outcomes, judgement.complete)
     // Saved at once, so that after a crash later problems do not count as existing ones.
     if (initialScan !== scan) saver.makeDue()
-    nextTurnAt = Math.min(
-      nextFindingTransitionAt(life, now, (id) => byId.get(id)),
-      ...[...outcomes.values()].map(againAtOf),
-    )
+    nextTurnAt = Math.min(nextFindingTransitionAt(life, now, ruleOf), ...[...outcomes.values()].map(againAtOf))
   }
 
   return {
@@ -236,6 +229,10 @@ export function createDiagnosis({ cluster, clock, log, remembered, own }: Deps):
     },
     noteRepairs(repairs) {
       recentRepairs.note(repairs)
+      nextTurnAt = 0
+    },
+    noteShown(seen) {
+      shown.note(seen)
       nextTurnAt = 0
     },
     outcomeForPlans: runner.outcomeForPlans,
@@ -277,6 +274,26 @@ export function createDiagnosis({ cluster, clock, log, remembered, own }: Deps):
     save: saver.saveObserved,
   }
 }
+
+const absenceLookup =
+  (
+    inputs: ReturnType<typeof ruleInputsOf>,
+    settings: ReturnType<typeof toRunSettings>,
+    repairs: ReturnType<typeof createRecentRepairs>,
+  ) =>
+  (row: FindingRow): Absence => {
+    const rule = byId.get(row.rule)
+    if (!rule || settings.ignores(rule.id, row.subject)) return 'obsolete'
+    const absence = classifyAbsence(rule, row, inputs)
+    return absence === 'gone' && repairs.covers(row, rule) ? 'repaired' : absence
+  }
+
+const upgradedSettings = (settings: RuleSettings): RuleSettings => ({
+  ...settings,
+  thresholds: withCurrentThresholdNames(settings.thresholds),
+})
+
+const ruleOf = (id: string) => byId.get(id)
 
 function underOf(found: readonly DetectedProblem[]): Map<string, string> {
   return new Map(

@@ -1,5 +1,5 @@
 import type { FindingRow } from '@steward/contracts'
-import { type DetectedProblem, isPersistentProblem, rules, subjectKey } from '@steward/diagnostics'
+import { type DetectedProblem, isAboutUps, isPersistentProblem, rules, subjectKey } from '@steward/diagnostics'
 
 /** Whether a finding stands for a node's orderly shutdown. */
 export const isOrderlyShutdown = ({ rule }: Pick<FindingRow, 'rule'>): boolean => rule === 'node-stopped-by-change'
@@ -24,8 +24,10 @@ export function withoutProblemsCausedByRuns(
 ): readonly DetectedProblem[] {
   if (isShutDown)
     return found.filter(
-      ({ id, rule, impact }) =>
-        before.get(id)?.state === 'open' || (independentOfPower.has(rule) && impact !== 'outage'),
+      ({ id, rule, impact, subject }) =>
+        before.get(id)?.state === 'open' ||
+        isAboutUps({ subject }) ||
+        (independentOfPower.has(rule) && impact !== 'outage'),
     )
   const expected = new Set(found.filter(isIntended).flatMap(({ explains }) => explains.map(subjectKey)))
   if (expected.size === 0) return found

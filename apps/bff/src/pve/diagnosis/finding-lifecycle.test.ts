@@ -1,6 +1,7 @@
 import { rules, type AnyRule, type DetectedProblem, type RuleOutcome } from '@steward/diagnostics'
 import { describe, expect, test } from 'vitest'
 import { advanceFindings, nextFindingTransitionAt, type FindingsState } from './finding-lifecycle.ts'
+import { createShownProblems } from './shown-problems.ts'
 
 const rule = {
   id: 'test-rule',
@@ -300,4 +301,23 @@ test('while everything is shut down on purpose, only problems that power does no
     isShutDown: true,
   })
   expect([...rows.values()].map((row) => row.rule)).toEqual(['steward-disk-full', 'certificate-expired'])
+})
+
+test('a problem that a user has seen in a result stays marked until it gets worse or happens again', () => {
+  const shown = createShownProblems(() => 1000)
+  shown.note({ run: 1, tasks: ['UPID:1'], rules: [], vmids: [] })
+  const failure = (upid: string, values: Partial<DetectedProblem>) =>
+    found(judged('alder', { evidence: [{ what: upid, value: '', call: '', readAt: 1 }], began: 990, ...values }))
+  const advance = (before: FindingsState, outcomes: RuleOutcome[]) =>
+    advanceFindings(before, {
+      now: 1000,
+      outcomes,
+      under: new Map(),
+      ruleOf: () => rule,
+      isShown: (finding) => shown.includes(finding),
+    })
+  const first = advance(nothing, failure('UPID:1', {}))
+  expect(only(step(first, 9000, failure('UPID:1', {})))?.shownAt).toBe(1000)
+  expect(only(advance(first, failure('UPID:2', { began: 1100 })))?.shownAt).toBeUndefined()
+  expect(only(advance(first, failure('UPID:1', { severity: 'critical' })))?.shownAt).toBeUndefined()
 })

@@ -56,6 +56,8 @@ export type FindingsUpdate = {
   absenceOf?: (row: FindingRow) => Absence
   /** Whether a run is shutting everything down, or starting it again. */
   isShutDown?: boolean
+  /** Whether a user has just read the same in a plan or result. */
+  isShown?: (finding: DetectedProblem) => boolean
   /** When to notify a new finding; null: at once. */
   tellFrom?: (finding: DetectedProblem) => number | null
 }
@@ -154,6 +156,8 @@ function seen(finding: DetectedProblem, held: FindingRow | undefined, step: Find
     weight[finding.severity] > weight[held.severity] ||
     (held.tellFrom !== undefined && finding.began !== undefined)
   const tellFrom = isNews ? (step.tellFrom?.(finding) ?? undefined) : held.tellFrom
+  const isAsShown = !isNews && (finding.began ?? 0) <= (held.shownAt ?? 0)
+  const shownAt = (isAsShown ? held.shownAt : undefined) ?? (step.isShown?.(finding) ? now : undefined)
   const row: FindingRow = {
     id: finding.id,
     rule: finding.rule,
@@ -178,6 +182,7 @@ function seen(finding: DetectedProblem, held: FindingRow | undefined, step: Find
     onPurpose: held?.onPurpose ?? null,
     flaps: fresh ? 0 : held.flaps + (since !== firstSeenAt && confirmed === null && confirmedAt !== null ? 1 : 0),
     ...(rule?.pastEvent && { eventAt: finding.began ?? since }),
+    ...(shownAt === undefined ? {} : { shownAt }),
     ...(finding.mayPass && { mayPass: true }),
     ...(tellFrom === undefined ? {} : { tellFrom }),
   }

@@ -45,6 +45,7 @@ export const emptyInternalInput: InternalRuleInput = {
   nodeLinks: { value: new Map(), readAt: 0, call: 'GET /nodes/…/report' },
   tilePages: { value: [], readAt: 0, call: 'asked by Steward' },
   tileReports: { value: [], readAt: 0, call: 'seen by Steward' },
+  ups: { value: null, readAt: 0, call: 'asked by Steward' },
   lockedDevices: { value: [], readAt: 0, call: 'seen by Steward' },
   settingsCopy: { value: null, readAt: 0, call: 'seen by Steward' },
   ownData: { value: { fullFolder: null, backupFailure: null, rolledBackAt: null }, readAt: 0, call: 'seen by Steward' },

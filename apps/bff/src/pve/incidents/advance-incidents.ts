@@ -77,7 +77,7 @@ function hasRecovered({ problems, failures, guests }: Incident, { nodes }: Incid
 function advanceState(incident: Incident, facts: IncidentFacts): Incident {
   const { now, isReadable, findings } = facts
   const { problems, guests, startedAt } = incident
-  if (!isReadable) return incident
+  if (!isReadable || facts.isShutDown) return incident
   if (incident.state === 'active' && doesCauseLast(incident, facts))
     return incident.causeEndedAt === null ? incident : { ...incident, causeEndedAt: null }
   const causes = problems.filter(({ role }) => role !== 'effect')

@@ -42,6 +42,14 @@ function guestsOfNodes({ failures, problems, startedAt, guests }: Incident, fact
   })
 }
 
+/** The guests that run when the shutdown for a power cut begins. */
+function guestsOfShutdown({ problems }: Incident, { guests, now }: IncidentFacts): IncidentGuest[] {
+  if (!problems.some((problem) => problem.endedAt === null && objectOf(problem) === 'ups/shutdown')) return []
+  return [...guests.values()].flatMap((row) =>
+    row.state === 'running' ? { ...affected(row, now, row.startedAt), state: 'down' } : [],
+  )
+}
+
 /** The guests that have a problem in the incident, or run on one of its storages. */
 function guestsWithSymptoms({ failures, problems, startedAt }: Incident, facts: IncidentFacts): IncidentGuest[] {
   const open = problems.filter(({ endedAt }) => endedAt === null).map(objectOf)
@@ -60,8 +68,8 @@ function guestsWithSymptoms({ failures, problems, startedAt }: Incident, facts: 
     .map((row) => affected(row, row.downSince ?? startedAt, null))
 }
 
-function advance(guest: IncidentGuest, { guests, quorum, isReadable, now }: IncidentFacts): IncidentGuest {
-  if (!isAwaited(guest) || !isReadable) return guest
+function advance(guest: IncidentGuest, { guests, quorum, isReadable, isShutDown, now }: IncidentFacts): IncidentGuest {
+  if (!isAwaited(guest) || !isReadable || isShutDown) return guest
   const row = guests.get(String(guest.vmid))
   if (!row) return { ...guest, state: 'removed', until: now }
   const { state } = guestVerdict(row, quorum)
@@ -89,7 +97,9 @@ function advance(guest: IncidentGuest, { guests, quorum, isReadable, now }: Inci
 export function advanceGuests(incident: Incident, facts: IncidentFacts): IncidentGuest[] {
   const all = new Map(incident.guests.map((guest) => [guest.vmid, guest]))
   const found =
-    incident.state === 'active' ? [...guestsOfNodes(incident, facts), ...guestsWithSymptoms(incident, facts)] : []
+    incident.state === 'active'
+      ? [guestsOfShutdown, guestsOfNodes, guestsWithSymptoms].flatMap((find) => find(incident, facts))
+      : []
   for (const guest of found) {
     const known = all.get(guest.vmid)
     if (known && isAwaited(known)) continue

@@ -28,6 +28,9 @@ function relationOf(row: FindingRow, incident: Incident, facts: IncidentFacts): 
   const isUnder = current.some(({ id }) => id === row.under)
   const explainsOne = current.some(({ id }) => facts.findings.get(id)?.under === row.id)
   const hasNodes = idsOf('node', failures).length > 0
+  // Whatever has no UPS fails with the mains.
+  const isPowerCut = failures.includes('ups') || failures.includes('ups/shutdown')
+  if (isPowerCut && row.subject.kind !== 'guest' && row.subject.kind !== 'steward') return 'failure'
   if (object === 'cluster') return hasNodes || failures.includes(object) ? 'failure' : null
   if (row.subject.kind === 'node') {
     const lacksQuorum = current.some((problem) => problem.endedAt === null && objectOf(problem) === 'cluster')
@@ -45,7 +48,8 @@ function relationOf(row: FindingRow, incident: Incident, facts: IncidentFacts): 
 function withProblem(incident: Incident, row: FindingRow, relation: Relation, facts: IncidentFacts): Incident {
   const added = relation === 'failure' ? failuresOf(row, facts) : []
   const cause = facts.findings.get(incident.cause)
-  const isExplained = incident.problems.some(({ role }) => role === 'event')
+  // The shutdown for a power cut takes the place of its problem, but is not its cause.
+  const isExplained = incident.problems.some(({ role }) => role === 'event') || objectOf(row) === 'ups/shutdown'
   return {
     ...incident,
     cause: cause?.under === row.id && !isExplained ? row.id : incident.cause,

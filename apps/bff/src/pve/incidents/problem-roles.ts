@@ -1,5 +1,5 @@
 import type { FindingRow, IncidentProblem } from '@steward/contracts'
-import { rules } from '@steward/diagnostics'
+import { isAboutUps, rules } from '@steward/diagnostics'
 import { nodeVerdict } from '@steward/verdicts'
 import { isIntended } from '../diagnosis/expected-problems.ts'
 import type { IncidentFacts } from './facts.ts'
@@ -33,7 +33,7 @@ export function isOccurrence(problem: IncidentProblem, row: FindingRow): boolean
 
 /** The object that a problem is about, as in an incident's `failures`. */
 export function objectOf({ subject: { kind, id }, params }: Pick<FindingRow, 'subject' | 'params'>): string {
-  if (kind === 'cluster') return kind
+  if (kind === 'cluster') return isAboutUps({ subject: { kind, id } }) ? id : kind
   if (kind === 'storage') return `storage/${params['storage'] ?? id}`
   return kind === 'node' || kind === 'guest' ? `${kind}/${id.split('/')[0]}` : `${kind}/${id}`
 }

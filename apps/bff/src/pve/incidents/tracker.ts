@@ -31,7 +31,7 @@ export type IncidentTracker = {
   save(): Promise<void>
 }
 
-type Deps = { cluster: string; clock: Clock; log: Log; store: IncidentStore; onChange(): void }
+type Deps = { cluster: string; clock: Clock; log: Log; store: IncidentStore; onChange: () => void }
 
 const rowsOf = memoizeByObject((findings: ReadonlyMap<string, FindingRow>) =>
   [...findings.values()].filter(belongsToIncidents),
@@ -90,6 +90,7 @@ export async function createIncidentTracker({ cluster, clock, log, store, onChan
         ...state,
         ...status,
         now,
+        isShutDown: diagnosis.isShutDown(),
         snapshotOf: snapshots.snapshotOf,
         failedUpstreamOf: createUpstreamLookup(diagnosis.inputs()),
       })

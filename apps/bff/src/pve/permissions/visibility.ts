@@ -124,17 +124,21 @@ export function accessFilterOf(user: string, permissions: PermissionMap, denied:
 }
 
 /** Strips incidents and PVE's error messages, which may name objects that this user may not see. */
-const withoutErrorMessages = ({ incidents: _, ...clusterStatus }: ClusterStatus): ClusterStatus => ({
-  ...clusterStatus,
-  judgement: {
-    ...clusterStatus.judgement,
-    unchecked: clusterStatus.judgement.unchecked.map((section) => ({ ...section, message: '' })),
-  },
-  parts: clusterStatus.parts.map((section) => ({
-    ...section,
-    error: section.error && { ...section.error, message: '' },
-  })),
-})
+function withoutErrorMessages(clusterStatus: ClusterStatus): ClusterStatus {
+  const stripped = {
+    ...clusterStatus,
+    judgement: {
+      ...clusterStatus.judgement,
+      unchecked: clusterStatus.judgement.unchecked.map((section) => ({ ...section, message: '' })),
+    },
+    parts: clusterStatus.parts.map((section) => ({
+      ...section,
+      error: section.error && { ...section.error, message: '' },
+    })),
+  }
+  delete stripped.incidents
+  return stripped
+}
 
 const auditPrivileges = [
   ['/vms', 'VM.Audit'],

@@ -26,6 +26,7 @@ import { ownData } from './pages/own-data.ts'
 import { palette } from './pages/palette.ts'
 import { permissions } from './pages/permissions.ts'
 import { power } from './pages/power.ts'
+import { ups } from './pages/ups.ts'
 import { restoreTests } from './pages/restore-tests.ts'
 import { schedules } from './pages/schedules.ts'
 import { session } from './pages/session.ts'
@@ -54,6 +55,7 @@ export const pages = {
   settings,
   permissions,
   power,
+  ups,
   palette,
   about,
   causes,

@@ -1,3 +1,4 @@
+import { isRehearsing } from '@steward/verdicts'
 import { Link } from '@tanstack/react-router'
 import { lazy, Suspense, useMemo } from 'react'
 import { useTimeDerivedValue } from '../../api/index.ts'
@@ -34,6 +35,7 @@ const MapSection = lazy(async () => ({ default: (await import('../../map/index.t
 const PowerHeadline = lazy(
   withPageStrings(async () => ({ default: (await import('../power/index.ts')).PowerHeadline })),
 )
+const OnBattery = lazy(withPageStrings(async () => ({ default: (await import('../power/index.ts')).OnBattery })))
 
 export function OverviewPage() {
   const t = useT()
@@ -90,17 +92,27 @@ function Known({
     [cluster, found, minute, isStale],
   )
   const isOld = isStale || cluster.connection.state !== 'connected'
-  const { worst, problem } = headline
+  const { worst } = headline
+  const outage = cluster.ups && !isStale && !isRehearsing(cluster.ups.rehearsal) ? cluster.ups.outage : null
+  const problem = outage ? null : headline.problem
   const { grave, notices } = useMemo(() => openProblems(found ?? [], minute), [found, minute])
   // The last known guests and problems are those of the former installation.
   const isReinstalled = headline.key === 'reinstalled'
-  const others = grave.filter(({ id }) => id !== problem?.id)
+  const others = grave.filter(({ id, rule }) => id !== problem?.id && !(outage && rule === 'ups-on-battery'))
   const { unchecked } = cluster.judgement
-  const brief = problem !== null || others.length + unchecked.length > 0
+  const brief = problem !== null || outage !== null || others.length + unchecked.length > 0
   return (
     <>
-      <OverviewHeadline headline={headline} readAt={readAt} isStale={isStale} clusterData={clusterData} />
-      <SpiritLevel worst={worst} label={t(`overview:${levels[worst]}`)} />
+      {cluster.ups && outage ? (
+        <Suspense fallback={<Loading rows={4} />}>
+          <OnBattery status={cluster.ups} outage={outage} />
+        </Suspense>
+      ) : (
+        <>
+          <OverviewHeadline headline={headline} readAt={readAt} isStale={isStale} clusterData={clusterData} />
+          <SpiritLevel worst={worst} label={t(`overview:${levels[worst]}`)} />
+        </>
+      )}
       <ActiveRuns />
       <ConnectionProblem connection={cluster.connection} isReinstalled={isReinstalled} />
       {/* One boundary: parts that appeared one by one would move the buttons below them while the user taps. */}
@@ -111,7 +123,7 @@ function Known({
               <Cause problem={problem} clusterData={clusterData} />
             </div>
           )}
-          <OtherProblems problems={others} followsOne={problem !== null} />
+          <OtherProblems problems={others} followsOne={problem !== null || outage !== null} />
           <UncheckedInputs unchecked={unchecked} />
           {/* Old answers would look like present ones. */}
           {!isOld && (

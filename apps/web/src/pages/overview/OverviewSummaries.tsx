@@ -22,6 +22,7 @@ import {
   summarizeNodeLoss,
   summarizeStorage,
   summarizeUpdates,
+  summarizeUps,
   unknownSummary,
 } from './summary-texts.ts'
 
@@ -90,6 +91,15 @@ export function OverviewSummaries({ clusterData, now, brief, headline }: Props) 
             <Voters quorum={quorum} />
           </Answer>
         )}
+      {clusterData.cluster.ups && (
+        <Answer
+          label={t('overview:ups')}
+          link={paths.cluster(cluster, 'power')}
+          text={summarizeUps(t, clusterData.cluster.ups)}
+        >
+          {null}
+        </Answer>
+      )}
     </ul>
   )
 }

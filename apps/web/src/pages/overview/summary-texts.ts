@@ -1,4 +1,11 @@
-import type { BackupTally, QuorumStatus, FindingRow, GuestUpdatesSummary, UpdatesSummary } from '@steward/contracts'
+import type {
+  UpsStatus,
+  BackupTally,
+  QuorumStatus,
+  FindingRow,
+  GuestUpdatesSummary,
+  UpdatesSummary,
+} from '@steward/contracts'
 import { type DistinctStorage, formatNameList, isRepositoryProblem, unknownReasonLabel } from '../../cluster/index.ts'
 import { formatAge, formatPercent, formatSize } from '../../format/index.ts'
 import { localeOf, type T } from '../../messages/index.ts'
@@ -142,4 +149,23 @@ export function summarizeNodeLoss(
       ? t('overview:lossMemoryUnknown')
       : t(left > 1 ? 'overview:lossMemoryShort' : 'overview:lossMemoryFits', { percent: formatPercent(left) })
   return { value: t('overview:lossHolds'), note }
+}
+
+export function summarizeUps(t: T, { reading, automatic }: UpsStatus): SummaryText {
+  const note = t(
+    !automatic ? 'overview:upsManual' : automatic.isReady ? 'overview:upsAutomatic' : 'overview:upsNotReady',
+  )
+  if (!reading) return unknownSummary(t, note)
+  const { source, isWorn, chargePercent, runtimeSec } = reading
+  const values = [
+    ...(source === 'mains' ? [] : [t(`overview:ups-${source}`)]),
+    ...(chargePercent === null ? [] : [t('overview:upsCharge', { percent: chargePercent })]),
+    ...(runtimeSec === null ? [] : [t('overview:upsRuntime', { minutes: Math.round(runtimeSec / 60) })]),
+  ]
+  const tone = source === 'battery' ? 'critical' : isWorn || automatic?.isReady === false ? 'warn' : undefined
+  return {
+    value: values.join(' · ') || t('overview:ups-mains'),
+    note: source === 'mains' ? `${t('overview:ups-mains')} · ${note}` : note,
+    tone,
+  }
 }

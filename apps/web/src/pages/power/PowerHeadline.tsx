@@ -2,7 +2,7 @@ import type { RunRow } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import type { ReactNode } from 'react'
 import { apiQuery, currentAppPath, openSignInDialog } from '../../api/index.ts'
-import { useClusterId } from '../../cluster/index.ts'
+import { useCluster, useClusterId } from '../../cluster/index.ts'
 import { formatDateTime } from '../../format/index.ts'
 import { useLocale } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
@@ -30,13 +30,14 @@ function Headline({ run: row, children }: Props) {
     ...apiQuery('readRun', { params: { cluster, run: String(row.id) } }),
     refetchInterval: askAgainMs,
   })
+  const isAutomatic = useCluster().clusterStatus?.ups?.automatic?.run === row.id
   const text = run && powerTextOf(run, t, locale)
   if (!run?.shutdown || !text) return <Loading rows={4} />
   const since = formatDateTime(run.power?.offSince ?? run.startedAt, locale)
   return (
     <>
       <p className="mb-1.5 text-xs text-ink-3">
-        <UntrustedText text={t('power:since', { time: since, user: run.user })} max={120} />
+        <UntrustedText text={t(isAutomatic ? 'ups:since' : 'power:since', { time: since, user: run.user })} max={120} />
       </p>
       <PageHead
         title={text.head}

@@ -1,4 +1,5 @@
-import type { RunPlan } from '@steward/contracts'
+import type { RunPlan, UpsStatus } from '@steward/contracts'
+import { isRehearsing } from '@steward/verdicts'
 import { useQuery } from '@tanstack/react-query'
 import type { ReactNode } from 'react'
 import { apiQuery, retriesIfPaused, toApiError } from '../../api/index.ts'
@@ -26,6 +27,11 @@ import {
 import { PowerHeadline } from './PowerHeadline.tsx'
 import { ShutdownOrder } from './ShutdownOrder.tsx'
 import { formatEstimate, totalSecOf } from './stage-texts.ts'
+import { OnBattery } from './ups/OnBattery.tsx'
+import { Rehearsal, RehearseButton } from './ups/Rehearsal.tsx'
+import { upsHeadOf } from './ups/ups-text.ts'
+import { AddUps, UpsColumn } from './ups/UpsSection.tsx'
+import { useUps } from './ups/use-ups.ts'
 
 const request = { runbook: 'cluster-shutdown', input: {} } as const
 
@@ -34,10 +40,16 @@ export function PowerPage() {
   const t = useT()
   const tabs = <PageTabs tabs={tabsOfCluster(t, useClusterId())} current="power" />
   const run = useShutdownUnderWay()
+  const { status, settings } = useUps()
   if (useRuns().isLoading) return <Loading rows={6} />
-  return run ? (
-    <PowerHeadline run={run}>{tabs}</PowerHeadline>
-  ) : (
+  if (run) return <PowerHeadline run={run}>{tabs}</PowerHeadline>
+  if (status?.rehearsal && isRehearsing(status.rehearsal))
+    return (
+      <Rehearsal rehearsal={status.rehearsal} mayChange={settings?.mayChange === true}>
+        {tabs}
+      </Rehearsal>
+    )
+  return (
     <WithRunStrings fallback={<Loading rows={6} />}>
       <Forecast tabs={tabs} />
     </WithRunStrings>
@@ -56,22 +68,42 @@ function Forecast({ tabs }: { tabs: ReactNode }) {
     retry: retriesIfPaused,
   })
   const summary = query.data?.shutdown
-  const time = summary && formatEstimate(totalSecOf(summary.stops, 'expectedSec'), locale)
+  const expectedSec = summary ? totalSecOf(summary.stops, 'expectedSec') : null
+  const { status, settings } = useUps()
+  const ups = status && upsHeadOf(t, status, expectedSec)
   return (
     <>
-      <PageHead
-        title={time ? t('power:head', { time }) : t('power:title')}
-        size="headline"
-        lead={t('power:lead')}
-        aside={
-          isOffered && <ButtonLink {...paths.planRun(cluster, toPlanSearch(request))}>{t('power:shutDown')}</ButtonLink>
-        }
-      />
+      {status?.outage ? (
+        <OnBattery status={status} outage={status.outage} />
+      ) : (
+        <PageHead
+          title={
+            ups?.head ??
+            (expectedSec === null ? t('power:title') : t('power:head', { time: formatEstimate(expectedSec, locale) }))
+          }
+          size="headline"
+          lead={ups?.lead ?? t('ups:leadNone')}
+          aside={
+            <div className="flex flex-wrap gap-2 sm:justify-end">
+              {status?.automatic?.isReady && status.reading && settings?.mayChange && (
+                <RehearseButton status={status} />
+              )}
+              {isOffered && (
+                <ButtonLink {...paths.planRun(cluster, toPlanSearch(request))}>{t('power:shutDown')}</ButtonLink>
+              )}
+            </div>
+          }
+        />
+      )}
       {tabs}
       <div className="grid grid-cols-1 gap-4 pt-3">
+        {settings?.mayChange && settings.address === null && <AddUps settings={settings} />}
         <ActiveRunList runs={scheduled} />
-        {summary && <ShutdownOrder summary={summary} />}
-        {query.data && <Notes plan={query.data} />}
+        {summary && <ShutdownOrder summary={summary} ups={status} />}
+        <ResultColumns>
+          {status && <UpsColumn status={status} settings={settings} />}
+          {query.data && <Notes plan={query.data} ups={status} />}
+        </ResultColumns>
         {query.error && !query.data && (
           <ErrorNotice error={toApiError(query.error)} onAgain={() => void query.refetch()} />
         )}
@@ -83,7 +115,7 @@ function Forecast({ tabs }: { tabs: ReactNode }) {
 
 const wayBackChecks = new Set(['way-back', 'late', 'sign-in'])
 
-function Notes({ plan: { checks, missing, shutdown } }: { plan: RunPlan }) {
+function Notes({ plan: { checks, missing, shutdown }, ups }: { plan: RunPlan; ups: UpsStatus | null }) {
   const t = useT()
   const linesOf = (some: RunPlan['checks']): ResultLine[] =>
     some.map(({ level, says }) => ({
@@ -101,15 +133,23 @@ function Notes({ plan: { checks, missing, shutdown } }: { plan: RunPlan }) {
     ...(shutdown?.wakeable.length
       ? [{ mark: 'unknown', text: t('power:wakeWorks'), small: t('power:wakeWhere') } as const]
       : []),
+    ...(ups?.automatic && ups.rehearsal?.state !== 'passed'
+      ? [{ mark: 'unknown', text: t('ups:allOnUps'), small: t('ups:allOnUpsHow') } as const]
+      : []),
   ]
+  // The automatic shutdown has a token, which does not expire.
+  const comingBack = linesOf(own.filter(({ id }) => wayBackChecks.has(id) && !(id === 'sign-in' && ups?.automatic)))
   return (
-    <ResultColumns>
+    <>
       <ResultColumn
         label={t('power:goingDown')}
         lines={[...permissions, ...linesOf(own.filter(({ id }) => !wayBackChecks.has(id)))]}
       />
-      <ResultColumn label={t('power:comingBack')} lines={linesOf(own.filter(({ id }) => wayBackChecks.has(id)))} />
+      <ResultColumn
+        label={t('power:comingBack')}
+        lines={ups ? [...comingBack, { text: t('ups:stayedOn') }] : comingBack}
+      />
       <ResultColumn label={t('power:notChecked')} lines={unchecked} />
-    </ResultColumns>
+    </>
   )
 }

@@ -17,6 +17,7 @@ import { steward } from './steward.ts'
 import { storage } from './storage.ts'
 import { task } from './task.ts'
 import { thresholds } from './thresholds.ts'
+import { ups } from './ups.ts'
 
 /** The strings of all rules, with keys such as `rules:<rule>.says`. */
 export const rules = {
@@ -37,6 +38,7 @@ export const rules = {
   ...guest,
   ...cloudInit,
   ...steward,
+  ...ups,
   ...incident,
   ...thresholds,
 } as const

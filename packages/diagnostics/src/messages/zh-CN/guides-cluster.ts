@@ -33,6 +33,11 @@ export const guidesCluster = translationOf<typeof english>()({
     '在 {{node}} 的 Shell 中查看其地址：\n$ ip -brief address\n在仲裁页面选择编辑链路和票数，并填写正确的地址。没有仲裁时也可以这样做。',
   'wait-for-corosync.title': '等待操作完成',
   'wait-for-corosync.steps': '如果操作停止，或某次重启超过 2 分钟，将报告仍然存在的问题。',
+  'wait-for-power.title': '恢复供电，或保存手头的工作',
+  'wait-for-power.steps': '检查保险丝和 UPS 的插头。\n如果节点已关机而 UPS 一直未断电，请手动开启节点。',
+  'check-ups.title': '检查 UPS 及其 NUT 服务器',
+  'check-ups.steps':
+    '打开 集群 → 电源，查看 UPS 的状态和关机所需时间。\n在 NUT 服务器上列出设备：\n$ upsc -l\n缩短客户机的关机超时，或减少启动顺序的层级，可以加快关机。',
   'wait-for-node.title': '等待节点恢复',
   'wait-for-node.steps': '如果 10 分钟后 {{node}} 仍未恢复，将报告为离线。',
   'add-corosync-link.title': '添加第二条 corosync 链路',

@@ -28,6 +28,14 @@ const equivalents: Readonly<Record<string, readonly RunMessageKey[]>> = {
   'vlan-tag-on-unaware-bridge': ['card.not-aware', 'card.no-port', 'card.long-name', 'card.vnet-tag'],
 }
 
+/** The rules whose problems a plan has announced. */
+export const rulesStatedBy = (checks: readonly RunCheck[]): string[] =>
+  checks.flatMap(({ says, problem }) =>
+    problem?.id === null
+      ? problem.rule
+      : Object.keys(equivalents).filter((rule) => equivalents[rule]?.some((key) => key === says.key)),
+  )
+
 /** Names the problems that the rules would newly report after these steps, once for all guests that share one. */
 export async function newProblemChecks(
   steps: readonly Step[],

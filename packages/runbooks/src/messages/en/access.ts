@@ -157,6 +157,7 @@ export const access = {
   'access.stops-run': 'The running change {{name}} stops before its next step',
   'access.stops-share-end': '{{holder}} keeps access to {{path}} unless another user takes over {{name}}',
   'access.stops-board': 'The buttons of the board {{name}} stop working',
+  'access.stops-ups': 'The automatic shutdown on battery uses {{name}}, and stops working',
   'access.stops-restore-tests': 'Restore tests use {{name}}, and stop working',
   'access.still-ends':
     'The scheduled change {{name}} still removes this permission. Cancel it to keep the permission longer.',
@@ -166,6 +167,7 @@ export const access = {
   'access.limits-schedule': 'The schedule “{{action}}: {{name}}” loses privileges on {{names}}, and may stop',
   'access.limits-change': 'The scheduled change {{name}} loses privileges on {{names}}, and may not start',
   'access.limits-board': 'The buttons of the board {{name}} stop working for {{names}}',
+  'access.limits-ups': 'The automatic shutdown on battery loses privileges on {{names}}, and may fail',
   'access.limits-restore-tests': 'Restore tests lose privileges on {{names}}, and may fail',
   'access.unknown': 'Not found in this cluster: {{names}}',
   'access.built-in': '{{id}} is built into PVE, and must stay',

@@ -39,6 +39,9 @@ export const clusterShutdown = {
   'cluster-shutdown.noout': 'Set the Ceph flag noout, so that no data is moved',
   'cluster-shutdown.down': 'Wait until offline: {{names}}',
   'cluster-shutdown.still-up': 'Still online: {{names}}',
+  'cluster-shutdown.power-check': 'Check that the power is still out',
+  'cluster-shutdown.power-back':
+    'The power is back. The guests start again once it has held for two minutes, and the battery covers another shutdown.',
   'cluster-shutdown.off': 'Wait until a node is powered on',
   'cluster-shutdown.quorum': 'Wait until enough nodes are on for quorum',
   'cluster-shutdown.no-quorum': 'No quorum yet, so no guest can start. Power on more nodes.',

@@ -39,6 +39,8 @@ export const clusterShutdown = translationOf<typeof english>()({
   'cluster-shutdown.noout': '设置 Ceph 标志 noout，避免迁移数据',
   'cluster-shutdown.down': '等待离线：{{names}}',
   'cluster-shutdown.still-up': '仍然在线：{{names}}',
+  'cluster-shutdown.power-check': '确认仍在停电',
+  'cluster-shutdown.power-back': '供电已恢复。供电稳定两分钟且电量足够再次关机后，客户机将重新启动。',
   'cluster-shutdown.off': '等待节点开机',
   'cluster-shutdown.quorum': '等待足够多的节点开机以达到仲裁',
   'cluster-shutdown.no-quorum': '尚无仲裁，无法启动客户机。请为更多节点开机。',

@@ -16,7 +16,7 @@ export async function conditionOf({ name, boot }: OnlineNode, pve: PveReader): P
 }
 
 /** A node that boots or shuts down fails at calls for a while. */
-function nullIfFailed(error: unknown): null {
+export function nullIfFailed(error: unknown): null {
   if (error instanceof ReadFailed) return null
   throw error
 }

@@ -82,6 +82,8 @@ export function nodeStagesOf(readings: Readings): OnlineNode[][] {
   const mustHurry =
     // A watchdog resets its node a minute after quorum is lost.
     ha?.state === 'fixed' ||
+    // On battery, HA may not have been disarmed in time.
+    (readings.isPowerCut === true && readings.ceph === 'none') ||
     // A disk on Ceph hangs as the other nodes go.
     kept.some(({ storages }) => storages.length > 0) ||
     // The node that passes the call on may be gone.

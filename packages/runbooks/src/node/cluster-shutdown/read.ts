@@ -3,15 +3,18 @@ import type { GuestService } from '@steward/verdicts/dependencies'
 import type { PveReader } from '../../pve-reader.ts'
 import { nullIfUnreadable, PveUnreachable } from '../../reader/errors.ts'
 import { readShutdownPolicy } from '../../shared/node/shutdown-policy.ts'
-import { listGuests, type ListedGuest } from './observe.ts'
+import { listGuests, nullIfFailed, type ListedGuest } from './observe.ts'
 import type { GuestRef, OnlineNode, Readings, RunningGuest } from './readings.ts'
 
 /** PVE's own default (pve-manager: PVE/API2/Nodes.pm, stopall). */
 export const defaultTimeoutSec = 180
 
-export async function readBeforeShutdown(pve: PveReader): Promise<Readings> {
+export async function readBeforeShutdown(pve: PveReader, { skipsSilentNodes = false } = {}): Promise<Readings> {
   const all = await pve.cluster.nodes({ fresh: true })
-  const names = all.flatMap(({ name, online }) => (online ? name : [])).toSorted()
+  const members = all.flatMap(({ name, online }) => (online ? name : [])).toSorted()
+  const answers = await Promise.all(members.map(async (name) => !skipsSilentNodes || (await isAnswering(name, pve))))
+  const names = members.filter((_, at) => answers[at])
+  if (names.length === 0) throw new PveUnreachable('no node answers')
   const [status, quorate, { ha, managed }, { ceph, monitors }, storages] = await Promise.all([
     pve.get('/cluster/status'),
     pve.cluster.quorate(),
@@ -35,7 +38,7 @@ export async function readBeforeShutdown(pve: PveReader): Promise<Readings> {
     name: status.find(({ type }) => type === 'cluster')?.name ?? names[0] ?? '',
     quorate,
     nodes,
-    offline: all.flatMap(({ name, online }) => (online ? [] : name)).toSorted(),
+    offline: all.flatMap(({ name }) => (names.includes(name) ? [] : name)).toSorted(),
     running,
     // Armed HA starts nothing at boot that is requested to be stopped, and may move it before the flag is set again.
     held: await readHeld(ha?.state === 'fixed' ? guests.filter(({ vmid }) => !managed.has(vmid)) : guests, pve),
@@ -47,6 +50,9 @@ export async function readBeforeShutdown(pve: PveReader): Promise<Readings> {
       : storages.flatMap(({ storage, type, disable }) => (!disable && /^(nfs|cifs|iscsi)$/.test(type) ? storage : [])),
   }
 }
+
+const isAnswering = async (name: string, pve: PveReader): Promise<boolean> =>
+  (await pve.node.uptime(name).catch(nullIfFailed)) !== null
 
 async function readNode(name: string, isEntry: boolean, pve: PveReader): Promise<Omit<OnlineNode, 'hasMonitor'>> {
   const direct = await (await pve.at({ node: name })).node.uptime(name)

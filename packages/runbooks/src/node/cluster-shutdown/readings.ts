@@ -43,6 +43,8 @@ export type HaBefore = {
 export type Readings = {
   /** The name of the cluster, or of a node without one. */
   name: string
+  /** The UPS has started the change. */
+  isPowerCut?: true
   quorate: boolean | null
   nodes: readonly OnlineNode[]
   offline: readonly string[]

@@ -3,6 +3,7 @@ import { defineRunbook, type Permission } from '../../define-runbook.ts'
 import { say } from '../../say.ts'
 import { shutdownChecks } from './checks.ts'
 import { haHandlingOf } from './order.ts'
+import { inheritFrom } from './power-cut.ts'
 import { readBeforeShutdown } from './read.ts'
 import type { Readings } from './readings.ts'
 import { startStagesOf } from './start-steps.ts'
@@ -16,14 +17,21 @@ export const clusterShutdown = defineRunbook<object, Readings>({
     .describe('Shut down all guests and nodes. The run ends when the nodes are back and all guests that ran run again'),
   subject: () => ({ kind: 'cluster', id: 'power' }),
   changes: ['ha'],
-  read: (_, pve) => readBeforeShutdown(pve),
+  async read(_, pve) {
+    const powerCut = pve.safety.powerCut()
+    if (!powerCut) return readBeforeShutdown(pve)
+    // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the server passes those of a run of this runbook
+    const previous = powerCut.previous as Readings | null
+    return inheritFrom(previous, { ...(await readBeforeShutdown(pve, { skipsSilentNodes: true })), isPowerCut: true })
+  },
   title: () => say('cluster-shutdown.title'),
   checks: (_, readings) => shutdownChecks(readings),
+  cannotWait: ({ isPowerCut }) => isPowerCut === true,
   // Guests are not locked, so that a user can start one while the run waits for a late node.
-  locks: (_, { nodes }) => [
-    { kind: 'cluster', id: 'ha' },
-    ...nodes.map(({ name }) => ({ kind: 'node', id: name }) as const),
-  ],
+  locks: (_, { nodes, isPowerCut }) =>
+    isPowerCut
+      ? []
+      : [{ kind: 'cluster', id: 'ha' }, ...nodes.map(({ name }) => ({ kind: 'node', id: name }) as const)],
   steps: (_, readings, known) =>
     [...stopStagesOf(readings), ...startStagesOf(readings, known)].flatMap(({ steps }) => steps),
   impact: (_, { running }) =>

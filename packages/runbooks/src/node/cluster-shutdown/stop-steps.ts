@@ -11,6 +11,7 @@ import { haRequestAct, startAtBootAct, startsAtBoot, stopAllAct } from './acts.t
 import { conditionOf, haIdOf, isStillUp, listGuests, readHaStates } from './observe.ts'
 import { guestStagesOf, haHandlingOf, keptGuestsOf, nodeStagesOf } from './order.ts'
 import type { GuestRef, OnlineNode, Readings, RunningGuest } from './readings.ts'
+import { powerCheckStep, withoutStopping } from './power-cut.ts'
 import { stepIds } from './step-ids.ts'
 
 /** The steps of one row in the order of the shutdown. */
@@ -41,7 +42,20 @@ export function stopStagesOf(readings: Readings): StopStage[] {
       steps: [...nodes.map(shutdownStep), nodesOffStep(nodes, at)],
     })),
   ]
-  return stages.filter(({ steps }) => steps.length > 0)
+  return (readings.isPowerCut ? onBattery(stages, readings) : stages).filter(({ steps }) => steps.length > 0)
+}
+
+function onBattery(stages: readonly StopStage[], { quorate }: Readings): StopStage[] {
+  const firstOfNodes = stages.find(({ kind }) => kind === 'nodes')
+  // Without quorum, neither HA nor a guest's settings can be changed.
+  const possible = stages.filter(({ kind }) => quorate !== false || (kind !== 'ha' && kind !== 'boot-flags'))
+  return possible.map((stage) => ({
+    ...stage,
+    steps: [
+      ...(stage === firstOfNodes ? [powerCheckStep()] : []),
+      ...stage.steps.map((step) => withoutStopping(step, stage.kind === 'ha')),
+    ],
+  }))
 }
 
 const isOnNodeThatIsUp = async (name: string, { nodes }: Readings, pve: PveReader): Promise<boolean> => {

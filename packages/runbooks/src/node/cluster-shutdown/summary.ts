@@ -14,6 +14,8 @@ const readingsOf = ({ runbook, facts }: Stored): Readings | null =>
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- a run only stores its own runbook's readings
   runbook === 'cluster-shutdown' ? (facts as Readings | null) : null
 
+export const isPowerCutShutdown = (run: Stored): boolean => readingsOf(run)?.isPowerCut === true
+
 const estimatedSec = { qemu: 30, lxc: 10, ha: 30, write: 2, node: 60 }
 const usualSec = ({ lastShutdownSec, kind }: RunningGuest): number => Math.max(1, lastShutdownSec ?? estimatedSec[kind])
 

@@ -34,7 +34,7 @@ export type ReaderView = StuckView & {
 }
 
 export type ReaderDeps = {
-  cluster: Pick<Cluster, 'userAccess'> & Partial<Pick<Cluster, 'record' | 'reader' | 'installations'>>
+  cluster: Pick<Cluster, 'userAccess'> & Partial<Pick<Cluster, 'record' | 'reader' | 'installations' | 'powerCutFor'>>
   user: string
   clock: Clock
   /** PVE's API with the user's newest ticket; throws TicketExpired without one. */

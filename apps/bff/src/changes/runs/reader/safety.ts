@@ -30,6 +30,7 @@ export function safetyReader(
       const row = context.clusterState().storages.get(`${place.node}/${place.storage}`)
       return isInLargeBatch || row?.unknown !== null ? null : probeStorage(api(), place).catch(() => null)
     },
+    powerCut: () => context.cluster.powerCutFor?.(context.user) ?? null,
     forecast: (guest) => forecastOf(problemView(), guest),
     problemsOf: async (objects) => problemsOf(problemView(), objects),
     config: async (guest) =>

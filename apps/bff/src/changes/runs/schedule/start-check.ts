@@ -105,6 +105,7 @@ export function createStartCheck({ clock, sessions, credentials, tokens, findClu
     const cluster = findCluster(schedule.cluster)
     if (!cluster) return wait('pve')
     if (cluster.freeze) return wait('freeze')
+    if (cluster.upsStatus()?.outage && schedule.runbook !== 'cluster-shutdown') return wait('busy')
     for (const [id, atMs] of plannedAtMs) if (clock.monotonic() - atMs >= replanMs) plannedAtMs.delete(id)
     if (status.kind === 'waiting' && status.reason !== 'time' && plannedAtMs.has(run)) return wait(status.reason)
     plannedAtMs.set(run, clock.monotonic())

@@ -28,6 +28,7 @@ export function createOutageScene(choices: Partial<TargetSettings> = {}) {
   const status = {
     findings,
     isReadable: true,
+    isShutDown: false,
     fading: new Set<string>(),
     upstream: new Map<string, string[]>(),
     isDelivering: true,

@@ -115,7 +115,7 @@ export const notifications = {
   'fate-due': 'will be sent within a minute',
   'fate-unconfirmed': 'new, sent if still open in some minutes',
   'fate-brought-along': 'held back until {{time}}',
-  'fate-expected': 'only sent if a node stays away',
+  'fate-expected': 'planned, or already shown in a plan or result',
   'fate-quiet': 'quiet hours until {{time}}',
   'fate-snoozed': 'snoozed',
   'fate-ignored': 'ignored',

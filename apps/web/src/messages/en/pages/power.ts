@@ -2,7 +2,6 @@
 export const power = {
   title: 'Power',
   head: 'Shutting everything down takes about {{time}}',
-  lead: 'One change stops all guests and nodes, and brings back what ran',
   shutDown: 'Shut down everything',
   startAll: 'Start everything',
   showRun: 'Show change',

@@ -194,5 +194,8 @@ export const settings = {
   auditEmpty: 'No entries yet',
   auditChain: 'Each entry contains the hash of the previous one, so changed or deleted entries are detected',
   'action-incident-seen': 'outage marked as seen',
+  'action-ups-saved': 'UPS saved',
+  'action-ups-removed': 'UPS removed',
+  'action-ups-action': 'automatic shutdown started, delayed or rehearsed',
   'action-finding-seen': 'problem marked as seen',
 } as const

@@ -195,6 +195,7 @@ export const findings = {
   'part-installations': 'saved settings',
   'part-tilePages': 'web pages on household boards',
   'part-tileReports': 'reports from household boards',
+  'part-ups': 'UPS',
   'part-lockedDevices': 'Devices of household boards',
   'part-failingTargets': 'Notification targets',
   'part-unfinishedSetup': 'Set-up of Steward',

@@ -112,7 +112,7 @@ export const notifications = translationOf<typeof en>()({
   'fate-due': '将在一分钟内发送',
   'fate-unconfirmed': '新问题，几分钟后仍未解决则发送',
   'fate-brought-along': '暂缓至 {{time}}',
-  'fate-expected': '仅在节点长时间未恢复时发送',
+  'fate-expected': '计划内的，或已在计划或结果中显示',
   'fate-quiet': '免打扰时段，至 {{time}}',
   'fate-snoozed': '已暂时忽略',
   'fate-ignored': '已忽略',

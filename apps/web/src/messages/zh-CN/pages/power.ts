@@ -4,7 +4,6 @@ import type { power as english } from '../../en/pages/power.ts'
 export const power = translationOf<typeof english>()({
   title: '电源',
   head: '全部关闭大约需要 {{time}}',
-  lead: '一个操作关闭所有客户机和节点，并恢复之前运行的一切',
   shutDown: '全部关闭',
   startAll: '全部启动',
   showRun: '查看操作',

@@ -191,5 +191,8 @@ export const settings = translationOf<typeof english>()({
   auditEmpty: '暂无记录',
   auditChain: '每条记录包含上一条的哈希值，可检测被更改或删除的记录',
   'action-incident-seen': '故障已标记为已读',
+  'action-ups-saved': '已保存 UPS',
+  'action-ups-removed': '已移除 UPS',
+  'action-ups-action': '已启动、推迟或演练自动关机',
   'action-finding-seen': '问题已标记为已读',
 })

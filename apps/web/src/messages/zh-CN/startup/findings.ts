@@ -190,6 +190,7 @@ export const findings = translationOf<typeof english>()({
   'part-installations': '已保存的设置',
   'part-tilePages': '家庭看板上的网页',
   'part-tileReports': '来自家庭看板的报告',
+  'part-ups': 'UPS',
   'part-lockedDevices': '家庭看板设备',
   'part-failingTargets': '通知目标',
   'part-unfinishedSetup': 'Steward 的设置',
