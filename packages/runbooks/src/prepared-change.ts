@@ -38,12 +38,13 @@ const MainFields = z.object({
   command: z.string().default(''),
 })
 
-async function read({ first, input }: Input, pve: PveReader): Promise<Readings> {
+async function read({ first, runbook, input }: Input, pve: PveReader): Promise<Readings> {
   const { vmid, node, name, target } = MainFields.parse(input)
   const guest = first === 'disarm-ha' ? null : await pve.guest.find(vmid)
   const newer = guest && first === 'delete-snapshots' ? snapshotsNewerThan(name, await pve.guest.snapshots(guest)) : []
   const moveBack = guest && first === 'leave-ha-rule' ? await readMoveBack(guest, target, pve) : null
-  const [onNode, ha] = first === 'disarm-ha' ? await Promise.all([pve.node.guests(node), pve.safety.ha()]) : []
+  const [onNode, ha] =
+    first === 'disarm-ha' && runbook === 'node-power' ? await Promise.all([pve.node.guests(node), pve.safety.ha()]) : []
   return {
     guest,
     hasHaGuests: Boolean(
@@ -97,7 +98,9 @@ function partsOf(request: Input, { guest, newer, needsZfsCheck, moveBack, isHaAr
     case 'disarm-ha':
       return {
         // A node only shuts down the HA guests that HA ignores (pve-manager: PVE/API2/Nodes.pm, stopall).
-        before: isHaArmed ? [{ runbook: 'ha-disarm', input: { mode: 'ignore' } }] : [],
+        before: isHaArmed
+          ? [{ runbook: 'ha-disarm', input: { mode: request.runbook === 'node-power' ? 'ignore' : 'freeze' } }]
+          : [],
         assumes: { isHaDisarmed: true },
         afterwards: !armsLater(request) && { runbook: 'ha-arm', input: {}, after: ['main'] },
       }

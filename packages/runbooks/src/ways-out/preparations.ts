@@ -17,7 +17,7 @@ const prepared = {
     'guest-disk-move',
   ],
   'delete-snapshots': ['guest-rollback'],
-  'disarm-ha': ['node-power'],
+  'disarm-ha': ['node-power', 'node-address', 'corosync-edit'],
   'leave-ha-rule': ['guest-migrate'],
 } as const satisfies Record<Preparation, readonly RunbookId[]>
 

@@ -274,7 +274,7 @@ export const repair = {
   'corosync.restarts':
     'Corosync only applies a new address when it starts. It is restarted on {{nodes}}, and the cluster has no quorum for up to a few minutes. Guests keep running.',
   'corosync.ha-resets':
-    'HA would reset {{nodes}} if quorum did not return within a minute. First stop pve-ha-lrm on all nodes, then pve-ha-crm, and start them again afterwards.',
+    'HA would reset {{nodes}} if quorum did not return within a minute. Disarm HA first. If PVE cannot do that, stop pve-ha-lrm on all nodes, then pve-ha-crm, and start them again afterwards.',
   'corosync.ha-unknown': 'The state of HA could not be read. It resets its nodes after a minute without quorum.',
   'corosync.copied': 'Check that every node has the new file',
   'corosync.not-copied': '{{node}} does not have the new file yet',

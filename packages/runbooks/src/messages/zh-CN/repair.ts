@@ -228,7 +228,7 @@ export const repair = translationOf<typeof english>()({
   'corosync.restarts':
     'Corosync 只在启动时采用新地址。将在 {{nodes}} 上重启它，集群最多会有几分钟失去仲裁，客户机继续运行。',
   'corosync.ha-resets':
-    '如果一分钟内未恢复仲裁，HA 会重置 {{nodes}}。请先在所有节点上停止 pve-ha-lrm，再停止 pve-ha-crm，完成后重新启动它们。',
+    '如果一分钟内未恢复仲裁，HA 会重置 {{nodes}}。请先停用 HA。如果 PVE 不支持，请在所有节点上停止 pve-ha-lrm，再停止 pve-ha-crm，完成后重新启动它们。',
   'corosync.ha-unknown': '无法读取 HA 状态。失去仲裁一分钟后，HA 会重置其节点。',
   'corosync.copied': '检查每个节点是否已有新文件',
   'corosync.not-copied': '{{node}} 还没有新文件',

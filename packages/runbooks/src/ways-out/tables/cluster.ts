@@ -64,7 +64,7 @@ export const cluster = {
   'corosync-repair.nobody': [page('quorum')],
   'corosync.bare': [field('members')],
   'corosync.foreign': [field('members')],
-  'corosync.ha-resets': [manual],
+  'corosync.ha-resets': [disarmHa],
   'corosync.members': [page('quorum')],
   'corosync.same': [needless],
   'corosync.single': [createCluster],

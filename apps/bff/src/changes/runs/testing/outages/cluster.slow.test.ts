@@ -9,6 +9,21 @@ async function open() {
   return { world, lab: await openLab(world) }
 }
 
+test('HA is disarmed while a member gets another address', async () => {
+  const { lab } = await open()
+  await callAsRoot(lab.simulator, { method: 'POST', path: '/cluster/ha/resources', args: { sid: 'vm:101' } })
+  await lab.within(30, async () => null)
+  const { checks } = await lab.plan('node-address', { node: 'beech', name: 'vmbr0', cidr: '192.168.1.99/24' })
+  const way = checks.flatMap(({ waysOut = [] }) => waysOut).find(({ kind }) => kind === 'steps')
+  expect(way, JSON.stringify(checks)).toBeDefined()
+  const { runs } = await lab.carryOut(Object(way))
+  expect(runs.map(({ runbook, state }) => `${runbook} ${state}`)).toEqual([
+    'ha-disarm succeeded',
+    'node-address succeeded',
+    'ha-arm succeeded',
+  ])
+})
+
 test('a member gets another address and stays in its cluster', async () => {
   const { lab } = await open()
   const { checks } = await lab.plan('network-edit', { node: 'beech', name: 'vmbr0', cidr: '192.168.1.99/24' })
