@@ -4,6 +4,7 @@ import { block, listChecks, inform, warn } from '../define-runbook.ts'
 import { diskContentType, diskStoragesOf, restoreStorageParameters } from '../guest/backup/backup-contents.ts'
 import { readBackupProblems } from '../guest/backup/backup-start.ts'
 import type { GuestNow, PveReader, StorageSettings } from '../pve-reader.ts'
+import { roundedSize } from '../disks/describe.ts'
 import { say } from '../say.ts'
 import { isExcludedFromBackup } from '../shared/guest/drive-line.ts'
 import type { WithOptional } from '../stored-readings.ts'
@@ -170,7 +171,15 @@ export function guestsToMoveChecks(
     storage !== null &&
       room &&
       room.free < room.needed &&
-      warn('room', say('bring.room', { storage, free: toGib(room.free), needed: toGib(room.needed) })),
+      warn(
+        'room',
+        say('bring.room', {
+          storage,
+          context: 'sized',
+          free: roundedSize(room.free),
+          needed: roundedSize(room.needed),
+        }),
+      ),
     movingGuests.flatMap((moving) => {
       const { guest, vmid, storages, refused, unsaved, snapshots, isProtected, folders, pool, hinders } = moving
       const { vmid: old, name, lock } = guest
@@ -192,8 +201,6 @@ export function guestsToMoveChecks(
     }),
   )
 }
-
-const toGib = (bytes: number): number => Math.round(bytes / 1024 ** 3)
 
 export const formatGuestList = (guests: readonly Pick<GuestNow, 'vmid' | 'name'>[]): string =>
   guests

@@ -130,6 +130,7 @@ export const cluster = {
     '{{name}}: the cluster does not allow VM disks on {{storages}}. Enable “Disk image” for this storage in the cluster first.',
   'bring.refused-lxc':
     '{{name}}: the cluster does not allow containers on {{storages}}. Enable “Container” for this storage in the cluster first.',
+  'bring.room_sized': '{{storage}} has {{free}} free. Without compression the backups would need up to {{needed}}.',
   'bring.room': '{{storage}} has {{free}} GiB free. Without compression the backups would need up to {{needed}} GiB.',
   'bring.unreadable': 'The backup on {{storage}} cannot be read or is not of {{name}}. {{name}} was not removed.',
   'bring.newer': '{{name}} was started or changed after its backup and was not removed. Start a new change.',

@@ -99,7 +99,7 @@ export const outcomes = {
   'done.network.edit-title': '{{name}} on {{node}} is saved as a pending change',
   'done.network.remove-title': 'Removing {{name}} from {{node}} is saved as a pending change',
   'done.network.apply-title': 'The network changes on {{node}} are applied',
-  'done.address.title': 'The address {{address}} of {{node}} was saved',
+  'done.address.title': '{{node}} uses the address {{address}}',
   'done.network.discard-title': 'The network changes on {{node}} were discarded',
   'done.network.rescan-title': 'The list of network cards on {{node}} is up to date',
   'done.new.vm-title': 'VM {{name}} was created',

@@ -112,6 +112,7 @@ export const cluster = translationOf<typeof english>()({
   'bring.missing': '{{name}}：集群没有存放其磁盘的存储 {{storages}}。请移动磁盘或添加该存储。',
   'bring.refused-qemu': '{{name}}：集群不允许在 {{storages}} 上存放虚拟机磁盘。请先在集群中为该存储启用“磁盘映像”。',
   'bring.refused-lxc': '{{name}}：集群不允许在 {{storages}} 上存放容器。请先在集群中为该存储启用“容器”。',
+  'bring.room_sized': '{{storage}} 剩余 {{free}}。如果不压缩，备份最多需要 {{needed}}。',
   'bring.room': '{{storage}} 剩余 {{free}} GiB。如果不压缩，备份最多需要 {{needed}} GiB。',
   'bring.unreadable': '{{storage}} 上的备份无法读取，或不属于 {{name}}。{{name}} 未被删除。',
   'bring.newer': '{{name}} 在备份后被启动或更改，因此未删除。请重新发起操作。',

@@ -83,7 +83,7 @@ export const outcomes = translationOf<typeof english>()({
   'done.network.edit-title': '{{node}} 上的 {{name}} 已保存为待应用的变更',
   'done.network.remove-title': '从 {{node}} 移除 {{name}} 已保存为待应用的变更',
   'done.network.apply-title': '{{node}} 的网络变更已应用',
-  'done.address.title': '{{node}} 的地址 {{address}} 已保存',
+  'done.address.title': '{{node}} 已使用地址 {{address}}',
   'done.network.discard-title': '{{node}} 的网络变更已丢弃',
   'done.network.rescan-title': '{{node}} 的网卡列表已是最新',
   'done.new.vm-title': '虚拟机 {{name}} 已创建',
