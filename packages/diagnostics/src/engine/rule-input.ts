@@ -194,7 +194,14 @@ export type RuleInput = {
   /** The exceeded capacity limit, or null. Only the first cluster gets this input. */
   overload: InputReading<CapacityOverload | null>
   /** Scheduled changes that are waiting for a user or have failed. `share`: the access that one was to end. */
-  plannedChanges: InputReading<readonly { id: number; state: string; share?: { holder: string; path: string } }[]>
+  plannedChanges: InputReading<
+    readonly {
+      id: number
+      state: string
+      title: { en: string; 'zh-CN': string }
+      share?: { holder: string; path: string }
+    }[]
+  >
   /** Recurring schedules whose last time has failed, or that have stopped without a user pausing them. */
   schedules: InputReading<
     readonly { id: number; action: string; target: string; state: 'failed' | 'stopped'; reason: string }[]

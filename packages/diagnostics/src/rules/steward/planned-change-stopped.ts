@@ -17,9 +17,15 @@ export const plannedChangeStopped = defineRule({
   fix: 'continue-planned-change',
   repairs: [page(['Open change', '打开操作'], 'runs/{{part}}')],
   check: ({ plannedChanges }) =>
-    plannedChanges.value.map(({ id, state, share }) => ({
+    plannedChanges.value.map(({ id, state, title, share }) => ({
       subject: { kind: 'steward', id: `runs/${id}` },
-      params: { id, ...(context[state] && { context: context[state] }), ...(share && { ...share, context: 'share' }) },
+      params: {
+        id,
+        because: title.en,
+        'because.zh-CN': title['zh-CN'],
+        ...(context[state] && { context: context[state] }),
+        ...(share && { ...share, context: 'share' }),
+      },
       evidence: [evidenceFrom(plannedChanges, 'state', state)],
     })),
 })

@@ -1,4 +1,5 @@
 import { hasRunEnded, type RunRecord } from '@steward/runbooks'
+import { translatorFor } from '../../../pve/diagnosis/catalogues.ts'
 import { unixSeconds, type Clock } from '../../../runtime/clock.ts'
 import { createStableInputs } from '../../stable-inputs.ts'
 import { previewRunOf } from './next-run.ts'
@@ -21,6 +22,17 @@ const reportedSec = 86_400
 const waitsForUser = new Set<RunRecord['pausedFor']>(['person', 'confirmation', 'sign-in', 'root-sign-in'])
 const failures = new Set<RunRecord['state']>(['failed', 'partly'])
 
+async function titleOf({
+  plan: {
+    title: { key, params },
+  },
+}: StoredRun) {
+  return {
+    en: await translatorFor('en')('runs', key, params),
+    'zh-CN': await translatorFor('zh-CN')('runs', key, params),
+  }
+}
+
 export function createScheduleProblems(
   clock: Clock,
   store: Pick<RunStore, 'fromSchedules' | 'childrenOf' | 'hasSucceededAfter'>,
@@ -42,12 +54,14 @@ export function createScheduleProblems(
     const { record } = run
     const state = await troubleOf(record)
     if (record.runbook !== 'permission-remove')
-      return state === null || (await store.hasSucceededAfter(run)) ? null : { id: record.id, state }
+      return state === null || (await store.hasSucceededAfter(run))
+        ? null
+        : { id: record.id, state, title: await titleOf(run) }
     // All permissions on a path have the same subject.
     if ((state === null && hasRunEnded(record)) || (await store.hasSucceededAfter(run, { sameInput: true })))
       return null
     const share = await checkShareEnd(record, state !== null)
-    return share && { id: record.id, state: state ?? record.state, share }
+    return share && { id: record.id, state: state ?? record.state, title: await titleOf(run), share }
   }
 
   return {
