@@ -176,10 +176,10 @@ export function deliveryStatusResolver({
     if (isFolded(row)) return { fate: 'folded', at: null }
     const effect = before ? undefined : sentAsEffect(row)
     if (effect && !isNews(row, { ...row, at: effect.at })) return { fate: 'told', at: effect.at }
-    if (row.state === 'pending' || isAwaitingConfirmation(row, now) || !isCurrent(row))
-      return { fate: 'unconfirmed', at: null }
+    if (row.state === 'pending' || isAwaitingConfirmation(row, now)) return { fate: 'unconfirmed', at: null }
     // Problems of Steward itself are always reported at once.
     if (tellFrom > now && severity !== 'critical' && area !== 'steward') return { fate: 'brought-along', at: tellFrom }
+    if (!isCurrent(row)) return { fate: 'unconfirmed', at: null }
     if (isQuiet && !isUrgentProblem(row)) return { fate: 'quiet', at: choices.quiet && endOf(choices.quiet, now) }
     return { fate: !before && (mayBeAftermath(row) || maySettle(row)) ? 'unconfirmed' : 'due', at: null }
   }
