@@ -47,7 +47,7 @@ describe.each(rules.map((rule) => [rule.id, rule] as const))('%s', (id, rule) =>
     const filledIn = headline.replace(/\{\{\w+(?:, plural)?\}\}/g, 'xxxxxx')
     expect(filledIn.length).toBeLessThanOrEqual(64)
     expect(headline).toMatch(
-      /\{\{\w+(?:, plural)?\}\}|^(HA|PVE|Ceph|Cluster|Nodes|Two-node|Steward|No backup job|One more failure)\b/,
+      /\{\{\w+(?:, plural)?\}\}|^(HA|PVE|Ceph|UPS|Cluster|Nodes|Two-node|Steward|No backup job|One more failure)\b/,
     )
     for (const part of ['title', 'says']) {
       expect(english[`${id}.${part}`]).not.toMatch(/[.!]$/)

@@ -177,7 +177,7 @@ export type RunbookInputs = {
   'pool-edit': { poolid: string; comment?: string | null | undefined }
   'pool-members': { poolid: string; vms?: ReadonlyArray<number> | undefined; storage?: ReadonlyArray<string> | undefined }
   'pool-remove': { poolid: string }
-  'prepared-change': { first: "shutdown" | "unlock" | "delete-snapshots" | "disarm-ha" | "leave-ha-rule"; runbook: "guest-disk-move" | "guest-cloudinit-move" | "guest-delete" | "guest-power" | "guest-snapshot" | "guest-snapshot-delete" | "guest-rollback" | "guest-backup" | "guest-migrate" | "node-power"; input: unknown }
+  'prepared-change': { first: "shutdown" | "unlock" | "delete-snapshots" | "disarm-ha" | "leave-ha-rule"; runbook: "guest-disk-move" | "guest-cloudinit-move" | "guest-delete" | "guest-power" | "guest-snapshot" | "guest-snapshot-delete" | "guest-rollback" | "guest-backup" | "guest-migrate" | "node-power" | "node-address" | "corosync-edit"; input: unknown }
   'pve-notifications': { url: string; key?: string | { secret: string; id: string; fingerprint?: string | undefined } | undefined }
   'qdevice-remove': {  }
   'qdevice-setup': { address: string }

@@ -10,7 +10,7 @@ const device = z.object({
 export const ups = {
   readUps: {
     summary: 'Read the settings of the UPS',
-    access: 'session',
+    access: 'token',
     params: cluster,
     response: (r) => r.UpsSettings,
   },

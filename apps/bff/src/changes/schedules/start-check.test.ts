@@ -11,7 +11,7 @@ function decide({ kind = 'reboot', lateSec = 0, freeze = false, state = 'connect
   }
   const check = createRecurringStartCheck({
     clock: { now: () => (dueAt + lateSec) * 1000, monotonic: () => 0 },
-    findCluster: () => ({ freeze, sharedPoller: () => poller }),
+    findCluster: () => ({ freeze, upsStatus: () => null, sharedPoller: () => poller }),
     checkAccess: async () => ({ actor: { clusterView: {}, cluster: { identities: { isSuspect: () => true } } } }),
   } as never)
   const recurrence = { cron: '0 3 * * *', timeZone: 'UTC' }

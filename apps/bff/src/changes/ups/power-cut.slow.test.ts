@@ -110,8 +110,8 @@ test('after a rehearsal, two power cuts in a row end with everything back, also 
     await until('the end to be sent', async () => titles.length === 3)
     expect(titles).toEqual([
       'On battery: shutdown begins in 1 min',
-      'Power cut: Steward shuts everything down',
-      'Resolved: The UPS is on battery',
+      'Steward shuts everything down for the power cut',
+      'Resolved: UPS is on battery',
     ])
   }
   expect((await shutdowns()).map(({ state }) => state)).toEqual(['succeeded', 'succeeded'])

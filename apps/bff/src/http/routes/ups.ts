@@ -1,6 +1,6 @@
 import type { FastifyRequest } from 'fastify'
 import type { UpsService } from '../../changes/ups/service.ts'
-import { signedInActor, type RequestAuth } from './auth.ts'
+import { actorOf, signedInActor, type RequestAuth } from './auth.ts'
 import type { Handlers } from './register-handlers.ts'
 
 type Names = 'readUps' | 'checkUps' | 'planUpsShutdown' | 'saveUps' | 'removeUps' | 'actOnUps'
@@ -12,7 +12,7 @@ export function upsHandlers({ requestAuth, runs: { ups } }: Deps): Pick<Handlers
     return signedInActor(requestAuth, request, cluster)
   }
   return {
-    readUps: ({ params }, { request }) => ups.read(signedInActor(requestAuth, request, params.cluster)),
+    readUps: async ({ params }, { request }) => ups.read(await actorOf(requestAuth, request, params.cluster)),
     checkUps({ params, body }, { request }) {
       adminOf(request, params.cluster)
       return ups.probe(body)

@@ -87,7 +87,7 @@ function Story({ incident }: { incident: Incident }) {
   const now = useNow()
   const cause = causeOfIncident(incident)
   return (
-    <section className="max-w-2xl pb-3">
+    <section className="max-w-168 pb-3">
       <h2 className="pb-1.5 font-medium wrap-anywhere">
         {cause && translateRuleString(t, cause.rule, 'says', pastParamsOf(cause))}{' '}
         <span className="font-normal text-ink-3">{formatDateTime(incident.startedAt, locale, now)}</span>

@@ -5,8 +5,8 @@ import { formatEstimate, stageTextOf, totalSecOf } from './stage-texts.ts'
 const rowClass =
   'grid items-center gap-x-4 gap-y-1.5 py-2 grid-cols-[minmax(0,1fr)_auto] md:grid-cols-[minmax(0,2fr)_5rem_minmax(0,3fr)]'
 const barClass = 'relative flex h-2.5 max-md:col-span-2'
-const expectedClass = 'rounded-xs bg-ink-2'
-const worstClass = 'rounded-xs border border-ink-2'
+const expectedClass = 'rounded-sm bg-ink-2'
+const worstClass = 'rounded-sm border border-ink-2'
 
 const lowClass = 'bg-line-2'
 
@@ -44,7 +44,7 @@ export function ShutdownOrder({ summary: { stops, ownNode }, ups }: Props) {
             </span>
             <span className="tabular-nums">{formatEstimate(waitSec, locale)}</span>
             <span className={barClass} aria-hidden="true">
-              <span className="rounded-xs bg-ink-3" style={{ width: share(waitSec) }} />
+              <span className="rounded-sm bg-ink-3" style={{ width: share(waitSec) }} />
               {low}
             </span>
           </li>

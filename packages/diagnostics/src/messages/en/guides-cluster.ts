@@ -38,7 +38,7 @@ export const guidesCluster = {
     'Check the fuse and the plug of the UPS.\nIf the nodes were shut down and the UPS has stayed on, power them on by hand.',
   'check-ups.title': 'Check the UPS and its NUT server',
   'check-ups.steps':
-    'Open Cluster, Power for the state of the UPS and the time of a shutdown.\nOn the NUT server, list the devices:\n$ upsc -l\nShorter shutdown timeouts of the guests, or fewer steps in their start order, shorten the shutdown.',
+    'Open Cluster, Power for the state of the UPS and the time of a shutdown.\nOn the NUT server, “upsc -l” lists the devices.\nShorter shutdown timeouts of the guests, or fewer steps in their start order, shorten the shutdown.',
   'wait-for-node.title': 'Wait for the node',
   'wait-for-node.steps': 'If {{node}} is still missing after 10 minutes, it is reported as offline.',
   'add-corosync-link.title': 'Add a second corosync link',

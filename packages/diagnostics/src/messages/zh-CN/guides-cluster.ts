@@ -37,7 +37,7 @@ export const guidesCluster = translationOf<typeof english>()({
   'wait-for-power.steps': '检查保险丝和 UPS 的插头。\n如果节点已关机而 UPS 一直未断电，请手动开启节点。',
   'check-ups.title': '检查 UPS 及其 NUT 服务器',
   'check-ups.steps':
-    '打开 集群 → 电源，查看 UPS 的状态和关机所需时间。\n在 NUT 服务器上列出设备：\n$ upsc -l\n缩短客户机的关机超时，或减少启动顺序的层级，可以加快关机。',
+    '打开 集群 → 电源，查看 UPS 的状态和关机所需时间。\n在 NUT 服务器上，“upsc -l”可列出设备。\n缩短客户机的关机超时，或减少客户机启动的先后层级，可以加快关机。',
   'wait-for-node.title': '等待节点恢复',
   'wait-for-node.steps': '如果 10 分钟后 {{node}} 仍未恢复，将报告为离线。',
   'add-corosync-link.title': '添加第二条 corosync 链路',
