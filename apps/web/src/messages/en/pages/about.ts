@@ -33,6 +33,13 @@ export const about = {
   newUndoIfUnreachable: 'A change of a guest’s network can be undone automatically if the guest no longer answers',
   newSilentFaults:
     'New problems: a network port without link, a VM that runs a replaced QEMU, and a VM that may not have booted',
+  newIncidents:
+    'An outage is one incident, from its cause until its guests work again. Overview, boards, Activity and at most three notifications tell it alike. Webhooks get the new field incident.',
+  newCalmMessages:
+    'A time-out is only sent once it has lasted 75 seconds. Nothing is called resolved because it has vanished, and what you have just seen in a plan or result is not sent again.',
+  newShutDownEverything:
+    'Cluster › Power shuts down all guests and nodes in one change, and brings back what ran, with HA and Ceph. You confirm it by typing the cluster’s name. The shutdown of a single or last node now ends with its next boot.',
+  newUps: 'Steward reads a UPS through NUT, and can shut everything down when the power fails',
   newRoutesAndKernels:
     'Diagnose finds a VPN’s route, a kernel that does not mount its disk, and IPv6 that a node does not forward',
   newAssumedDependents:

@@ -32,6 +32,12 @@ export const about = translationOf<typeof english>()({
   newFinishUpdate: '如果 Steward 更新后脚本、令牌或计划任务需要调整，会有一个问题提示，并可通过“完成更新”处理',
   newUndoIfUnreachable: '更改客户机网络后，如果客户机不再响应，可自动撤销更改',
   newSilentFaults: '新增问题：网络端口无链路、虚拟机仍在运行旧版 QEMU、虚拟机可能未完成引导',
+  newIncidents:
+    '一次故障从起因到客户机恢复都记录在一起。概览、看板、活动记录和最多三条通知的说法保持一致。Webhook 新增 incident 字段。',
+  newCalmMessages: '超时持续 75 秒后才会通知。对象消失不再算作已解决；刚在计划或结果中看到的内容不会再次通知。',
+  newShutDownEverything:
+    '集群 › 电源 可在一次操作中关闭所有客户机和节点，并恢复原先运行的内容，支持 HA 和 Ceph。需输入集群名称确认。单个或最后一个节点的关机操作现在会在其下次启动时结束。',
+  newUps: 'Steward 可通过 NUT 读取 UPS，并在停电时全部关机',
   newRoutesAndKernels: '诊断可发现 VPN 路由问题、未挂载磁盘的内核，以及节点未转发 IPv6 的情况',
   newAssumedDependents: '停止路由器、DNS 服务器或 NAS 的计划，也会列出通过 DHCP 或名称使用它的客户机',
   newNeverBooted: '从未完成引导的虚拟机会如实报告，而不再提示缺少 Guest Agent',
