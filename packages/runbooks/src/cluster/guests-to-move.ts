@@ -1,10 +1,16 @@
 import type { RunCheck } from '@steward/contracts'
-import { isSettingEnabled, type ConfigValues, guestIdentitySettings, isDataDisk, parseDisks } from '@steward/pve-format'
+import {
+  formatDisplaySize,
+  isSettingEnabled,
+  type ConfigValues,
+  guestIdentitySettings,
+  isDataDisk,
+  parseDisks,
+} from '@steward/pve-format'
 import { block, listChecks, inform, warn } from '../define-runbook.ts'
 import { diskContentType, diskStoragesOf, restoreStorageParameters } from '../guest/backup/backup-contents.ts'
 import { readBackupProblems } from '../guest/backup/backup-start.ts'
 import type { GuestNow, PveReader, StorageSettings } from '../pve-reader.ts'
-import { roundedSize } from '../disks/describe.ts'
 import { say } from '../say.ts'
 import { isExcludedFromBackup } from '../shared/guest/drive-line.ts'
 import type { WithOptional } from '../stored-readings.ts'
@@ -176,8 +182,8 @@ export function guestsToMoveChecks(
         say('bring.room', {
           storage,
           context: 'sized',
-          free: roundedSize(room.free),
-          needed: roundedSize(room.needed),
+          free: formatDisplaySize(room.free),
+          needed: formatDisplaySize(room.needed),
         }),
       ),
     movingGuests.flatMap((moving) => {
