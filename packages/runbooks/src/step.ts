@@ -129,6 +129,8 @@ type OnUndo = {
   undo: Undo
   /** The state in which the step leaves a guest until a later step. Reported first if the run stops in between. */
   leavesGuest?: InterimState
+  /** The backup that the step makes for a later one. It stays if the run fails. */
+  leavesBackup?: { name: string; storage: string }
   /** The guest that the step creates. An aborted task leaves it incomplete and locked, so a retry must remove it. */
   createsGuest?: { vmid: number | Output<'vmid'>; name: string } | null
   /** The guest that the step restores from a backup, after the step `removedBy` of this run removed it. */

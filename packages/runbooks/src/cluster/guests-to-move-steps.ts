@@ -144,6 +144,7 @@ function backupStep(guest: GuestNow, storage: string): Step {
     effects: [takesSpace({ node, storage }, 'backup', null)],
     ...newBackupVerification({ vmid, node, storage }),
     outputs: { volume: async (pve) => (await newestBackup(pve, { vmid, node, storage })) ?? '' },
+    leavesBackup: { name, storage },
     undo: 'nothing-to-undo',
   }
 }

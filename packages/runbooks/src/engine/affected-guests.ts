@@ -17,7 +17,9 @@ export async function recordAffectedGuests(run: RunRecord, steps: readonly Step[
   const volumes = litter.map(({ volid }) => volid)
   const left =
     (await readLeft(run, steps, ports)) ??
-    (volumes.length > 0 ? say('engine.left-volumes', { volumes: volumes.join(', '), count: volumes.length }) : null)
+    (volumes.length > 0
+      ? say('engine.left-volumes', { volumes: volumes.join(', '), count: volumes.length })
+      : leftBackupsOf(run, steps))
   // A user may have decided meanwhile.
   if (run.state !== state || JSON.stringify(left) === JSON.stringify(run.left ?? null)) return
   run.left = left
@@ -39,6 +41,19 @@ async function readLeft(
   const how: InterimState['how'] = names.gone.size > 0 ? 'gone' : 'off'
   const count = names[how].size
   return count === 0 ? null : say(`engine.left-${how}`, { names: [...names[how]].join(', '), count })
+}
+
+function leftBackupsOf(run: RunRecord, steps: readonly Step[]): TranslatableMessage | null {
+  if (run.state !== 'failed' && run.state !== 'undone') return null
+  const made = steps.flatMap(({ id, leavesBackup }) =>
+    leavesBackup && mayHaveChanged(stepRecordOf(run, id)) && stepRecordOf(run, id).state !== 'failed'
+      ? leavesBackup
+      : [],
+  )
+  const listOf = (key: 'name' | 'storage') => [...new Set(made.map((backup) => backup[key]))].join(', ')
+  return made.length === 0
+    ? null
+    : say('engine.left-backups', { names: listOf('name'), storage: listOf('storage'), count: made.length })
 }
 
 /**

@@ -1,9 +1,11 @@
 import { expect, test } from 'vitest'
+import { pveAct } from '../acts.ts'
 import { guestRestore } from '../guest/backup/restore.ts'
 import { guestDelete } from '../guest/delete.ts'
 import { guest } from '../guest/testing/guest.ts'
 import type { GuestNow } from '../pve-reader.ts'
 import { readerWith, type ReaderOverrides } from '../reader/testing.ts'
+import { say } from '../say.ts'
 import { newStepRecord, outputLookupFor } from './record.ts'
 import { openToy, taskFailed, type Toy } from './testing/toy.ts'
 import { transition } from './transition.ts'
@@ -152,4 +154,21 @@ test.each([
   expect(
     leftoverStateOf({ ...newStepRecord('restore'), state: 'failed', accepted: true, stake: 'left', ...change }),
   ).toBe(expected)
+})
+
+test('a failed run names the backups that it has made on the way', async () => {
+  const backUp = (name: string) => ({
+    id: name,
+    title: say('bring.backup'),
+    act: pveAct('POST /nodes/{node}/vzdump', { path: { node: 'alder' } }),
+    verify: async () => null,
+    leavesBackup: { name, storage: 'local' },
+    undo: 'nothing-to-undo' as const,
+  })
+  const toy = openToy([backUp('paper'), backUp('photos')])
+  toy.answers = [() => ({ kind: 'done' }), () => ({ kind: 'refused', words: 'no space left' })]
+  expect(await toy.go()).toMatchObject({
+    state: 'failed',
+    left: { key: 'engine.left-backups', params: { names: 'paper', storage: 'local' } },
+  })
 })

@@ -10,6 +10,8 @@ export const engine = {
     '{{name}} was restored, started or changed in the meantime and is kept as it is. If this is still needed, abort and start a new change.',
   'engine.left-volumes_one': 'Failed, {{volumes}} is left on the storage',
   'engine.left-volumes_other': 'Failed, {{count}} disks are left on the storage: {{volumes}}',
+  'engine.left-backups_one': 'Failed, the new backup of {{names}} is left on {{storage}}',
+  'engine.left-backups_other': 'Failed, the new backups of {{names}} are left on {{storage}}',
   'engine.left-gone_one': '{{names}} was removed and not restored',
   'engine.left-gone_other': '{{names}} were removed and not restored',
   'engine.left-off_one': '{{names}} was shut down and not started again',

@@ -9,6 +9,7 @@ export const engine = translationOf<typeof english>()({
   'engine.edited-since': '未重复执行，因为这会覆盖之后的修改。如仍需要，请中止后重新发起操作。',
   'engine.other-guest': '{{name}} 在此期间已被还原、启动或更改，因此保持原样。如仍需要，请中止后重新发起操作。',
   'engine.left-volumes_other': '失败，存储上残留 {{count}} 个磁盘：{{volumes}}',
+  'engine.left-backups_other': '失败，{{names}} 的新备份残留在 {{storage}} 上',
   'engine.left-gone_other': '{{names}} 已被删除，尚未还原',
   'engine.left-off_other': '{{names}} 已关机，未重新启动',
   'engine.doubt': 'PVE 未返回结果，任务和当前状态均无法确认更改已执行',
