@@ -65,6 +65,7 @@ export async function wireCore(deps: AppDeps, later: Later) {
     history,
     onClusterRemoved,
     registry: later.registry,
+    restoredAt: (): number | undefined => ownData.rollbacks.current()?.at,
   })
   const releases = await createReleaseChecker({
     clock,

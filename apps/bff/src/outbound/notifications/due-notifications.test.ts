@@ -19,6 +19,7 @@ type More = {
   choices?: Partial<Parameters<typeof findDueNotifications>[0]['choices']>
   concerns?: ProblemFilter
   isReadable?: boolean
+  restoredAt?: number
 }
 function due(rows: FindingRow[], more: More = {}) {
   const { notified = [], now = noon, choices = {}, concerns = () => true } = more
@@ -31,6 +32,7 @@ function due(rows: FindingRow[], more: More = {}) {
     incidents: [],
     isReadable: more.isReadable ?? true,
     isFading: () => false,
+    restoredAt: more.restoredAt,
   })
   return { problems: found.problems.map(({ id }) => id), resolved: found.resolved.map(({ id }) => id) }
 }
@@ -180,4 +182,15 @@ test.each<[string, Partial<FindingRow>, number, string[]]>([
   expect(due([ended, row('b', other)], { notified: [notifiedOf(ended)], now: noon + 100 + seconds }).problems).toEqual(
     ids,
   )
+})
+
+test('a restored Steward does not announce the end of a problem that was over before the restore', () => {
+  const restoredAt = noon + day
+  const endedAfter = (seconds: number) =>
+    due([row('a', { state: 'resolved', resolvedAt: restoredAt + seconds })], {
+      notified: [notifiedOf(row('a'))],
+      now: restoredAt + day,
+      restoredAt,
+    }).resolved
+  expect([endedAfter(30), endedAfter(3600)]).toEqual([[], ['a']])
 })

@@ -35,8 +35,10 @@ const calmSecOf = ({ flaps }: FindingRow) => (flaps === 0 ? 60 : flapWindowSec)
 const newOutageSec = 120
 /** Effects end a little later than their cause: a node joins the cluster some seconds after corosync has started. */
 const aftermathSec = 30
+/** Within this time after a restore, Steward has checked the problems of the restored data again. */
+const firstChecksSec = 900
 
-export type DueQuery = Pick<ClusterProblems, 'incidents' | 'isReadable' | 'isFading'> & {
+export type DueQuery = Pick<ClusterProblems, 'incidents' | 'isReadable' | 'isFading' | 'restoredAt'> & {
   /** Whether the target gets this problem at all. */
   concerns: ProblemFilter
   choices: Pick<TargetSettings, 'severity' | 'quiet' | 'repeatHours'>
@@ -50,7 +52,7 @@ export type DueQuery = Pick<ClusterProblems, 'incidents' | 'isReadable' | 'isFad
  * queue, so after an outage, a burst of problems or quiet hours, one message describes the current state.
  */
 export function findDueNotifications(question: DueQuery): DueNotifications {
-  const { choices, notified: told, rows, now, isReadable } = question
+  const { choices, notified: told, rows, now, isReadable, restoredAt = 0 } = question
   const incidentOf = incidentLookup(question)
   const fateOf = deliveryStatusResolver(question)
   const isQuiet = isInQuietHours(choices.quiet, now)
@@ -60,10 +62,12 @@ export function findDueNotifications(question: DueQuery): DueNotifications {
     return !row || (row.state === 'resolved' && now - (row.resolvedAt ?? 0) >= calmSecOf(row))
   })
   const silenced = new Set(
-    over.filter(({ id, rule }) => {
+    over.filter(({ id, rule, at }) => {
       const row = rows.get(id)
       // Rows go when their rule is turned off.
       if (!row || incidentOf(row)) return true
+      // It has probably ended, and been announced, in the time that the restore has lost.
+      if (at < restoredAt && (row.resolvedAt ?? 0) < restoredAt + firstChecksSec) return true
       return happened.has(rule) || row.unseenSince !== null || isSilenced(row, now)
     }),
   )

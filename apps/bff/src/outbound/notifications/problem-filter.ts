@@ -32,4 +32,6 @@ export type ClusterProblems = {
   isReadable: boolean
   /** Whether an open problem was missing in the last reading. */
   isFading: (id: string) => boolean
+  /** When Steward's data was last replaced by an older copy. */
+  restoredAt?: number | undefined
 }

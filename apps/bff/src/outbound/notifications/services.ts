@@ -33,6 +33,7 @@ type Deps = {
   history: HistoryStore
   /** A function, because the cluster registry is created after this service. */
   registry: () => ClusterRegistry
+  restoredAt: () => number | undefined
 }
 
 /** Everything that sends notifications, and the messages that PVE sends to Steward. */
@@ -45,6 +46,7 @@ export async function createNotificationServices({
   auditSettings,
   history,
   registry,
+  restoredAt,
   onClusterRemoved,
 }: Deps) {
   const store = notificationStore(database, seal)
@@ -67,7 +69,8 @@ export async function createNotificationServices({
     clusters: () =>
       registry()
         .all()
-        .flatMap((cluster) => notifiableProblemsOf(cluster) ?? []),
+        .flatMap((cluster) => notifiableProblemsOf(cluster) ?? [])
+        .map((cluster) => ({ ...cluster, restoredAt: restoredAt() })),
     isWell: () =>
       registry()
         .all()
