@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util'
-import type { TokenPlan } from '@steward/contracts'
+import type { RunCheck, TokenPlan } from '@steward/contracts'
 import { PveError, type PveApi } from '@steward/pve-client'
-import { shellWord } from '@steward/runbooks'
+import { block, say, shellWord } from '@steward/runbooks'
 import { describeAccountCall, withoutResultMessage, type AccountStep } from '../pve/connections/reader-account.ts'
 import type { RolePrivileges } from '../pve/permissions/grants.ts'
 
@@ -128,3 +128,7 @@ export function removeTokenStep(token: string, grants: readonly Grant[]): Accoun
 export function unlessTokenIsGone(error: unknown): void {
   if (!(error instanceof PveError && /no such (?:token|user)/.test(error.reason))) throw error
 }
+
+/** A role that somebody has edited could give a new token more than its plan shows. */
+export const editedRoleChecks = (role: string | null | undefined): RunCheck[] =>
+  role ? [block('role', say('schedule.role-differs', { role }))] : []

@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto'
 import type { GuestRow, RunCheck, ScheduleAction, SchedulePlan } from '@steward/contracts'
 import { parseDisks } from '@steward/pve-format'
 import { block, listChecks, ok, say, warn, withGeneralWaysOut } from '@steward/runbooks'
+import { editedRoleChecks } from '../limited-token.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import { refreshUserAccess } from '../../users/access/permission-refresher.ts'
 import type { SshAccessService } from '../channel/service.ts'
@@ -64,7 +65,7 @@ export async function planSchedule(actor: Actor, request: ScheduleRequest, deps:
   const { confirmedGuests, sshNodes } = sshScopeOf(viewer, action)
   const hasOwnToken = action.kind !== 'restore-test' && !checks.some(isBlock)
   const setUp = hasOwnToken ? await planToken(viewer, { ...request, confirmedGuests }, deps.checkAccess) : null
-  if (setUp?.editedRole) checks.push(block('role', say('schedule.role-differs', { role: setUp.editedRole })))
+  checks.push(...editedRoleChecks(setUp?.editedRole))
   if (setUp && setUp.plan.adminCommands.length > 0) checks.push(warn('admin', say('schedule.needs-admin')))
   const token = setUp?.plan ?? null
   const hash = createHash('sha256')

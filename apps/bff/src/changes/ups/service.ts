@@ -1,6 +1,5 @@
 import { createHash } from 'node:crypto'
 import type { UpsPlan, UpsProbe, UpsSettings } from '@steward/contracts'
-import { block, say } from '@steward/runbooks'
 import PQueue from 'p-queue'
 import type { SettingsAuditor } from '../../data/store/tables/settings-auditor.ts'
 import type { AutomaticShutdown, StoredUps } from '../../data/store/tables/ups.ts'
@@ -9,7 +8,7 @@ import { toAuditCalls } from '../../pve/connections/reading-account-service.ts'
 import { AppError } from '../../runtime/app-error.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import { isAdmin, type Actor } from '../../users/access/actor.ts'
-import { removeTokenStep } from '../limited-token.ts'
+import { editedRoleChecks, removeTokenStep } from '../limited-token.ts'
 import type { ActorTokens } from '../runs/actor-tokens.ts'
 import { changeFor, refusal, type UpsAction } from './actions.ts'
 import { estimateOf, type AutomaticRuns } from './automatic-runs.ts'
@@ -76,10 +75,9 @@ export function createUpsService({ clock, monitor, runs, tokens, auditSettings }
       .digest('hex')
     const token = await planShutdownToken(actor, suffix.slice(0, 6))
     const { shutdown = null, checks } = await runs.plan(actor)
-    const role = token.editedRole
     const plan: UpsPlan = {
       shutdown,
-      checks: [...(role === null ? [] : [block('role', say('schedule.role-differs', { role }))]), ...checks],
+      checks: [...editedRoleChecks(token.editedRole), ...checks],
       missing: token.missing,
       token: token.plan,
       // The guests are left out: the shutdown covers whatever runs at its time.
