@@ -125,6 +125,8 @@ const special: readonly Visit[] = [
     readings: [
       { first: ({ simulator }) => simulator.event('node-power-off', { node: 'cedar' }), after: 20 },
       { first: ({ simulator }) => simulator.event('node-power-on', { node: 'cedar' }), after: 200 },
+      // Links that go down around a node's reboot do not count as flapping.
+      { after: 300 },
       {
         name: 'home-lab, with faults in its journals',
         after: 400,
