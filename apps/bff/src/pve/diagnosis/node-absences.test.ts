@@ -7,7 +7,7 @@ const away = trackNodeAbsences(noAbsences, seen({ state: 'offline', downSince: 1
 
 test('an absence that ends with a boot is kept for a day', () => {
   const back = trackNodeAbsences(away, seen({ startedAt: 1100 }), 1200)
-  expect(back).toEqual([{ node: 'ash', from: 1000, to: 1200 }])
+  expect(back).toEqual([{ node: 'ash', from: 1000, to: 1100 }])
   expect(trackNodeAbsences(back, seen({ startedAt: 1100 }), 80_000)).toBe(back)
   expect(trackNodeAbsences(back, seen({ startedAt: 1100 }), 90_000)).toEqual([])
 })

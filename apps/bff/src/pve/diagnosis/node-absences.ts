@@ -18,7 +18,8 @@ export function trackNodeAbsences(
     if (absence.to !== null) return now - absence.to < keptSec ? absence : []
     if (node && (node.state !== 'online' || node.unknown === 'starting' || node.startedAt === null)) return absence
     // A quick reboot can be over before the other nodes miss the node.
-    return (node?.startedAt ?? now) > absence.from - 60 ? { ...absence, to: now } : []
+    const bootedAt = node?.startedAt ?? now
+    return bootedAt > absence.from - 60 ? { ...absence, to: Math.max(absence.from, bootedAt) } : []
   })
   const added = [...nodes.values()]
     .filter(({ name, state }) => state === 'offline' && !known.some(({ node, to }) => node === name && to === null))
