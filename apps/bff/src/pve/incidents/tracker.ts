@@ -7,6 +7,7 @@ import type { Log } from '../../runtime/log.ts'
 import type { Diagnosis } from '../diagnosis/diagnosis.ts'
 import type { ClusterPoller } from '../readers/cluster-poller.ts'
 import { advanceIncidents, belongsToIncidents, markedAsSeen } from './advance-incidents.ts'
+import { clampIncidentTimes } from './clamp-times.ts'
 import type { IncidentFacts } from './facts.ts'
 import { unreadableClusterFinding } from './unreadable-cluster.ts'
 import { createNodeSnapshots } from './node-snapshots.ts'
@@ -86,7 +87,8 @@ export async function createIncidentTracker({ cluster, clock, log, store, onChan
         isReadable: poller.readings().resources !== null && connection.state === 'connected',
         isFading: diagnosis.isFading,
       }
-      const next = advanceIncidents(incidents, [...rowsOf(found), ...(unreadable ? [unreadable] : [])], {
+      const clamped = incidents.map((incident) => clampIncidentTimes(incident, now))
+      const next = advanceIncidents(clamped, [...rowsOf(found), ...(unreadable ? [unreadable] : [])], {
         ...state,
         ...status,
         now,
