@@ -193,6 +193,8 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
 
   /** Called for a new cluster state, and when only the time of reading has changed. */
   function publish(poller: ClusterPoller) {
+    // First, because a change of an incident updates the views at once.
+    if (poller === pollers.shared()) newObjects.observe(poller.clusterState(), hub.watching(sharedPrefix) > 0)
     budget.perMinute = budgetFor(record, poller.clusterState().nodes.size)
     observeNodes(poller)
     identities.unconfirmed(poller)
@@ -200,7 +202,6 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
     pollers.diagnosisOf(poller).update(poller, identities.reused())
     if (poller === pollers.shared()) followIncidents()
     if (poller === pollers.shared()) deps.onJudged()
-    if (poller === pollers.shared()) newObjects.observe(poller.clusterState(), hub.watching(sharedPrefix) > 0)
     views.update(poller)
     if (poller === pollers.shared()) saver.saveIfOutagesChanged(poller.clusterState())
   }
