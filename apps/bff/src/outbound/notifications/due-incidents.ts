@@ -151,7 +151,7 @@ function deservesSummary(part: IncidentPart, query: IncidentQuery): boolean {
     (endedAt ?? now) - startedAt >= notableSec ||
     guests.some(({ state }) => state === 'back' || state === 'down') ||
     whole.problems.some(({ role }) => role === 'event')
-  return updatedAt >= targetSince && weight[severity] <= weight[choices.severity] && isNotable && !isHeldBack
+  return updatedAt > targetSince && weight[severity] <= weight[choices.severity] && isNotable && !isHeldBack
 }
 
 /** A message may have been held for a while, and must not announce the end of something that has just failed again. */

@@ -138,7 +138,12 @@ export function advanceIncidents(
   let all: readonly Incident[] = before.map(whileOpen(advanceContents))
   // Causes come first, so that their effects find the incident with its guests.
   const depthOf = ({ under, subject }: FindingRow) => Number(under !== null) * 2 + Number(subject.kind === 'guest')
-  for (const row of rows.toSorted((a, b) => depthOf(a) - depthOf(b) || problemRankOf(a) - problemRankOf(b))) {
+  // Equal ones in the order of notifications, so that the first and the last message name the same.
+  const inOrder = rows.toSorted(
+    (a, b) =>
+      depthOf(a) - depthOf(b) || problemRankOf(a) - problemRankOf(b) || a.since - b.since || (a.id < b.id ? -1 : 1),
+  )
+  for (const row of inOrder) {
     const [last, next] = [all, assignProblem(all, row, facts)]
     if (next !== last)
       all = next.map((incident, index) => (incident === last[index] ? incident : whileOpen(advanceContents)(incident)))
