@@ -213,15 +213,15 @@ const keyOf = ({ node, about }: { node: string; about: string }) => `${node} ${a
 
 /** A call that was not sent because an earlier one may still hang on the node. */
 export class CallPausedError extends AppError {
-  /** The storage that the earlier call waits for. */
+  /** The storage that the earlier call waits for. None if the node was late with everything then. */
   readonly storage: string | undefined
 
-  constructor({ node, about, storage, at }: HungCall) {
+  constructor({ node, about, storage, at, wasBusy }: HungCall) {
     super(
       'pve-resting',
       `A call to ${about === 'api' || isOfNode(about) ? node : `${about.replace('/', ' ')} on ${node}`} has hung since ${new Date(at).toISOString()}. Steward does not repeat it while it may still hang there.`,
       { node },
     )
-    this.storage = storage
+    this.storage = wasBusy ? undefined : storage
   }
 }
