@@ -191,7 +191,7 @@ async function isGone(pve: PveReader, node: string, before: Json) {
   const nodes = await pve.cluster.nodes()
   if (nodes.some(({ name, online }) => name === node && !online)) return null
   if (hasOtherNode(nodes, node)) return stillUp
-  // No node is left to report it as offline. A second call tells a slow node from one that is off.
+  // No node is left to report it as offline. A second call distinguishes a slow node from one that is off.
   return pve.node.liveness(node).then(
     () => stillUp,
     (error: unknown) => (error instanceof PveUnreachable ? null : Promise.reject(error)),

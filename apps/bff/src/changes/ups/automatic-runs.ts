@@ -14,7 +14,7 @@ import type { RunExecutor } from '../runs/execute/run-executor.ts'
 import type { RunService } from '../runs/service.ts'
 import type { ShutdownReason } from './power-policy.ts'
 
-/** A shutdown of everything that has not ended, whoever has started it. */
+/** A shutdown of everything that has not ended, manual or automatic. */
 export type CurrentShutdown = Pick<RunRecord, 'id' | 'startedAt'> &
   Pick<ShutdownProgress, 'phase' | 'offSince'> & { isAutomatic: boolean; isCancelled: boolean; isPaused: boolean }
 

@@ -46,7 +46,7 @@ export const privilegesOf = (grants: readonly Grant[]): Permission[] =>
     ]),
   )
 
-/** Whoever decides what counts as a power cut can shut everything down, and so must be allowed to do that by hand. */
+/** Choosing the UPS amounts to shutting everything down, so it requires the same privileges. */
 export function missingPrivileges(actor: Actor, grants: readonly Grant[]): Permission[] {
   const { nodes, guests } = actor.clusterView.poller.clusterState()
   // A permission on a single node or guest can take away what `/` grants.
@@ -69,7 +69,7 @@ export type ShutdownToken = {
   editedRole: string | null
 }
 
-/** The token belongs to the user, so PVE takes from it whatever the user loses. `suffix` tells it from its predecessor. */
+/** The token belongs to the user, and loses any privilege that the user loses. `suffix` makes its name unique. */
 export async function planShutdownToken(actor: Actor, suffix: string): Promise<ShutdownToken> {
   const existing = await readRoles(actor.cluster.api(actor.auth))
   const grants = grantsFor(actor)

@@ -115,7 +115,7 @@ export async function createIncidentTracker({ cluster, clock, log, store, onChan
   }
 }
 
-/** The part of a cluster's status that tells pages whether to ask for the incidents. */
+/** The part of a cluster's status from which pages decide whether to fetch the incidents. */
 export function summarizeIncidents(all: readonly Incident[]): Pick<ClusterStatus, 'incidents'> {
   const open = all.filter((incident) => !hasIncidentEnded(incident))
   return open.length === 0

@@ -169,7 +169,7 @@ const shutdownStep = (node: OnlineNode): Step => ({
   isNeeded: (pve) => isStillUp(node, pve),
   verify: async (pve) =>
     (await conditionOf(node, pve)) === 'same-boot' ? say('node-power.not-yet', { node: node.name }) : null,
-  // Tells the later steps that this node is going down.
+  // Later steps use this output to see that the node is going down.
   outputs: { name: async () => node.name },
   undo,
 })
