@@ -249,7 +249,7 @@ export const ShutdownSummary = z
     ),
     starts: z.array(
       z.object({
-        kind: z.enum(['nodes', 'ceph', 'guests', 'ha', 'check']),
+        kind: z.enum(['nodes', 'ceph', 'storage', 'guests', 'ha', 'check', 'web-pages']),
         steps: z.array(z.string()).describe('The IDs of its steps.'),
       }),
     ),

@@ -111,5 +111,7 @@ export type GuestUpdateReader = GuestUpdateRecords & {
   tasksSince(node: string, since: number): Promise<readonly NodeTask[]>
   /** The link in the guest's notes, if a user has confirmed it. */
   webPage(vmid: number, notes: string): string | null
+  /** The guest's web page, if it answered the last regular check. */
+  workingWebPage(vmid: number): string | null
   pageState(vmid: number, url: string): Promise<PageState>
 }

@@ -78,6 +78,7 @@ const synchronous = new Set([
   'safety.dependents',
   'safety.powerCut',
   'guestUpdate.webPage',
+  'guestUpdate.workingWebPage',
   'guestUpdate.isUpdating',
 ])
 

@@ -2,7 +2,7 @@ import { ReadRefused, type GuestUpdateReader, type GuestUpdateRecords } from '@s
 
 /** What a reader needs for guest updates, besides PVE and SSH access. */
 export type GuestUpdateSources = GuestUpdateRecords &
-  Pick<GuestUpdateReader, 'webPage' | 'pageState' | 'mayEnterContainers' | 'watchSpeed'>
+  Pick<GuestUpdateReader, 'webPage' | 'workingWebPage' | 'pageState' | 'mayEnterContainers' | 'watchSpeed'>
 
 const refuse = () => Promise.reject(new ReadRefused('guests of another cluster cannot be updated from here'))
 export const noGuestUpdates: GuestUpdateSources = {
@@ -13,5 +13,6 @@ export const noGuestUpdates: GuestUpdateSources = {
   isUpdating: () => false,
   mayEnterContainers: false,
   webPage: () => null,
+  workingWebPage: () => null,
   pageState: refuse,
 }

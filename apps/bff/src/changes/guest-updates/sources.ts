@@ -33,6 +33,10 @@ export const createSourcesOf =
         const url = cluster.webPages.confirmed(String(vmid))
         return url !== null && notes.includes(url) ? url : (rowOf(vmid)?.webPage ?? null)
       },
+      workingWebPage(vmid) {
+        const row = rowOf(vmid)
+        return row?.pageCheck?.state === 'up' ? row.webPage : null
+      },
       pageState: (vmid, url) => checkWebPage(cluster, String(vmid), url),
     }
   }

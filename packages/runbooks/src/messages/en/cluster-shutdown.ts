@@ -58,6 +58,8 @@ export const clusterShutdown = {
   'cluster-shutdown.not-running': 'Not running: {{names}}',
   'cluster-shutdown.check': 'Check that all guests that ran are running',
   'cluster-shutdown.check-nodes': 'Check that all nodes are online',
+  'cluster-shutdown.web-pages': 'Check that the web pages that answered before answer again',
+  'cluster-shutdown.pages-down': 'No answer from the web page of {{names}}',
   'cluster-shutdown.no-export':
     'A script would not wait for guests and nodes between its calls, so this plan cannot be exported',
   'done.cluster-shutdown.title': 'Everything is back',

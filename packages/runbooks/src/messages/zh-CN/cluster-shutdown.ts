@@ -57,6 +57,8 @@ export const clusterShutdown = translationOf<typeof english>()({
   'cluster-shutdown.not-running': '未运行：{{names}}',
   'cluster-shutdown.check': '检查之前运行的客户机是否都在运行',
   'cluster-shutdown.check-nodes': '检查所有节点是否在线',
+  'cluster-shutdown.web-pages': '检查之前能响应的网页是否恢复响应',
+  'cluster-shutdown.pages-down': '{{names}} 的网页没有响应',
   'cluster-shutdown.no-export': '脚本不会在调用之间等待客户机和节点，因此无法导出该执行计划',
   'done.cluster-shutdown.title': '一切已恢复',
 })

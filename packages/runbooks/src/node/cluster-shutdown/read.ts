@@ -108,6 +108,7 @@ async function readRunning(guests: readonly ListedGuest[], { managed, shared, pv
     const values = (vmid !== pve.self.vmid && polled.get(vmid)) || (await pve.guest.config(guest)).values
     const { order, down } = parseStartup(values['startup'])
     const disks = parseDisks(values).filter(isDataDisk)
+    const webPage = pve.guestUpdate.workingWebPage(vmid)
     found.push({
       ...refOf(guest),
       lock: guest.lock,
@@ -117,6 +118,7 @@ async function readRunning(guests: readonly ListedGuest[], { managed, shared, pv
       timeoutSec: Number(down ?? defaultTimeoutSec),
       lastShutdownSec: durations.get(vmid) ?? null,
       storages: shared.filter((id) => disks.some(({ storage }) => storage === id)),
+      ...(webPage !== null && { webPage }),
       serves: pve.safety.dependents(vmid).map(({ service, vmids }) => ({ service, vmids })),
     })
   }

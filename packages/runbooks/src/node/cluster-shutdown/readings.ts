@@ -19,6 +19,8 @@ export type RunningGuest = GuestRef & {
   lastShutdownSec: number | null
   /** The shared storages of its disks. */
   storages: readonly string[]
+  /** Its web page, if that answered. */
+  webPage?: string
   /** What it provides to which other guests. */
   serves: readonly { service: GuestService; vmids: readonly number[] }[]
 }

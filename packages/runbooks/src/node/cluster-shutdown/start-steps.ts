@@ -1,4 +1,4 @@
-import type { TranslatableMessage } from '@steward/contracts'
+import type { ShutdownSummary, TranslatableMessage } from '@steward/contracts'
 import { pveAct } from '../../acts.ts'
 import { haSwitchStep } from '../../ha/arming.ts'
 import type { PveReader } from '../../pve-reader.ts'
@@ -10,13 +10,14 @@ import type { Step } from '../../step.ts'
 import { isOutputKnown, output, type OutputLookup } from '../../text.ts'
 import { nooutAct, readNoout } from '../ceph.ts'
 import { haRequestAct, startAllAct, startAtBootAct, startsAtBoot } from './acts.ts'
+import { allNodesStep, checkStep, missingGuests, missingNodes, webPageSteps } from './final-checks.ts'
 import { conditionOf, haIdOf, notRunning, readHaStates, readMembers } from './observe.ts'
 import { guestStagesOf, haHandlingOf, keptGuestsOf } from './order.ts'
 import type { GuestRef, OnlineNode, Readings, RunningGuest } from './readings.ts'
 import { stepIds } from './step-ids.ts'
+import { waitStep, type StartStep } from './wait-step.ts'
 
-type StartStep = Omit<Step, 'undo' | 'always'>
-export type StartStage = { kind: 'nodes' | 'ceph' | 'guests' | 'ha' | 'check'; steps: readonly Step[] }
+export type StartStage = { kind: ShutdownSummary['starts'][number]['kind']; steps: readonly Step[] }
 
 /**
  * The steps that bring everything back. They also run after a failure or a cancel, so each first looks whether there is
@@ -34,21 +35,19 @@ export function startStagesOf(readings: Readings, known: OutputLookup): StartSta
     ['nodes', held.map(releaseStep)],
     ['ceph', typeof ceph === 'object' && !ceph.noout ? cephSteps(ceph) : []],
     ['ha', byRequest ? arm : []],
-    ['guests', guestStages.flatMap((guests, at) => guestSteps(guests, at, byRequest))],
+    ...guestStages.flatMap((guests, at): typeof stages => [
+      ['storage', guests.some(({ storages }) => storages.length > 0) ? [storageStep(guests, at)] : []],
+      ['guests', guestSteps(guests, at, byRequest)],
+    ]),
     ['ha', byRequest ? [] : arm],
     ['check', readings.running.length > 0 ? [checkStep(readings.running, byRequest)] : []],
     ['check', [allNodesStep(nodes)]],
+    ['web-pages', webPageSteps(readings.running)],
   ]
   return stages.map(([kind, steps]) => ({
     kind,
     steps: steps.map((step) => ({ ...step, always: true, undo: 'nothing-to-undo' })),
   }))
-}
-
-/** A step that only waits, and shows meanwhile what it waits for. */
-function waitStep(step: Omit<StartStep, 'act' | 'progress'>): StartStep {
-  let last: TranslatableMessage | null = null
-  return { ...step, act: null, verify: async (pve) => (last = await step.verify(pve, null)), progress: () => last }
 }
 
 const unlimitedSec = 365 * 86_400
@@ -96,15 +95,6 @@ const quorumStep = (): StartStep => ({
     return null
   },
 })
-
-/** A node can be a member before its API answers. */
-async function missingNodes(nodes: readonly OnlineNode[], pve: PveReader): Promise<TranslatableMessage | null> {
-  const { online } = await readMembers(pve)
-  const isBack = async (node: OnlineNode) => online.includes(node.name) && (await conditionOf(node, pve)) !== 'silent'
-  const back = await Promise.all(nodes.map(isBack))
-  const missing = nodes.flatMap(({ name }, at) => (back[at] ? [] : name))
-  return missing.length === 0 ? null : say('cluster-shutdown.still-off', { names: listNames(missing) })
-}
 
 export const lateNodeSec = 300
 
@@ -197,7 +187,6 @@ function guestSteps(guests: readonly RunningGuest[], stage: number, byRequest: b
     optional: true,
   })
   return [
-    ...(guests.some(({ storages }) => storages.length > 0) ? [storageStep(guests, stage)] : []),
     ...byHa.map(requestStep),
     ...[...Map.groupBy(others, ({ node }) => node)].map(([node, own]) => startStep(node, own, stage)),
     ...(byHa.length > 0 ? [startedByHa] : []),
@@ -235,14 +224,6 @@ function requestStep(guest: GuestRef): StartStep {
   }
 }
 
-async function missingGuests(guests: readonly GuestRef[], pve: PveReader): Promise<TranslatableMessage | null> {
-  const missing = await notRunning(guests, (await readMembers(pve)).online, pve)
-  return missing.length === 0 ? null : notRunningText(missing)
-}
-
-const notRunningText = (guests: readonly GuestRef[]): TranslatableMessage =>
-  say('cluster-shutdown.not-running', { names: joinGuestNames(guests) })
-
 const startStep = (node: string, guests: readonly RunningGuest[], stage: number): StartStep => ({
   id: `start-${stage}-${node}`,
   title: say('cluster-shutdown.start', { node, names: joinGuestNames(guests) }),
@@ -250,33 +231,4 @@ const startStep = (node: string, guests: readonly RunningGuest[], stage: number)
   isAlreadyDone: async (pve) => (await missingGuests(guests, pve)) === null,
   guard: (pve) => unavailableReason(node, pve),
   verify: (pve) => missingGuests(guests, pve),
-})
-
-/** Long enough for HA to recover the guests of a node that has stayed off. */
-const checkSec = 300
-
-const checkStep = (guests: readonly RunningGuest[], byRequest: boolean): StartStep =>
-  waitStep({
-    id: 'check',
-    title: say('cluster-shutdown.check'),
-    async verify(pve) {
-      const missing = await missingGuests(guests, pve)
-      if (missing || !byRequest) return missing
-      // After a cancel, HA may still be carrying out the request to stop.
-      const states = await readHaStates(pve)
-      return guests.some((guest) => states.get(haIdOf(guest))?.state === 'request_stop') ? say('ha.not-yet') : null
-    },
-    // Only HA starts a guest without being asked again.
-    async abortReason(pve) {
-      const missing = await notRunning(guests, (await readMembers(pve)).online, pve)
-      return missing.length > 0 && !missing.some(({ isHa }) => isHa) ? notRunningText(missing) : null
-    },
-    waitSec: checkSec,
-  })
-
-const allNodesStep = (nodes: readonly OnlineNode[]): StartStep => ({
-  id: 'check-nodes',
-  title: say('cluster-shutdown.check-nodes'),
-  act: null,
-  verify: (pve) => missingNodes(nodes, pve),
 })

@@ -72,6 +72,18 @@ describe('guests', () => {
     expect(await seen(now - 9000, 9000)).toBeNull()
   })
 
+  test('are only back once the web pages that answered before answer again', async () => {
+    const guests = [on(101, { webPage: 'http://a' }), on(102, { webPage: 'http://b' }), on(103)]
+    const step = await plannedStep(id, 'web-pages', clusterWith(guests))
+    const answering = (...urls: string[]) =>
+      readerFor({ 'guestUpdate.pageState': (_, url) => (urls.includes(url) ? 'up' : 'unreachable') })
+    expect(await step.verify(answering('http://a'), null)).toMatchObject({ params: { names: 'ct102' } })
+    expect(await step.abortReason?.(readerFor(clusterWith(guests)))).toBeNull()
+    expect(await step.abortReason?.(readerFor(clusterWith([on(101)])))).toMatchObject({ params: { names: 'ct102' } })
+    expect(await step.verify(answering('http://b'), null)).toBeNull()
+    expect(await stepsLike(/^web-pages$/, clusterWith([on(103)]))).toBe('')
+  })
+
   test('wait for their storage', async () => {
     const guest = on(101, { config: { rootfs: 'nas:101/disk.raw,size=8G' } })
     const step = await plannedStep(id, 'storage-0', clusterWith([guest]))

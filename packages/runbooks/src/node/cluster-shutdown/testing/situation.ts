@@ -8,6 +8,7 @@ export type TestGuest = {
   status?: string
   lock?: string
   isHa?: true
+  webPage?: string
   serves?: Partial<Record<GuestService, number[]>>
 }
 
@@ -43,6 +44,7 @@ export function clusterWith(
       })),
     ],
     'guest.config': ({ vmid }) => ({ digest: '', values: find(vmid)?.config ?? {}, pending: {} }),
+    'guestUpdate.workingWebPage': (vmid) => find(vmid)?.webPage ?? null,
     'node.endpoints': ['192.0.2.1'],
     'guest.isInOwnSubnet': true,
     'safety.dependents': (vmid) =>
