@@ -47,8 +47,9 @@ export function createDecider({ clock, store, executor, tokens, scheduler, sched
     // The new actor would inherit the run's overrides.
     if (what === 'take-over' && record.overrides) await assertMayOverride(actor)
     // A recurring schedule checks its owner's permissions itself, each time it fires.
-    const isExempt =
-      record.user === actor.user || (ownerOf(record) === actor.user && ['cancel', 'start-now'].includes(what))
+    const isOwn = record.user === actor.user || (ownerOf(record) === actor.user && what === 'cancel')
+    // Another user can only wake nodes that are off, so the permissions that PVE last reported have to do.
+    const isExempt = isOwn || what === 'start-now'
     if (!isExempt && !(await hasPermissionsNow(actor, permissionsToContinue(record))))
       throw new AppError('forbidden', `You lack the permissions in PVE that R-${record.id} needs.`, {
         reason: { key: 'run-permissions' },

@@ -99,7 +99,7 @@ export function decisionsFor(record: RunRecord, viewer: Viewer): RunReply['may']
     takeOver:
       !over && record.user !== viewer.user && able && mayChangeActor(record) && (stuck || record.state === 'paused'),
     signInAsRoot: record.pausedFor === 'root-sign-in' && own,
-    startNow: mayStart || (own && power?.phase === 'off' && nodesOfShutdown(record).wakeable.length > 0),
+    startNow: mayStart || (able && power?.phase === 'off' && nodesOfShutdown(record).wakeable.length > 0),
     keepTime: mayStart && stuck,
   }
 }

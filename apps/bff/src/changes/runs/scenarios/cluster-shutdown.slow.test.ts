@@ -1,6 +1,6 @@
 import type { RunReply } from '@steward/contracts'
 import { afterEach, expect, test } from 'vitest'
-import { eventually, guestsOf } from '../../../testing/steward.ts'
+import { callAsRoot, eventually, guestsOf } from '../../../testing/steward.ts'
 import type { WorldDump } from '../testing/harness-rig.ts'
 import { cluster, openWorldOf, params, type RunWorld } from '../testing/world.ts'
 import { thin } from './safety/testing.ts'
@@ -81,6 +81,24 @@ test.each([
   expect(stepStates(run)).toMatchObject(haSteps)
   expect(await guestStates()).toEqual(asBefore)
   expect(Number((await dump()).guests[3]?.config['onboot'])).toBe(1)
+})
+
+test('another user can wake the nodes, but only with the permissions to shut them down', async () => {
+  await open(lab)
+  await callAsRoot(world.simulator, {
+    method: 'PUT',
+    path: '/access/acl',
+    args: { path: '/', roles: 'Administrator', users: 'mia@pve' },
+  })
+  const [admin, auditor] = [world.steward.browser(), world.steward.browser()]
+  await admin.signIn(cluster, 'mia@pve')
+  await auditor.signIn(cluster, 'auditor@pve')
+  const { id } = await world.start('cluster-shutdown', {}, { confirm: 'lab' })
+  await untilOff(id)
+  const wake = { params: { cluster, run: String(id) }, body: { what: 'start-now' as const } }
+  await expect(auditor.call('decideRun', wake)).rejects.toThrow('run-unknown')
+  await admin.call('decideRun', wake)
+  expect(await untilSettled(id)).toMatchObject({ state: 'succeeded' })
 })
 
 test('goes on without a sign-in after Steward was off with the nodes, and one node wakes the others', async () => {
