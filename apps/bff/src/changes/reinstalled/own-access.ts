@@ -94,6 +94,11 @@ const boardTokens: Finder = async ({ boards }, admin) => {
   return items
 }
 
+const upsToken: Finder = async ({ runs }, { cluster }) => {
+  const name = await runs.ups.refusedToken(cluster)
+  return name === null ? [] : [{ name }]
+}
+
 const notificationTarget: Finder = async ({ runs }, { cluster, auth }) => {
   const earlier = await runs.store.ofRunbooks(['pve-notifications'])
   if (!earlier.some((run) => run.cluster === cluster.record.id && run.state === 'succeeded')) return []
@@ -118,6 +123,7 @@ const finders: readonly (readonly [BrokenAccess['kind'], Finder])[] = [
   ['restore-test', restoreTestToken],
   ['schedule', scheduleTokens],
   ['board', boardTokens],
+  ['ups', upsToken],
   ['notifications', notificationTarget],
   ['ssh', sshAccess],
   ['device', unpairedDevices],

@@ -1,5 +1,6 @@
 import { isRehearsing } from '@steward/verdicts'
-import type { StoredUps } from '../../data/store/tables/ups.ts'
+import type { AutomaticShutdown, StoredUps } from '../../data/store/tables/ups.ts'
+import type { Cluster } from '../../pve/clusters/cluster.ts'
 import { AppError } from '../../runtime/app-error.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import type { Actor } from '../../users/access/actor.ts'
@@ -19,8 +20,9 @@ export const refusal = (key: 'ups-not-read' | 'ups-not-now' | 'ups-not-ready' | 
 export async function changeFor(
   actor: Actor,
   action: UpsAction,
-  { clock, monitor, runs }: Deps,
+  deps: Deps,
 ): Promise<(stored: StoredUps) => Partial<StoredUps>> {
+  const { monitor } = deps
   const automatic = monitor.stored(actor.cluster.record.id)?.automatic
   const status = monitor.status(actor.cluster.record.id)
   const isPossible = {
@@ -38,13 +40,23 @@ export async function changeFor(
         action === 'wait-longer' ? { extraSec: (outage?.extraSec ?? 0) + waitLongerSec } : { isRequested: true }
       return { history: { ...history, outage: outage && { ...outage, ...values } } }
     }
-  const result = await runs.check(actor.cluster, automatic)
-  const now = unixSeconds(clock)
-  const checked = { automatic: { ...automatic, ...result, ...(result && { checkedAt: now }) } }
-  if (result?.obstacle === null) return () => ({ ...checked, rehearsal: beginRehearsal(now) })
-  await monitor.change(actor.cluster.record.id, (stored) => stored && { ...stored, ...checked })
-  throw refusal(
-    'ups-not-ready',
-    `The automatic shutdown would not work: ${result?.obstacle.detail ?? 'PVE does not answer'}`,
+  const obstacle = await checkNow(actor.cluster, automatic, deps)
+  if (obstacle === null) return () => ({ rehearsal: beginRehearsal(unixSeconds(deps.clock)) })
+  throw refusal('ups-not-ready', `The automatic shutdown would not work: ${obstacle?.detail ?? 'PVE does not answer'}`)
+}
+
+/** Does the daily check of the token ahead of time, and saves its result. Undefined if PVE does not answer. */
+export async function checkNow(
+  cluster: Cluster,
+  automatic: AutomaticShutdown,
+  { clock, monitor, runs }: Deps,
+): Promise<AutomaticShutdown['obstacle'] | undefined> {
+  const result = await runs.check(cluster, automatic)
+  if (!result) return undefined
+  await monitor.change(cluster.record.id, (stored) =>
+    stored?.automatic?.token === automatic.token
+      ? { ...stored, automatic: { ...stored.automatic, ...result, checkedAt: unixSeconds(clock) } }
+      : stored,
   )
+  return result.obstacle
 }

@@ -155,6 +155,8 @@ test('a dead node does not hold up the shutdown, and a revoked token is a proble
   await untilEnded()
 
   await world.simulator.event('token-revoke', { token: (await world.root.call('readUps', { params })).token })
+  const { broken } = await world.root.call('readOwnAccess', { params: { cluster, node: 'pve1' } })
+  expect(broken.map(({ kind }) => kind)).toContain('ups')
   await expect(act('rehearse')).rejects.toThrow('would not work')
   const problems = async () => (await world.root.call('listFindings', { params })).rows.map(({ rule }) => rule)
   await until('the problem', async () => (await problems()).includes('ups-shutdown-not-ready'))

@@ -3,6 +3,7 @@ import type { UpsPlan, UpsProbe, UpsSettings } from '@steward/contracts'
 import PQueue from 'p-queue'
 import type { SettingsAuditor } from '../../data/store/tables/settings-auditor.ts'
 import type { AutomaticShutdown, StoredUps } from '../../data/store/tables/ups.ts'
+import type { Cluster } from '../../pve/clusters/cluster.ts'
 import { runAccountSteps, type AccountStep } from '../../pve/connections/reader-account.ts'
 import { toAuditCalls } from '../../pve/connections/reading-account-service.ts'
 import { AppError } from '../../runtime/app-error.ts'
@@ -10,7 +11,7 @@ import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import { isAdmin, type Actor } from '../../users/access/actor.ts'
 import { editedRoleChecks, removeTokenStep } from '../limited-token.ts'
 import type { ActorTokens } from '../runs/actor-tokens.ts'
-import { changeFor, refusal, type UpsAction } from './actions.ts'
+import { changeFor, checkNow, refusal, type UpsAction } from './actions.ts'
 import { estimateOf, type AutomaticRuns } from './automatic-runs.ts'
 import type { UpsMonitor } from './monitor.ts'
 import { formatNutAddress, parseNutAddress, probeNutServer } from './nut-client.ts'
@@ -31,6 +32,8 @@ export type UpsService = {
   ): Promise<void>
   remove(actor: Actor): Promise<void>
   act(actor: Actor, action: UpsAction): Promise<void>
+  /** Checks the token now, and returns its ID if PVE refuses it. */
+  refusedToken(cluster: Cluster): Promise<string | null>
   tokenRemovalSteps(cluster: string): AccountStep[]
 }
 
@@ -52,6 +55,15 @@ function assertNoneMissing([missing]: UpsPlan['missing']): void {
       reason: { key: 'ups-privilege', params: { privilege, path } },
     },
   )
+}
+
+async function removeToken(
+  { cluster, auth }: Actor,
+  { token, grants }: Pick<AutomaticShutdown, 'token' | 'grants'>,
+  tokens: ActorTokens,
+) {
+  await tokens.remove({ cluster: cluster.record.id, user: token })
+  return (await runAccountSteps([removeTokenStep(token, grants)], cluster.api(auth))).results
 }
 
 export function createUpsService({ clock, monitor, runs, tokens, auditSettings }: Deps): UpsService {
@@ -86,11 +98,6 @@ export function createUpsService({ clock, monitor, runs, tokens, auditSettings }
     return { plan, token }
   }
 
-  async function removeToken({ cluster, auth }: Actor, { token, grants }: Pick<AutomaticShutdown, 'token' | 'grants'>) {
-    await tokens.remove({ cluster: cluster.record.id, user: token })
-    return (await runAccountSteps([removeTokenStep(token, grants)], cluster.api(auth))).results
-  }
-
   async function confirm(actor: Actor, waitSec: number, hash: string) {
     const { plan, token: setUp } = await prepare(actor)
     assertNoneMissing(plan.missing)
@@ -101,7 +108,7 @@ export function createUpsService({ clock, monitor, runs, tokens, auditSettings }
     const { results, token } = await runAccountSteps(setUp.steps, actor.cluster.api(actor.auth))
     const failed = results.find(({ outcome }) => outcome === 'failed')
     if (failed || token === null) {
-      await removeToken(actor, identity)
+      await removeToken(actor, identity, tokens)
       const words = `${failed?.call.command}: ${failed?.message}`
       throw new AppError('pve-refused', `The token could not be created. ${words}`, {
         reason: { key: 'schedule-token', params: { words } },
@@ -156,7 +163,9 @@ export function createUpsService({ clock, monitor, runs, tokens, auditSettings }
       }
     })
     const removed =
-      before?.automatic && before.automatic.token !== automatic?.token ? await removeToken(actor, before.automatic) : []
+      before?.automatic && before.automatic.token !== automatic?.token
+        ? await removeToken(actor, before.automatic, tokens)
+        : []
     const detail = `${storedFor(actor)?.name}@${formatNutAddress(server)} ${automatic ? `after ${waitSec} s` : 'read only'}`
     await audit('ups-saved', actor, detail, toAuditCalls([...(confirmed?.results ?? []), ...removed]))
   }
@@ -184,7 +193,7 @@ export function createUpsService({ clock, monitor, runs, tokens, auditSettings }
         const before = storedFor(actor)
         if (!before) return
         await monitor.change(actor.cluster.record.id, () => null)
-        const results = before.automatic ? await removeToken(actor, before.automatic) : []
+        const results = before.automatic ? await removeToken(actor, before.automatic, tokens) : []
         await audit('ups-removed', actor, `${before.name}@${formatNutAddress(before)}`, toAuditCalls(results))
       }),
     act: (actor, action) =>
@@ -194,6 +203,11 @@ export function createUpsService({ clock, monitor, runs, tokens, auditSettings }
         await monitor.change(actor.cluster.record.id, (stored) => stored && { ...stored, ...change(stored) })
         await audit('ups-action', actor, action)
       }),
+    async refusedToken(cluster) {
+      const automatic = monitor.stored(cluster.record.id)?.automatic
+      const obstacle = automatic && (await checkNow(cluster, automatic, { clock, monitor, runs }))
+      return obstacle?.reason === 'token' ? obstacle.detail : null
+    },
     tokenRemovalSteps(cluster) {
       const automatic = monitor.stored(cluster)?.automatic
       return automatic ? [removeTokenStep(automatic.token, automatic.grants)] : []

@@ -101,6 +101,7 @@ const pageOf = (kind: BrokenAccess['kind'], cluster: string) =>
     'restore-test': paths.backups(cluster),
     schedule: paths.schedules(cluster),
     board: paths.boards(),
+    ups: paths.cluster(cluster, 'power'),
     notifications: paths.notifications(),
     ssh: paths.nodeShell(cluster),
     device: paths.boards(),

@@ -32,6 +32,7 @@ export const reinstalled = {
   'broken-restore-test': 'Restore tests need a new API token',
   'broken-schedule': 'The schedule “{{name}}” needs a new API token',
   'broken-board': 'The board “{{name}}” needs a new API token',
+  'broken-ups': 'The automatic shutdown on battery has to be confirmed again',
   'broken-notifications': 'PVE no longer sends its notifications to Steward',
   filesNeedSsh: 'Without SSH access, mount units, boot options and ID maps are not saved.',
   filesOutdated: 'The SSH script is outdated, so mount units, boot options and ID maps may be missing.',

@@ -32,6 +32,7 @@ export const reinstalled = translationOf<typeof english>()({
   'broken-restore-test': '还原测试需要新的 API 令牌',
   'broken-schedule': '计划任务“{{name}}”需要新的 API 令牌',
   'broken-board': '看板“{{name}}”需要新的 API 令牌',
+  'broken-ups': '需要重新确认电池供电时的自动关机',
   'broken-notifications': 'PVE 不再向 Steward 发送通知',
   filesNeedSsh: '未设置 SSH 访问时，不会保存挂载单元、启动选项和 ID 映射。',
   filesOutdated: 'SSH 脚本已过时，可能缺少挂载单元、启动选项和 ID 映射。',
