@@ -117,7 +117,9 @@ function judgeActive(
     choices.repeatHours !== null && lead.severity === 'critical' && now - before.at >= choices.repeatHours * 3600
   // Each rollback loses data, also while the problem of the one before is open.
   const isAnotherUpdate = lead.rule === 'guest-update-failed' && lead.params['run'] !== before.params['run']
-  if (isWorse || isReminder || isAnotherUpdate) return { event: 'changed', isExtra: true }
+  // The power has failed again before the incident could end, and the countdown cannot wait.
+  const isAnotherPowerCut = lead.rule === 'ups-on-battery' && before.rule !== lead.rule && lead.since > before.at
+  if (isWorse || isReminder || isAnotherUpdate || isAnotherPowerCut) return { event: 'changed', isExtra: true }
   const hasNews =
     part.cause !== cause ||
     lead.id !== before.incident.lead ||

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { markedAsSeen } from '../../pve/incidents/advance-incidents.ts'
+import { clampIncidentTimes } from '../../pve/incidents/clamp-times.ts'
 import { createOutageScene } from './testing/outage-scene.ts'
 
 type Scene = ReturnType<typeof createOutageScene>
@@ -271,4 +272,33 @@ test('a problem that was sent before it became an outage is not sent again, and 
   expect(last(scene)?.lines).toContain('Still open: Storage nas is 96 % full')
   scene.resolve(id)
   expect(await scene.pass(120)).toHaveLength(1)
+})
+
+test('a second power cut is sent at once, also while the first one’s incident is still open', async () => {
+  const scene = createOutageScene()
+  const cut = () => scene.open('ups-on-battery:cluster/ups', { context: 'countdown', minutes: 5, runtime: 20 })
+  cut()
+  await scene.pass(300)
+  scene.open('ups-shutdown-running:cluster/ups/shutdown', { run: 1 })
+  scene.resolve('ups-on-battery:cluster/ups')
+  await scene.pass(600)
+  scene.resolve('ups-shutdown-running:cluster/ups/shutdown')
+  await scene.pass(20)
+  cut()
+  expect(await scene.pass(10)).toEqual([expect.stringContaining('5 min')])
+  expect(await scene.pass(200)).toEqual([])
+})
+
+test('an incident ends after the clock was set back', async () => {
+  const scene = createOutageScene()
+  crash(scene, 101, 'photos')
+  await scene.pass(120)
+  recover(scene, 101)
+  await scene.pass(10)
+  const day = 86_400
+  const ahead = (value: unknown) =>
+    JSON.parse(JSON.stringify(value), (_, at) => (typeof at === 'number' && at > 1e9 ? at + day : at))
+  scene.setIncidents(scene.incidents().map((incident) => clampIncidentTimes(ahead(incident), scene.now())))
+  await scene.pass(120)
+  expect(states(scene)).toEqual(['resolved'])
 })

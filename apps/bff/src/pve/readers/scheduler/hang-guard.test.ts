@@ -190,3 +190,11 @@ test('a node that was late with everything is asked again after two minutes, the
   pass(minute)
   expect(await ask()).toBe('x')
 })
+
+test('a storage is only blamed for a hang while its node answers other calls in time', async () => {
+  const [idle, busy] = [setUp(), setUp()]
+  await busy.ask({ slow: false, send: async () => ((busy.state.now += 3_000), 'x') })
+  for (const { hang } of [idle, busy]) await hang({ storage: 'nas' })
+  await expect(idle.ask()).rejects.toMatchObject({ ...resting, storage: 'nas' })
+  await expect(busy.ask()).rejects.toMatchObject({ ...resting, storage: undefined })
+})
