@@ -33,6 +33,8 @@ export const about = {
   newUndoIfUnreachable: 'A change of a guest’s network can be undone automatically if the guest no longer answers',
   newSilentFaults:
     'New problems: a network port without link, a VM that runs a replaced QEMU, and a VM that may not have booted',
+  newPagesAfterShutdown:
+    'After a shutdown of everything, Steward also checks the guests’ web pages. Any user who may shut down the nodes can wake them.',
   newIncidents:
     'An outage is one incident, from its cause until its guests work again. Overview, boards, Activity and at most three notifications tell it alike. Webhooks get the new field incident.',
   newCalmMessages:
