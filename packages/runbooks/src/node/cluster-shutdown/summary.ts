@@ -48,7 +48,9 @@ export function describeShutdown(stored: Stored): { shutdown?: ShutdownSummary }
   const readings = readingsOf(stored)
   if (!readings) return {}
   const starts = Map.groupBy(
-    startStagesOf(readings, outputLookupFor({ steps: [] })).filter(({ steps }) => steps.length > 0),
+    startStagesOf(readings, outputLookupFor({ steps: [] })).filter(
+      ({ kind, steps }) => kind === 'storage' || steps.length > 0,
+    ),
     ({ kind }) => kind,
   )
   return {
@@ -60,10 +62,10 @@ export function describeShutdown(stored: Stored): { shutdown?: ShutdownSummary }
       wakeable: wakeableNodesOf(readings).map(({ name }) => name),
       outsideStorages: [...readings.outsideStorages],
       stops: stopStagesOf(readings).map((stage) => rowOf(stage, readings)),
-      starts: [...starts].map(([kind, stages]) => ({
-        kind,
-        steps: stages.flatMap(({ steps }) => steps.map(({ id }) => id)),
-      })),
+      // Storage stands before the guests, also if only later ones wait for it.
+      starts: [...starts]
+        .map(([kind, stages]) => ({ kind, steps: stages.flatMap(({ steps }) => steps.map(({ id }) => id)) }))
+        .filter(({ steps }) => steps.length > 0),
     },
   }
 }
