@@ -49,6 +49,8 @@ export type ClusterReadings = {
   failures?: ReadonlyMap<string, readonly PveTask[]>
   /** By node, the start of a `stopall` task that is known not to belong to a shutdown of the node. */
   bulkStops?: ReadonlyMap<string, number>
+  /** Since when nodes have not accepted Steward's connections. */
+  unreachedSince?: ReadonlyMap<string, number>
 }
 export const emptyClusterState: ClusterState = {
   guests: new Map(),
@@ -132,6 +134,7 @@ export function buildClusterState(
     before: before.nodes,
     tasks: listed.values(),
     bulkStops: readings.bulkStops,
+    unreachedSince: readings.unreachedSince,
   })
   const managed = new Set(
     resources.flatMap((raw) => (raw.hastate !== undefined && raw.vmid !== undefined ? [String(raw.vmid)] : [])),

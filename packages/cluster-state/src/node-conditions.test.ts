@@ -47,3 +47,15 @@ test.each([
   applyNodeConditions(rows, { ...context, before, tasks: buildTaskRows(tasks, rows).values() })
   expect(rows.get('a')?.shutdownAt !== null).toBe(expected)
 })
+
+test.each([
+  [80, now - 80],
+  [3600, now],
+])(
+  'a node that has refused Steward’s connections for %i s when the cluster loses it is down since %i',
+  (ageSec, since) => {
+    const rows = new Map([['a', nodeRow('a', { state: 'offline' })]])
+    applyNodeConditions(rows, { now, before: new Map(), tasks: [], unreachedSince: new Map([['a', now - ageSec]]) })
+    expect(rows.get('a')?.downSince).toBe(since)
+  },
+)

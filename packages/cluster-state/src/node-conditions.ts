@@ -5,16 +5,19 @@ import { buildTaskRows } from './tasks.ts'
 
 /** A node that is still there this long after its guests were stopped is not shutting down: it was a bulk action. */
 const leavesWithinSec = 120
+const reportedWithinSec = 180
 
 type Context = {
   now: number
   before: ReadonlyMap<string, NodeRow>
   tasks: Iterable<TaskRow>
   bulkStops?: ReadonlyMap<string, number> | undefined
+  unreachedSince?: ReadonlyMap<string, number> | undefined
 }
 
 /** Sets the inputs of `nodeVerdict` that come from the sequence of events. */
-export function applyNodeConditions(rows: Map<string, NodeRow>, { now, before, tasks, bulkStops }: Context): void {
+export function applyNodeConditions(rows: Map<string, NodeRow>, context: Context): void {
+  const { now, before, tasks, bulkStops } = context
   const newest = new Map<string, TaskRow>()
   for (const task of tasks) {
     const isBulk = task.type === 'stopall' || task.type === 'startall'
@@ -22,11 +25,20 @@ export function applyNodeConditions(rows: Map<string, NodeRow>, { now, before, t
   }
   for (const [name, row] of rows) {
     const last = before.get(name)
-    const downSince = row.state === 'offline' || row.state === 'cut-off' ? Math.min(last?.downSince ?? now, now) : null
+    const downSince =
+      row.state === 'offline' || row.state === 'cut-off'
+        ? Math.min(last?.downSince ?? lostAt(name, context), now)
+        : null
     const dated = { ...row, downSince, shutdownAt: last?.shutdownAt ?? null }
     const shutdownAt = shutdownStartOf(dated, newest.get(name), now)
     rows.set(name, { ...dated, shutdownAt: shutdownAt === bulkStops?.get(name) ? null : shutdownAt })
   }
+}
+
+/** Slow nodes report the loss of another late. One that Steward lost much earlier went on running meanwhile. */
+function lostAt(node: string, { now, unreachedSince }: Context): number {
+  const at = unreachedSince?.get(node) ?? now
+  return now - at <= reportedWithinSec ? at : now
 }
 
 /** The nodes that have begun to shut down, according to a task list that is newer than their rows. */

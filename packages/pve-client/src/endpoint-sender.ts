@@ -3,8 +3,16 @@ import type { CircuitBreaker, BreakerState } from './breaker.ts'
 import { urlAuthority, type PveEndpoint } from './endpoint.ts'
 import type { PveErrorKind } from './errors.ts'
 import { buildProbeRequest, classifyNodeResponse } from './failover.ts'
-import { HttpRequestFailure, maxReplyBytes, sendHttpRequest, type Timeouts, type WireRequest } from './http-request.ts'
+import {
+  HttpRequestFailure,
+  maxReplyBytes,
+  sendHttpRequest,
+  type Timeouts,
+  type WireReply,
+  type WireRequest,
+} from './http-request.ts'
 import { NodeUnresponsiveError, type GatePermit, type NodeGate } from './node-gate.ts'
+import type { Pace } from './pace.ts'
 import type { TransportReply, TransportRequest } from './transport-request.ts'
 
 /** A record of one HTTP request, for statistics. Contains no parameters or secrets. */
@@ -45,6 +53,7 @@ export type Member = {
   formerName: string | null
   agent: Agent
   breaker: CircuitBreaker
+  pace: Pace
   lastError: EndpointHealth['lastError']
   lastAnswerAt: number | null
   roundTripMs: number | null
@@ -82,16 +91,25 @@ export function createEndpointSender({ gate, timeouts, now, monotonic, ...option
       options.onRequest?.({ at, via: endpoint.name, method, call, purpose, status, error, ms })
       return ms
     }
+    // A call about a node may wait for one of its guests, and an error for a service that has stopped.
+    const notePace = (reply: WireReply | null) => {
+      if (reply?.status === 200 && request.reading && !request.slow && request.node === null)
+        member.pace.note(performance.now() - started, monotonic())
+    }
     try {
       const origin = `https://${urlAuthority(endpoint.host, endpoint.port)}`
       const reply = await sendHttpRequest(member.agent, request, {
         origin,
         signal: request.signal,
         remainingMs: limits.deadline - started,
-        answerMs: request.answerMs ?? timeouts.headersMs,
+        answerMs: Math.max(
+          request.answerMs ?? timeouts.headersMs,
+          request.adaptsToLoad ? member.pace.patienceMs(monotonic()) : 0,
+        ),
         maxBytes: request.maxBytes ?? options.maxReplyBytes ?? maxReplyBytes,
       })
       const ms = record(reply.status, null)
+      notePace(reply)
       visit.end(classifyNodeResponse(reply))
       breaker.succeeded()
       member.lastAnswerAt = now()
@@ -102,6 +120,7 @@ export function createEndpointSender({ gate, timeouts, now, monotonic, ...option
       if (!(failure instanceof HttpRequestFailure)) throw failure
       const ms = record(null, failure.kind)
       follow(member, visit, failure)
+      void failure.later?.then(notePace)
       // A slow call, or one that another node has to answer, says nothing about this endpoint.
       const own = !request.slow && (request.node === null || request.node === endpoint.name)
       const silent = failure.kind === 'timeout' && own && ms >= timeouts.silenceMs

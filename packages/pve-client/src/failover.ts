@@ -17,6 +17,7 @@ export function buildProbeRequest(
     purpose,
     signal,
     answerMs,
+    adaptsToLoad: true,
     call: 'knock',
     method: 'GET',
     target: `/api2/json${path}`,

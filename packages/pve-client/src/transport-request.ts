@@ -20,6 +20,8 @@ export type TransportRequest = WireRequest & {
   timeoutMs?: number | undefined
   /** The timeout for each attempt, counted from when it is sent. */
   answerMs?: number | undefined
+  /** Extends `answerMs` for an endpoint that has lately been slow with everything. */
+  adaptsToLoad?: boolean | undefined
   evenIfPaused?: boolean | undefined
   /** The longest reply that is accepted. */
   maxBytes?: number | undefined

@@ -1,6 +1,6 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { createApi } from './api.ts'
-import { connect, failure, version } from './testing/connect.ts'
+import { connect, failure, token, version } from './testing/connect.ts'
 import { respondOk, respondWithError, startServer } from './testing/server.ts'
 
 describe('fail-over', () => {
@@ -50,6 +50,21 @@ describe('fail-over', () => {
     await vi.waitUntil(() => records.filter(({ via }) => via === 'pve2').length === 2, { timeout: 20_000 })
     answer.resolve()
     expect((await second).via).toBe('pve1')
+  })
+
+  it('waits longer for a node whose last reply came too late, unless the caller has set the limit', async () => {
+    let delayMs = 2_100
+    const slow = await startServer('pve1', (...call) => void setTimeout(() => respondOk(version)(...call), delayMs))
+    const { api, transport } = connect([slow])
+    const adapting = createApi(
+      { ...transport, send: (request) => transport.send({ ...request, adaptsToLoad: true }) },
+      token,
+    )
+    await failure(adapting.call('version', {}, { answerMs: 20 }))
+    await vi.waitUntil(() => transport.isSlow('pve1'), { timeout: 20_000 })
+    delayMs = 200
+    expect((await adapting.call('version', {}, { answerMs: 20 })).via).toBe('pve1')
+    expect(await failure(api.call('version', {}, { answerMs: 20 }))).toMatchObject({ kind: 'timeout' })
   })
 
   it('sends a cluster-wide write to the side with quorum, and to the other only if that is gone', async () => {

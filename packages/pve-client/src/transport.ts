@@ -7,6 +7,7 @@ import { PveError } from './errors.ts'
 import { isEndpointUnhealthy, mayFailOver } from './failover.ts'
 import { defaultTimeouts, HttpRequestFailure, type Timeouts, type WireRequest } from './http-request.ts'
 import { createNodeGate } from './node-gate.ts'
+import { createPace } from './pace.ts'
 import type { TransportReply, TransportRequest } from './transport-request.ts'
 
 export type { EndpointHealth, RequestRecord }
@@ -26,6 +27,8 @@ export type PveTransport = {
    * called.
    */
   silentSince(node: string): number | null
+  /** Whether this endpoint has lately needed seconds for calls that PVE answers from memory. */
+  isSlow(name: string): boolean
   /** Allows calls to a node again when there is other evidence that it no longer hangs. See `NodeGate`. */
   reopen(node: string, evenUnanswered: boolean): void
   /** A websocket to one endpoint, over TLS with the pinned certificate. `target` is the path with its query. */
@@ -83,6 +86,7 @@ export function createTransport(options: TransportOptions): PveTransport {
     formerName: null,
     agent: createHttpAgent(endpoint, { ...timeouts, isAllowedAddress: options.isAllowedAddress }),
     breaker: createCircuitBreaker(),
+    pace: createPace(),
     lastError: null,
     lastAnswerAt: null,
     roundTripMs: null,
@@ -181,6 +185,7 @@ export function createTransport(options: TransportOptions): PveTransport {
     },
     now,
     silentSince: (node) => gate.silentSince(node, 'handed-on'),
+    isSlow: (name) => members.some(({ endpoint, pace }) => endpoint.name === name && pace.isSlow(monotonic())),
     reopen: (node, evenUnanswered) => gate.reopen(node, evenUnanswered),
     endpoints: () => members.map(({ endpoint }) => endpoint).filter(({ aside }) => !aside),
     aside: () => members.map(({ endpoint }) => endpoint).filter(({ aside }) => aside),

@@ -66,9 +66,11 @@ export function divideTransport(transport: PveTransport, guard: HangGuard): Divi
   }
 }
 
-/** Adds a timeout to a quick read. Slow calls and writes may take as long as PVE itself allows. */
+/** Adds a timeout to a quick read, which grows on a loaded node. Slow calls and writes may take as long as PVE itself allows. */
 const within = (limitMs: number, request: TransportRequest): TransportRequest =>
-  request.reading && !request.slow && request.answerMs === undefined ? { ...request, answerMs: limitMs } : request
+  request.reading && !request.slow && request.answerMs === undefined
+    ? { ...request, answerMs: limitMs, adaptsToLoad: true }
+    : request
 
 /** Reports every error that a node returns, for any caller. */
 export const withFailureReports = (transport: PveTransport, report: (failure: NodeFailure) => void): PveTransport => ({

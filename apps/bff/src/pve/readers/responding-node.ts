@@ -28,6 +28,7 @@ export const emptyReadings = (
   dependenciesOf: (guest) => dependenciesOf(guest, gathered.inputs),
   failures: gathered.failures,
   bulkStops: gathered.bulkStops,
+  unreachedSince: gathered.unreached,
   observations: {
     ...(observations ?? { pageCheck: () => null, isInRun: () => false }),
     frozenAt(vmid) {
@@ -86,9 +87,10 @@ export function respondingNodeView(
 /** The round context values that come from the connections to the nodes. */
 export const nodeReachability = (
   transport: PveTransport,
-): Pick<RoundContext, 'endpoints' | 'answeredBefore' | 'reaches' | 'removed'> => ({
+): Pick<RoundContext, 'endpoints' | 'answeredBefore' | 'reaches' | 'isSlow' | 'removed'> => ({
   endpoints: new Set(transport.endpoints().map(({ name }) => name)),
   answeredBefore: nodesThatResponded(transport),
   reaches: createReachabilityProbe(transport),
+  isSlow: (node) => transport.isSlow(node),
   removed: transport.aside().map(({ name }) => name),
 })

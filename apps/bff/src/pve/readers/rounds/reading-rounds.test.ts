@@ -202,3 +202,18 @@ test('the guests without a backup job are read again as soon as the jobs have ch
   expect(await dueAfter([{ all: 1, id: 'nightly' }])).toBe(due)
   expect(await dueAfter([])).not.toBe(due)
 })
+
+test('a late reply without QEMU’s fields only shows a frozen VM if its node answers other calls in time', async () => {
+  const read = async (controlMs: number) => {
+    const gathered = emptyRoundResults()
+    const call = async (name: string) =>
+      name === 'qemuStatus'
+        ? { data: { status: 'running', qmpstatus: 'running' }, ms: 4000 }
+        : { data: {}, ms: controlMs }
+    const round = readingRounds.find(({ id }) => id === 'qemuAnswers')
+    await round?.read({ id: '100' }, roundContext(call, { clusterState, gathered }))
+    return gathered.inputs.qemuAnswers.read.get('100')?.value
+  }
+  expect(await read(20)).toBe(false)
+  await expect(read(3000)).rejects.toThrow(RetrySoonError)
+})

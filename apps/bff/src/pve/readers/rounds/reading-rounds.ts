@@ -13,7 +13,7 @@ import {
   type ReadingScope,
   type ReadingValues,
 } from '../reading-definitions.ts'
-import { recordMissingReading, recordReading, clusterWideKey } from '../reading-store.ts'
+import { recordMissingReading, recordReading, clusterWideKey, RetrySoonError } from '../reading-store.ts'
 import { forbiddenRetryMs } from '../scheduler/backoff.ts'
 import { toPollTargets, type PollingRound, type RoundContext, type PollTarget } from '../scheduler/round.ts'
 import { readAgent, reasonToAskAgain } from '../sources/agent.ts'
@@ -281,11 +281,17 @@ async function readSnapshots(id: string, { api, signal, clusterState }: RoundCon
   return data.filter((snapshot) => snapshot.name !== 'current')
 }
 
+const loadedNodeMs = 1_500
+
 async function readQemuAnswers(id: string, { api, signal, clusterState }: RoundContext) {
   const guest = clusterState.guests.get(id)
   if (!guest) return true
   const { data, ms } = await api.call('qemuStatus', { node: guest.node, vmid: guest.vmid }, { signal })
-  return interpretGuestStatus(data, ms).qemuAnswers
+  if (interpretGuestStatus(data, ms).qemuAnswers) return true
+  // On a loaded node, every call is late, and a healthy QEMU misses PVE's time limit too.
+  const control = await api.call('nodeVersion', { node: guest.node }, { signal })
+  if (control.ms >= loadedNodeMs) throw new RetrySoonError(`${guest.node} is too slow to tell whether QEMU answers`)
+  return false
 }
 
 /**

@@ -210,6 +210,29 @@ test('a stopped service stays the reason while the node takes seconds to say so 
 })
 
 test.each([
+  [false, 'silent'],
+  [true, 'failed'],
+])('if a node is known to be slow (%s), it is %s while a repeated call takes its time', async (isSlow, expected) => {
+  const { context, gathered } = setUp()
+  gathered.answers.set('alder', {
+    node: 'alder',
+    status: null,
+    ha: null,
+    readAt: null,
+    askedAt: 990,
+    notAsked: 'failed',
+  })
+  vi.useFakeTimers()
+  const api = { ...context.api, call: () => new Promise<never>(() => {}) }
+  void pollingRounds
+    .find(({ id }) => id === 'lostViews')
+    ?.read({ id: 'alder' }, { ...context, api, isSlow: () => isSlow, clusterState: clusterStateOf('online') })
+  await vi.advanceTimersByTimeAsync(10_000)
+  vi.useRealTimers()
+  expect(gathered.answers.get('alder')?.notAsked).toBe(expected)
+})
+
+test.each([
   ['running', true],
   ['dead', false],
 ])('a stopall while pvescheduler is %s is a bulk action: %s', async (state, expected) => {

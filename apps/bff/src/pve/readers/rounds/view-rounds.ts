@@ -145,7 +145,7 @@ async function readView(node: string, isUrgent: boolean, context: RoundContext) 
     noteFailure('silent', before)
     if (isNews) context.showNow?.()
   }
-  const silent = lost || again ? setTimeout(noteSilent, silentAfterMs) : undefined
+  const silent = lost || (again && !context.isSlow(node)) ? setTimeout(noteSilent, silentAfterMs) : undefined
   try {
     const status = await api.call('clusterStatus', {}, options)
     const ha =

@@ -35,6 +35,8 @@ export type RoundContext = {
   answeredBefore: ReadonlySet<string>
   /** Whether the node's proxy accepts a connection: if so, the node is on, whatever its API says. */
   reaches: (node: string, reach: ReachabilityLevel) => Promise<boolean>
+  /** Whether the node answers, but needs seconds for it. */
+  isSlow: (node: string) => boolean
   /** Nodes that were removed from the cluster and whose address is still known. */
   removed: readonly string[]
   /** Rebuilds the cluster state at once, for an update that is known before the reading has completed. */

@@ -21,6 +21,7 @@ export const roundContext = <Args>(
   endpoints: new Set(),
   answeredBefore: new Set(),
   reaches: async () => true,
+  isSlow: () => false,
   removed: [],
   mainEndpoint: null,
   ...more,
