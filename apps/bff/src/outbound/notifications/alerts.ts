@@ -139,7 +139,8 @@ export function createAlerts({ clock, store, clusters, linkOf }: Deps, send: Tar
   function maySend({ warnedMs: [last, before], sentMs }: Recipient, { gravest, isIncident }: Alert): boolean {
     if (!gravest) return clock.monotonic() - sentMs >= (isIncident ? apartMs.urgent : apartMs.other)
     // The message that a problem is resolved must not delay a new problem.
-    const apart = isUrgentProblem(gravest) ? apartMs.urgent : apartMs.other
+    // An incident never shares a message, so it gains nothing by waiting for others.
+    const apart = isIncident || isUrgentProblem(gravest) ? apartMs.urgent : apartMs.other
     return clock.monotonic() - before >= troubleMs || clock.monotonic() - last >= apart
   }
 

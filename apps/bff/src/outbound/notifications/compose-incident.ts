@@ -60,12 +60,19 @@ function guestLines(
 const pastTitleOf = (problem: IncidentProblem, { titleOf }: Phrases): string =>
   titleOf({ rule: problem.rule, params: problem.role === 'event' ? problem.params : pastParamsOf(problem) })
 
+/** A stopped service is found both in the node's list of services and by its effects. */
+const isSameService = (
+  { params }: Pick<FindingRow, 'params'>,
+  other: Pick<FindingRow, 'params'> | undefined,
+): boolean => params['service'] !== undefined && ['node', 'service'].every((key) => params[key] === other?.params[key])
+
 /** Names the cause unless the title does. */
 function causeLines({ whole }: DueIncident['part'], named: string | undefined, phrases: Phrases): string[] {
   const cause = causeOfIncident(whole)
   // The problem that began an incident is only its cause for a target that was not told of that problem.
   const isKnown = cause === whole.problems[0] && named !== undefined
-  if (!cause || cause.id === named || isKnown) return []
+  const inTitle = whole.problems.find(({ id }) => id === named)
+  if (!cause || cause.id === named || isKnown || isSameService(cause, inTitle)) return []
   // After a power cut, each node has the same event.
   const alike = whole.problems.filter(
     ({ rule, role, params }) =>
@@ -102,7 +109,7 @@ function describeActive(
   }
   const others = part.problems.flatMap(({ id, endedAt }) => {
     const row = findings.get(id)
-    return row && endedAt === null && id !== lead.id ? row : []
+    return row && endedAt === null && id !== lead.id && !isSameService(row, lead) ? row : []
   })
   const named = new Set([lead, ...others.slice(0, maxOtherProblems)].map(objectOf))
   const guests = part.guests.filter((guest) => !isAwaited(guest) || !named.has(`guest/${guest.vmid}`))

@@ -302,3 +302,45 @@ test('an incident ends after the clock was set back', async () => {
   await scene.pass(120)
   expect(states(scene)).toEqual(['resolved'])
 })
+
+test('another failure right after an outage has its own incident, without the former cause', async () => {
+  const scene = createOutageScene()
+  scene.failNode('ash')
+  await scene.pass(120)
+  scene.bootNode('ash')
+  for (const vmid of [101, 102]) scene.start(vmid)
+  await scene.pass(20)
+  scene.open('node-api-down:node/ash/api', { node: 'ash', service: 'pvedaemon' })
+  await scene.pass(20)
+  expect(scene.incidents()).toHaveLength(2)
+  expect(last(scene)?.lines.join()).not.toMatch(/Cause|Began/)
+})
+
+test('an outage begins when its node was lost, and a cut-off node’s guests are down from its reset', async () => {
+  const late = createOutageScene()
+  late.failNode('ash')
+  late.setNode('ash', { state: 'offline', downSince: late.now() - 80 })
+  await late.pass(5)
+  expect(late.incidents()[0]?.startedAt).toBe(late.now() - 85)
+
+  const reset = createOutageScene()
+  const cutAt = reset.now()
+  reset.setNode('ash', { state: 'cut-off', downSince: cutAt })
+  await reset.pass(65)
+  reset.failNode('ash')
+  reset.setNode('ash', { state: 'offline', downSince: cutAt })
+  await reset.pass(5)
+  expect(reset.incidents()[0]?.guests.map(({ since }) => since - cutAt)).toEqual([60, 60])
+})
+
+test('services that stop on three nodes are each sent within a minute, and named once', async () => {
+  const scene = createOutageScene()
+  const pvestatd = { node: 'ash', service: 'pvestatd' }
+  scene.open('node-statistics-stalled:node/ash/statistics', { ...pvestatd, context: 'stopped' })
+  scene.open('node-service-down:node/ash/pvestatd', { ...pvestatd, state: 'dead', context: 'pvestatd' })
+  for (const node of ['birch', 'cedar']) scene.open(`node-api-silent:node/${node}/api`, { node, service: 'pveproxy' })
+  scene.change('node-api-silent:node/cedar/api', { since: scene.now() - 100 })
+  expect(await scene.pass(50)).toHaveLength(3)
+  const about = scene.inbox.messages.find(({ title }) => title.includes('pvestatd'))
+  expect(about?.lines.join()).not.toContain('not running')
+})

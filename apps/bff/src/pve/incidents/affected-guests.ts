@@ -31,13 +31,21 @@ function guestsOfNodes({ failures, problems, startedAt, guests }: Incident, fact
       return (snapshotOf(name)?.guests ?? []).flatMap((before) => {
         const row = facts.guests.get(before.id)
         const isMissed = row?.node === name && !['works', 'off'].includes(guestVerdict(row, quorum).state)
-        return isMissed ? affected(before, Math.max(startedAt, node.downSince ?? 0), before.startedAt) : []
+        return isMissed
+          ? affected(
+              before,
+              Math.max(startedAt, node.downSince ?? 0, snapshotOf(name)?.cutOffAt ?? 0),
+              before.startedAt,
+            )
+          : []
       })
     // A node that reboots quickly, or together with Steward, is never seen offline.
     const event = problems.findLast((problem) => problem.role === 'event' && objectOf(problem) === `node/${name}`)
     const snapshot = event && snapshotOf(name, explainedBootOf(event) ?? 0)
     return (snapshot?.guests ?? []).flatMap((guest) =>
-      listed.has(guest.vmid) ? [] : affected(guest, Math.max(startedAt, snapshot?.at ?? 0), guest.startedAt),
+      listed.has(guest.vmid)
+        ? []
+        : affected(guest, Math.max(startedAt, snapshot?.cutOffAt ?? snapshot?.at ?? 0), guest.startedAt),
     )
   })
 }

@@ -8,6 +8,7 @@ import { explainedBootOf, failuresOf, idsOf, isDisruption, isOccurrence, objectO
 export const togetherSec = 60
 /** A node can take this long from its boot until the cluster sees it, or the other way round. */
 const bootSlackSec = 120
+const noticedWithinSec = 180
 
 function toProblem(row: FindingRow, role: IncidentProblem['role']): IncidentProblem {
   const { id, rule, area, severity, impact, subject, params } = row
@@ -24,6 +25,10 @@ function relationOf(row: FindingRow, incident: Incident, facts: IncidentFacts): 
   const object = objectOf(row)
   const isDown = (other: string) => guests.some((guest) => `guest/${guest.vmid}` === other && isAwaited(guest))
   if (state !== 'active') return state === 'partly-resolved' && isDown(object) ? 'effect' : null
+  // The incident only waits to see whether its own failure returns. Another one has its own cause and beginning.
+  const isOver =
+    incident.causeEndedAt !== null && !guests.some(isAwaited) && problems.every(({ endedAt }) => endedAt !== null)
+  if (isOver && !problems.some(({ id }) => id === row.id)) return null
   const current = problems.filter(({ endedAt, role }) => endedAt === null || role === 'event')
   const isUnder = current.some(({ id }) => id === row.under)
   const explainsOne = current.some(({ id }) => facts.findings.get(id)?.under === row.id)
@@ -103,7 +108,11 @@ function assignDisruption(all: readonly Incident[], row: FindingRow, facts: Inci
   const waitsForCause =
     cause !== undefined && isDisruption(cause) && cause.state !== 'resolved' && !isListed(all, cause)
   if (isSilenced || waitsForCause || isAwaitingConfirmation(row, facts.now) || facts.isFading(row.id)) return all
-  return [...all, begin(toProblem(row, 'cause'), failuresOf(row, facts), row.since, all, facts.now)]
+  const failures = failuresOf(row, facts)
+  const nodesDownSince = idsOf('node', failures).flatMap((name) => facts.nodes.get(name)?.downSince ?? [])
+  // A node that has been off for long is not the beginning of this failure.
+  const startedAt = Math.min(row.since, ...nodesDownSince.filter((at) => row.since - at <= noticedWithinSec))
+  return [...all, begin(toProblem(row, 'cause'), failures, startedAt, all, facts.now)]
 }
 
 /** The journal only says why a node went down after it has booted, which may be after the incident has ended. */

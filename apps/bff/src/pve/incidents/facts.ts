@@ -2,7 +2,12 @@ import type { ClusterState } from '@steward/cluster-state'
 import type { FindingRow, GuestRow } from '@steward/contracts'
 
 /** The guests that ran on a node when it was last seen working, and when that was (Unix seconds). */
-export type NodeSnapshot = { at: number; guests: readonly GuestRow[] }
+export type NodeSnapshot = {
+  at: number
+  guests: readonly GuestRow[]
+  /** When they were last seen to run on, while the node was cut off from its cluster. */
+  cutOffAt?: number | undefined
+}
 
 /** What is known now. Objects are named as in an incident's `failures`. */
 export type IncidentFacts = Pick<ClusterState, 'guests' | 'nodes' | 'quorum'> & {

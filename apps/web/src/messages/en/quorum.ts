@@ -92,7 +92,7 @@ export const quorum = {
     'An offline node keeps its vote, so the next failure is more severe. Remove a node from the cluster only if it is off for good.',
   'step-minority': 'Do not restart {{names}} until the network works again',
   'step-minorityWhy':
-    'Nodes without quorum are blocked to protect shared disks. Their guests keep running, HA resources are restarted on the other side.',
+    'Nodes without quorum are blocked to protect shared disks. Their guests keep running, unless HA resets the node and restarts its own guests on the other side.',
   last: 'Last resort: pvecm expected',
   lastWhy:
     'Lowers the votes needed for quorum. If the other side is still running, both write to the same disks and destroy data.',

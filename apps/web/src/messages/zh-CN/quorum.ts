@@ -73,7 +73,8 @@ export const quorum = translationOf<typeof english>()({
   'step-return': '启动 {{names}}，或检查其网络',
   'step-returnWhy': '离线节点仍占有票数，下一次故障影响更大。只有确定永久停用的节点才能移出集群。',
   'step-minority': '网络恢复之前，不要重启 {{names}}',
-  'step-minorityWhy': '为保护共享磁盘，无仲裁的节点被锁定。其客户机继续运行，HA 资源会在另一侧重新启动。',
+  'step-minorityWhy':
+    '为保护共享磁盘，无仲裁的节点被锁定。其客户机继续运行，除非 HA 重置该节点并在另一侧重新启动受其管理的客户机。',
   last: '最后手段：pvecm expected',
   lastWhy: '降低仲裁所需票数。如果另一侧仍在运行，双方会写入相同磁盘并损坏数据。',
   lastOnly: '仅当以下节点全部关机并保持关机时：',
