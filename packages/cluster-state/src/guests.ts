@@ -140,11 +140,15 @@ function isStillHalted(raw: PveResource, last: GuestRow, held: UsageSample): boo
 
 /** Whether the guest was running just before its node failed. This is cleared when a user starts or stops it. */
 function isLost(row: GuestRow, context: GuestContext): boolean {
-  const { before, lostWithNode, stoppedByPerson, presence } = context
+  const { before, lostWithNode, stoppedByPerson, presence, nodes } = context
   if (row.state === 'stopped') return lostWithNode.has(row.id) && !stoppedByPerson.has(row.id)
   if (row.unknown === null) return false
   // If the node is up, there is no sign that the guest has stopped, unless the node was off and is now booting.
   if (row.unknown === 'node-silent') return lostWithNode.has(row.id) && presence.get(row.node)?.wasOff === true
+  // A node that answers for itself has kept its guests, although the others miss it.
+  const { stayedUp, wasOff, online } = presence.get(row.node) ?? {}
+  const answers = nodes.get(row.node)?.state === 'cut-off' || (stayedUp && !online)
+  if (row.unknown !== 'node-offline' && answers && !wasOff) return false
   const last = before.get(row.id)
   const wasUp =
     last?.unknown === 'node-silent' ? last.rawState === 'running' : last?.state === 'running' && !last.unknown

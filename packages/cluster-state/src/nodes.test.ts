@@ -63,6 +63,23 @@ describe('a node that has lost the others and answers Steward', () => {
     expect(cutOff.guests.get('100')).toMatchObject({ state: 'running', unknown: null, startedAt: 9880 })
   })
 
+  test('has not lost a guest for which it has no new metrics yet', () => {
+    const answers = own().map((answer) => ({ ...answer, resources: [...answer.resources.slice(0, 2), onBirch()] }))
+    const read = (last: ClusterState) => buildTestState({ now: 10_200, status: split, resources: stale, answers }, last)
+    expect(read(lost).guests.get('100')).toMatchObject({ unknown: 'not-read-yet', lostWithNode: false })
+
+    const refused = {
+      node: 'birch',
+      status: null,
+      ha: null,
+      readAt: null,
+      askedAt: 10_197,
+      notAsked: 'offline',
+    } as const
+    const off = buildTestState({ now: 10_197, status: split, resources: stale, answers: [refused] }, lost)
+    expect(read(off).guests.get('100')?.lostWithNode).toBe(true)
+  })
+
   test('is not the one that is cut off if it has quorum', () => {
     const answers = own().map((answer) => ({
       ...answer,
