@@ -16,7 +16,11 @@ test.each([
   {
     name: 'fenced',
     titles: ['Cluster is split: HA resets pve1 within a minute', 'Resolved: Cluster is split, no quorum on pve1'],
-    last: ['Cause: HA reset pve1 after it lost quorum (booted at 13:40 UTC)', 'Back after 3 min: ha-app'],
+    last: [
+      'Cause: HA reset pve1 after it lost quorum (booted at 13:40 UTC)',
+      'Back after 55 s: dns',
+      'Back after 3 min: ha-app',
+    ],
   },
   {
     name: 'blackout',

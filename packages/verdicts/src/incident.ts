@@ -37,8 +37,8 @@ const outcomeOf = ({ state, movedTo, isMovedByHa }: IncidentGuest): GuestOutcome
 export function guestOutcomesOf(guests: readonly IncidentGuest[]): GuestOutcome[] {
   const minutesOf = ({ state, since, until }: IncidentGuest) => (state === 'back' ? ((until ?? since) - since) / 60 : 0)
   const groups = Map.groupBy(guests, (guest) => {
-    // Guests that return with their node differ by seconds. One that was started an hour later gets its own line.
-    const duration = Math.round(Math.log2(Math.max(2, minutesOf(guest))))
+    // A line states one duration, so its guests were down for the same number of minutes, or within a tenth of it.
+    const duration = Math.round(8 * Math.log2(Math.max(1, Math.round(minutesOf(guest)))))
     return `${outcomeOf(guest)} ${guest.movedTo} ${duration}`
   })
   return [...groups.values()]
