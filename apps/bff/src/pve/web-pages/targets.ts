@@ -21,12 +21,19 @@ export type GuestLookup = (cluster: string, vmid: string) => GuestRow | undefine
 /** Services get this long after their guest's start before failures begin to count. */
 const bootSec = 120
 
+/** A guest that ran when its node's statistics stalled. Only its web page shows whether it still works. */
+export const isUnreported = ({ unknown, rawState }: GuestRow): boolean =>
+  unknown === 'statistics-stalled' && rawState === 'running'
+
 function modeOf(guests: readonly (GuestRow | undefined)[], now: number): PageTarget['mode'] {
   const runs = (guest: GuestRow | undefined): guest is GuestRow =>
     guest !== undefined &&
-    guestVerdict({ ...guest, pageCheck: { state: 'up', status: null, since: null } }).state === 'works'
+    (isUnreported(guest) ||
+      guestVerdict({ ...guest, pageCheck: { state: 'up', status: null, since: null } }).state === 'works')
   if (!guests.every(runs)) return 'paused'
-  const isExcused = guests.some(({ beingChanged, startedAt }) => beingChanged || now - (startedAt ?? 0) < bootSec)
+  const isExcused = guests.some(
+    (guest) => guest.beingChanged || isUnreported(guest) || now - (guest.startedAt ?? 0) < bootSec,
+  )
   return isExcused ? 'excused' : 'checked'
 }
 

@@ -1,6 +1,7 @@
 import type { GuestRow, NodeRow, PageCheck, RunImpact, StorageRow, TileSubject } from '@steward/contracts'
 import { guestRow } from '@steward/contracts/testing'
 import { expect, test } from 'vitest'
+import { tilePageTargets } from '../../pve/web-pages/targets.ts'
 import { tileCauseOf, tileStateOf } from './tiles.ts'
 
 const now = 1_800_000_000
@@ -20,6 +21,8 @@ function tileAndQuestion(
     guest('8', { state: 'stopped', beingChanged: true }),
     guest('6', { webPage: null, proposedWebPage: 'https://films.example' }),
     guest('2', { state: 'stopped' }),
+    guest('10', { unknown: 'statistics-stalled', webPage: 'https://films.example', pageCheck: page('up') }),
+    guest('11', { unknown: 'statistics-stalled', webPage: 'https://wiki.example', pageCheck: page('starting') }),
     guest('3', { node: 'ash', lostWithNode: true, unknown: 'node-offline' }),
     guest('5', { lostWithNode: true, unknown: 'starting' }),
     guest('19', { state: 'stopped', beingChanged: true }),
@@ -61,6 +64,14 @@ test('a tile follows the verdict of its guest', () => {
   expect(state([of('guest', '7')])).toBe('broken')
   expect(state([of('guest', '8')])).toBe('cared-for')
   expect(state([of('guest', '4'), url('https://photos.example')])).toBe('off')
+})
+
+test('while a node sends no statistics, a tile follows the web page of its guest', () => {
+  expect(state([of('guest', '10')])).toBe('works')
+  expect(state([of('guest', '11')])).toBe('unknown')
+  const tile = { id: 'tile', name: 'Tile', watches: [of('guest', '1'), url('https://a.example')], isCaredFor: false }
+  const [target] = tilePageTargets(tile, () => guest('1', { unknown: 'statistics-stalled' }), now)
+  expect(target?.mode).toBe('excused')
 })
 
 test('a tile shows the worst state of its objects', () => {

@@ -1,6 +1,7 @@
 import type { BoardTile, PageCheck, RunImpact, TileCause, TileState, TileSubject } from '@steward/contracts'
 import { guestVerdict, storageVerdict, type GuestVerdict, nodeVerdict } from '@steward/verdicts'
 import {
+  isUnreported,
   ownerOfTileUrl,
   tilePageId,
   tilePageTargets,
@@ -187,6 +188,7 @@ function stateInCluster({ kind, id }: Pick<TileSubject, 'kind' | 'id'>, cluster:
     // While its node boots or HA moves it, a guest passes through states that make no difference to its users.
     if (guest && cluster.downSince?.(id)) return 'broken'
     if (!guest || (guest.unknown === null && cluster.isSuspect?.(id))) return 'unknown'
+    if (isUnreported(guest) && guest.pageCheck?.state === 'up') return 'works'
     return byVerdict[guestVerdict(guest, quorum).state]
   }
   if (kind === 'node') {
