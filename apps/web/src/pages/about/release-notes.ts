@@ -1,5 +1,5 @@
 const entries = [
-  { version: '0.18.1', keys: ['newPagesAfterShutdown'] },
+  { version: '0.18.1', keys: ['newPagesAfterShutdown', 'newSlowNodes'] },
   { version: '0.18.0', keys: ['newIncidents', 'newCalmMessages', 'newShutDownEverything', 'newUps'] },
   {
     version: '0.17.2',

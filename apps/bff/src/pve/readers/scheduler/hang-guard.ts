@@ -216,10 +216,10 @@ export class CallPausedError extends AppError {
   /** The storage that the earlier call waits for. None if the node was late with everything then. */
   readonly storage: string | undefined
 
-  constructor({ node, about, storage, at, wasBusy }: HungCall) {
+  constructor({ node, about, storage, wasBusy }: HungCall) {
     super(
       'pve-resting',
-      `A call to ${about === 'api' || isOfNode(about) ? node : `${about.replace('/', ' ')} on ${node}`} has hung since ${new Date(at).toISOString()}. Steward does not repeat it while it may still hang there.`,
+      `A call to ${about === 'api' || isOfNode(about) ? node : `${about.replace('/', ' ')} on ${node}`} has not returned. Steward does not repeat it while it may still hang there.`,
       { node },
     )
     this.storage = wasBusy ? undefined : storage
