@@ -21,7 +21,13 @@ import type {
 import type { ClusterState } from './cluster-state.ts'
 import { applyStorageFaults, type StorageEvidence } from './storage-faults.ts'
 import { buildStorageRows } from './storages.ts'
-import { guestsWithFailedStart, trackUserStoppedGuests, buildTaskRows, withOlderFailedTasks } from './tasks.ts'
+import {
+  guestsAwaitedBy,
+  guestsWithFailedStart,
+  trackUserStoppedGuests,
+  buildTaskRows,
+  withOlderFailedTasks,
+} from './tasks.ts'
 
 /** The latest results of all readers; null for a section that was never read. */
 export type ClusterReadings = {
@@ -142,6 +148,8 @@ export function buildClusterState(
   const stoppedByPerson = trackUserStoppedGuests(before.memory.stoppedByPerson, listed.values(), managed, (guest) =>
     resources.some(({ vmid, status }) => status === 'stopped' && String(vmid) === guest),
   )
+  const awaited = guestsAwaitedBy(readings.observations?.incompleteShutdown?.(), listed.values())
+  for (const id of awaited) stoppedByPerson.delete(id)
   const failedToStart = guestsWithFailedStart(tasks.values())
   const steady = rests && steadyNodes(before.nodes, nodes.rows)
   const guests = buildGuestRows(resources, {
@@ -154,7 +162,8 @@ export function buildClusterState(
     extras: readings.extras,
     stoppedByPerson,
     failedToStart,
-    lostWithNode: before.memory.lostWithNode,
+    lostWithNode:
+      awaited.length === 0 ? before.memory.lostWithNode : new Set([...before.memory.lostWithNode, ...awaited]),
     presence,
     rests: (raw, { id, node }) =>
       rests?.(raw) === true &&

@@ -1,5 +1,6 @@
 import type { GuestRow, NodeRow, PageCheck, TaskRow } from '@steward/contracts'
 import { guestVerdict } from '@steward/verdicts'
+import type { IncompleteShutdown } from './tasks.ts'
 
 /** What Steward has found out about guests by itself, by VMID. */
 export type GuestObservations = {
@@ -9,6 +10,7 @@ export type GuestObservations = {
   /** Whether a run that may interrupt the guest is working on it or on its node. */
   isInRun(guest: Pick<GuestRow, 'id' | 'node'>): boolean
   isBrokenByUpdate?(vmid: number): boolean
+  incompleteShutdown?(): IncompleteShutdown | undefined
 }
 
 type Context = {

@@ -114,7 +114,7 @@ export function buildGuestRows(resources: readonly PveResource[], given: GuestCo
     else motion.delete(id)
     const row = toGuest({ id, vmid: raw.vmid, kind: raw.type, node: raw.node }, reported, moved, context)
     row.lostWithNode = isLost(row, context) || endedWithBoot(row, held, context)
-    if (row.lostWithNode && row.state === 'stopped' && !row.template) row.offOnPurpose = null
+    if (row.lostWithNode && !row.template) row.offOnPurpose = null
     rows.set(id, row)
     if (row.lostWithNode) lost.add(id)
   }

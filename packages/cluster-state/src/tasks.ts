@@ -146,3 +146,13 @@ export function trackUserStoppedGuests(
   }
   return stopped
 }
+
+/** The guests that ran before a shutdown of everything, and since when it has given up starting them (Unix seconds). */
+export type IncompleteShutdown = { guests: readonly string[]; since: number }
+
+/** The guests that only the shutdown has stopped. Unlike a user, it did not mean them to stay off. */
+export function guestsAwaitedBy(shutdown: IncompleteShutdown | undefined, tasks: Iterable<TaskRow>): string[] {
+  if (!shutdown) return []
+  const last = lastPowerTasks(tasks)
+  return shutdown.guests.filter((id) => (last.get(id)?.startedAt ?? 0) <= shutdown.since)
+}

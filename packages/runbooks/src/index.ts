@@ -136,6 +136,7 @@ export {
 export {
   describeShutdown,
   isPowerCutShutdown,
+  guestsOfShutdown,
   nodesOfShutdown,
   shutdownProgressOf,
 } from './node/cluster-shutdown/summary.ts'

@@ -55,6 +55,7 @@ export async function wireRegistry(core: Core & { updateTasks: UpdateTaskService
     pages,
     savedSettings: (cluster) => savedSettingsStore(database, seal, cluster),
     isInRun: (cluster, guest) => runs.executor.interrupts(cluster, guest),
+    incompleteShutdown: (cluster) => runs.executor.stoppingNodes(cluster).incomplete,
     isBrokenByUpdate: (cluster, vmid) => runs.guestUpdates.isBroken(cluster, vmid),
     powerCutFor: runs.powerCutFor,
     upsOf: (cluster) => runs.upsMonitor.status(cluster),

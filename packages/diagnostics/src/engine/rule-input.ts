@@ -243,6 +243,8 @@ export type RuleInput = {
   > & {
     /** The last shutdown that a run has sent to each node, also after that run has ended. */
     shutdowns?: readonly { run: number; node: string; user: string; since: number }[]
+    /** A shutdown of everything that could not bring everything back, and waits for a decision. */
+    incomplete?: { guests: readonly string[]; since: number } | undefined
   }
   /** By VMID, the stored disk settings of guests on offline nodes, which PVE cannot read. */
   storedDisks: InputReading<ReadonlyMap<string, GuestConfig['values']>>

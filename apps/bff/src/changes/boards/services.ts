@@ -78,12 +78,20 @@ export function createBoardServices(deps: Deps) {
       service: runs.service,
       live: (id) => runs.executor.live(id),
     }),
-    powerOf: (cluster) => ({ ups: runs.upsMonitor.status(cluster), shutdown: runs.automaticRuns.current(cluster) }),
+    powerOf: (cluster) => ({
+      ups: runs.upsMonitor.status(cluster),
+      // Nothing starts any more while it waits for a decision.
+      shutdown: runs.executor.stoppingNodes(cluster).incomplete ? null : runs.automaticRuns.current(cluster),
+    }),
     isStopping: (cluster, node) =>
       runs.executor.stoppingNodes(cluster).value.some((candidate) => candidate.node === node),
     async downtimeOf({ cluster, kind, id }) {
       // A run with a shared lock only relies on the object, as a guest's update does on its node.
       const run = await runs.store.busy(cluster, [{ kind, id, shared: true }])
+      const shutdown = runs.automaticRuns.current(cluster)
+      // On the way back, a guest that works is not interrupted again.
+      if (shutdown?.id === run && shutdown.phase === 'starting')
+        return runs.executor.stoppingNodes(cluster).incomplete ? null : 'none'
       return run === null ? null : ((await runs.store.find(cluster, run))?.plan.impact.downtime ?? null)
     },
   })

@@ -1,5 +1,5 @@
 import type { InternalRuleInput } from '@steward/diagnostics'
-import { nodesOfShutdown, shutdownProgressOf, type RunRecord } from '@steward/runbooks'
+import { guestsOfShutdown, nodesOfShutdown, shutdownProgressOf, type RunRecord } from '@steward/runbooks'
 import { ownerOf } from '../../users/access/actor.ts'
 
 type StoppingNodes = InternalRuleInput['stoppingNodes']
@@ -28,6 +28,15 @@ function shutDownBy(run: RunRecord, now: number): StoppingNodes['value'] {
   return nodesOfShutdown(run).names.map((node) => ({ ...entry, node }))
 }
 
+function incompleteOf(runs: readonly RunRecord[]): StoppingNodes['incomplete'] {
+  const run = runs.findLast(({ runbook, state }) => runbook === 'cluster-shutdown' && state === 'needs-attention')
+  if (!run) return undefined
+  return {
+    guests: guestsOfShutdown(run),
+    since: Math.max(run.startedAt, ...run.steps.map(({ endedAt }) => endedAt ?? 0)),
+  }
+}
+
 /** Tracks the nodes that runs are stopping, as a rule input that is the same object as long as nothing has changed. */
 export function createStoppingNodes(
   active: () => readonly RunRecord[],
@@ -40,7 +49,9 @@ export function createStoppingNodes(
       run.runbook === 'cluster-shutdown' ? shutDownBy(run, nowSec()) : stoppingIn(run),
     )
     const before = last.get(cluster)
-    if (before && JSON.stringify(before.value) === JSON.stringify(value)) return before
+    const incomplete = incompleteOf(runs)
+    if (before && JSON.stringify([before.value, before.incomplete]) === JSON.stringify([value, incomplete]))
+      return before
     const shutdowns = [
       ...(before?.shutdowns ?? []).filter(({ node }) => !value.some((entry) => entry.node === node)),
       ...runs
@@ -49,7 +60,13 @@ export function createStoppingNodes(
           stoppingIn(run).flatMap(({ reboots, ...entry }) => (reboots ? [] : { ...entry, user: ownerOf(run) })),
         ),
     ]
-    const now = { value, shutdowns, readAt: Math.max(0, ...value.map(({ since }) => since)), call: 'sent by Steward' }
+    const now = {
+      value,
+      shutdowns,
+      incomplete,
+      readAt: Math.max(0, ...value.map(({ since }) => since)),
+      call: 'sent by Steward',
+    }
     last.set(cluster, now)
     return now
   }

@@ -55,6 +55,7 @@ export type ClusterDeps = {
   pages: PageMonitor
   savedSettings(cluster: string): SavedSettingsStore
   isInRun(cluster: string, guest: Pick<GuestRow, 'id' | 'node'>): boolean
+  incompleteShutdown(cluster: string): InternalRuleInput['stoppingNodes']['incomplete']
   isBrokenByUpdate(cluster: string, vmid: number): boolean
   upsOf(cluster: string): UpsStatus | null
   powerCutFor(cluster: string, user: string): PowerCut | null
@@ -120,6 +121,7 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
     isOnBoard: (vmid) => deps.pages.isOnBoard(id, vmid),
     observations: {
       isInRun: (guest) => deps.isInRun(id, guest),
+      incompleteShutdown: () => deps.incompleteShutdown(id),
       isBrokenByUpdate: (vmid) => deps.isBrokenByUpdate(id, vmid),
       pageCheck(vmid) {
         const page = webPages.find(vmid)

@@ -88,6 +88,9 @@ export const power = {
   'guest-lost-with-node.title': 'Guest stopped with its node',
   'guest-lost-with-node.says': '{{name}} stopped unexpectedly',
   'guest-lost-with-node.detail': '{{name}} was running when {{node}} failed, and start at boot is off',
+  'guest-lost-with-node.says_shutdown': '{{name}} is still stopped after the shutdown',
+  'guest-lost-with-node.detail_shutdown':
+    '{{name}} was running before everything was shut down, and start at boot is off',
   'guest-lost-with-node.cost': 'The guest stays stopped until it is started',
   'guest-frozen.title': 'QEMU process not responding',
   'guest-frozen.says': '{{name}}: QEMU process not responding',

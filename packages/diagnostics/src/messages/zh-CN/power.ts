@@ -83,6 +83,8 @@ export const power = {
   'guest-lost-with-node.title': '客户机随节点停止',
   'guest-lost-with-node.says': '{{name}} 意外停止',
   'guest-lost-with-node.detail': '{{node}} 故障时，{{name}} 正在运行，且未设为开机自启动',
+  'guest-lost-with-node.says_shutdown': '全部关机后，{{name}} 仍未启动',
+  'guest-lost-with-node.detail_shutdown': '全部关机前，{{name}} 正在运行，且未设为开机自启动',
   'guest-lost-with-node.cost': '客户机在启动之前保持停止',
   'guest-frozen.title': 'QEMU 进程无响应',
   'guest-frozen.says': '{{name}} 的 QEMU 进程无响应',

@@ -4,6 +4,7 @@ import { guestLostWithNode } from './guest-lost-with-node.ts'
 
 const facts = (more: Parameters<typeof guest>[1], onboot?: string) => ({
   guests: testReading([guest(100, { state: 'stopped', lostWithNode: true, ...more })]),
+  stoppingNodes: testReading([]),
   guestConfigs: keyedTestReadings({ 100: config(onboot === undefined ? {} : { onboot }) }),
 })
 

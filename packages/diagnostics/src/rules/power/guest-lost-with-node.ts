@@ -5,7 +5,7 @@ import { isPveTrue } from '@steward/pve-format'
 import { guestParams, guestsDownFor, guestSubject } from '../../helpers/guests.ts'
 
 /**
- * Reports a guest that was running when its node failed, and that will not be restarted because it neither starts at
+ * Reports a guest that was running when its node failed or everything was shut down, and that will not be restarted because it neither starts at
  * boot nor is managed by HA.
  */
 export const guestLostWithNode = defineRule({
@@ -13,13 +13,13 @@ export const guestLostWithNode = defineRule({
   area: 'power',
   severity: 'warning',
   causedBy: ['guest-autostart'],
-  needs: ['guests', 'guestConfigs'],
+  needs: ['guests', 'guestConfigs', 'stoppingNodes'],
   atOnce: true,
   impact: 'outage',
   fix: 'look-at-start',
   repairs: [startGuest],
   alsoRepairedBy: ['guest-repair-start'],
-  check: ({ guests, guestConfigs }) =>
+  check: ({ guests, guestConfigs, stoppingNodes }) =>
     guestsDownFor('stopped', guests).flatMap((guest) => {
       if (!guest.lostWithNode || guest.ha !== null) return []
       const config = guestConfigs.read.get(guest.id)
@@ -27,7 +27,10 @@ export const guestLostWithNode = defineRule({
       return [
         {
           subject: guestSubject(guest),
-          params: guestParams(guest),
+          params: {
+            ...guestParams(guest),
+            ...(stoppingNodes.incomplete?.guests.includes(guest.id) && { context: 'shutdown' }),
+          },
           evidence: [
             evidenceFrom(guests, 'state', guest.rawState),
             evidenceFrom(config, 'onboot', config.value.values['onboot']),

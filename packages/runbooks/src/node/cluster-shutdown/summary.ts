@@ -90,6 +90,10 @@ export function shutdownProgressOf(run: RunRecord): ShutdownProgress | null {
   }
 }
 
+/** The VMIDs of the guests that ran when such a run began. */
+export const guestsOfShutdown = (run: Stored): string[] =>
+  readingsOf(run)?.running.map(({ vmid }) => String(vmid)) ?? []
+
 /** The nodes that such a run shuts down, and the addresses by which Steward can wake them. */
 export function nodesOfShutdown(run: Stored): { names: string[]; wakeable: { name: string; mac: string }[] } {
   const readings = readingsOf(run)

@@ -1,5 +1,6 @@
 import type { RunReply } from '@steward/contracts'
 import { afterEach, expect, test } from 'vitest'
+import { advanceClocks } from '../../../outbound/notifications/testing/helpers.ts'
 import { callAsRoot, eventually, guestsOf } from '../../../testing/steward.ts'
 import type { WorldDump } from '../testing/harness-rig.ts'
 import { cluster, openWorldOf, params, type RunWorld } from '../testing/world.ts'
@@ -143,6 +144,12 @@ test('a node that stays off holds up only its own guests, which a retry starts',
   expect(await guestStates()).toEqual(asBefore.with(2, '103 stopped'))
   await powerOn('pve3')
   await world.simulator.advance(60)
+  const problem = await eventually(async () => {
+    await advanceClocks(world, 5)
+    const { rows } = await world.root.call('listFindings', { params })
+    return rows.find(({ rule }) => rule === 'guest-lost-with-node')
+  }, 'a problem for the missing guest')
+  expect(problem).toMatchObject({ subject: { id: '103' }, params: { context: 'shutdown' } })
   await decide(id, 'retry')
   expect(await untilSettled(id)).toMatchObject({ state: 'succeeded' })
   expect(await guestStates()).toEqual(asBefore)
