@@ -107,9 +107,11 @@ function describeActive(
     ]
     return { title, lines, severity: part.severity }
   }
+  const cause = causeLines(part, lead.id, phrases)
+  const isNamed = (id: string) => id === lead.id || (cause.length > 0 && id === causeOfIncident(part.whole)?.id)
   const others = part.problems.flatMap(({ id, endedAt }) => {
     const row = findings.get(id)
-    return row && endedAt === null && id !== lead.id && !isSameService(row, lead) ? row : []
+    return row && endedAt === null && !isNamed(id) && !isSameService(row, lead) ? row : []
   })
   const named = new Set([lead, ...others.slice(0, maxOtherProblems)].map(objectOf))
   const guests = part.guests.filter((guest) => !isAwaited(guest) || !named.has(`guest/${guest.vmid}`))
@@ -122,7 +124,7 @@ function describeActive(
   return {
     title: [titleOf(lead), ...(suffix === undefined ? [] : [suffix])].join(' · '),
     lines: [
-      ...causeLines(part, lead.id, phrases),
+      ...cause,
       ...lines,
       ...others.slice(0, maxOtherProblems).map(phrases.lineOf),
       ...(others.length > maxOtherProblems

@@ -344,3 +344,18 @@ test('services that stop on three nodes are each sent within a minute, and named
   const about = scene.inbox.messages.find(({ title }) => title.includes('pvestatd'))
   expect(about?.lines.join()).not.toContain('not running')
 })
+
+test('after a power cut, a guest is back once it has started again, although others are still awaited', async () => {
+  const scene = createOutageScene()
+  const guestStates = () => scene.incidents()[0]?.guests.map(({ state }) => state)
+  scene.status.isShutDown = true
+  scene.open('ups-shutdown-running:cluster/ups/shutdown', { run: 7 })
+  await scene.pass(60)
+  expect(guestStates()).toEqual(['down', 'down', 'down', 'down'])
+  for (const vmid of [101, 102, 103, 104]) scene.setGuest(vmid, { state: 'stopped', offOnPurpose: 'stopped-by-person' })
+  scene.resolve('ups-shutdown-running:cluster/ups/shutdown')
+  await scene.pass(60)
+  scene.start(101, { offOnPurpose: null })
+  await scene.pass(5)
+  expect(guestStates()).toEqual(['back', 'down', 'down', 'down'])
+})

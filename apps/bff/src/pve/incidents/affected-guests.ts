@@ -77,8 +77,10 @@ function guestsWithSymptoms({ failures, problems, startedAt }: Incident, facts: 
 }
 
 function advance(guest: IncidentGuest, { guests, quorum, isReadable, isShutDown, now }: IncidentFacts): IncidentGuest {
-  if (!isAwaited(guest) || !isReadable || isShutDown) return guest
+  if (!isAwaited(guest) || !isReadable) return guest
   const row = guests.get(String(guest.vmid))
+  // During a shutdown of everything, a guest that still runs is about to stop, and a stopped one is not meant to stay off.
+  if (isShutDown && (row?.startedAt ?? 0) <= guest.since) return guest
   if (!row) return { ...guest, state: 'removed', until: now }
   const { state } = guestVerdict(row, quorum)
   // That a guest does not start at boot is no reason for it to be off, if it ran before.

@@ -14,7 +14,7 @@ export type IncidentFacts = Pick<ClusterState, 'guests' | 'nodes' | 'quorum'> & 
   now: number
   /** False while the rows are those of an earlier reading. Nothing ends then. */
   isReadable: boolean
-  /** A run is shutting everything down, keeping it off, or starting it again. Nothing ends then either. */
+  /** A run is shutting everything down, keeping it off, or starting it again. No incident ends then either. */
   isShutDown: boolean
   findings: ReadonlyMap<string, FindingRow>
   /** Whether an open problem was missing in the last reading, and only waits to be resolved. */
