@@ -359,3 +359,19 @@ test('after a power cut, a guest is back once it has started again, although oth
   await scene.pass(5)
   expect(guestStates()).toEqual(['back', 'down', 'down', 'down'])
 })
+
+test('a guest that has worked between two failures of one incident is down since the second', async () => {
+  const scene = createOutageScene()
+  scene.failNode('ash')
+  await scene.pass(120)
+  scene.start(101, { node: 'beech' })
+  await scene.pass(120)
+  const failedAt = scene.now()
+  scene.failNode('beech')
+  scene.open('cluster-no-quorum:cluster/quorum', {}, { impact: 'outage' })
+  await scene.pass(10)
+  const photos = scene
+    .incidents()
+    .flatMap(({ guests }) => guests.filter(({ vmid, state }) => vmid === 101 && state === 'down'))
+  expect(photos.map(({ since }) => since)).toEqual([failedAt])
+})

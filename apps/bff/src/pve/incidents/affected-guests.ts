@@ -6,6 +6,8 @@ import { explainedBootOf, idsOf, objectOf } from './problem-roles.ts'
 
 /** Start times are derived from uptimes, which are read some seconds apart. */
 const sameStartSec = 30
+/** A guest that fails again sooner than this was of no use in between, so its downtime goes on. */
+const workedSec = 60
 
 const affected = ({ vmid, id, name, node }: GuestRow, since: number, startedAt: number | null): IncidentGuest => ({
   vmid,
@@ -113,7 +115,8 @@ export function advanceGuests(incident: Incident, facts: IncidentFacts): Inciden
   for (const guest of found) {
     const known = all.get(guest.vmid)
     if (known && isAwaited(known)) continue
-    all.set(guest.vmid, known?.state === 'back' ? { ...guest, since: known.since, startedAt: null } : guest)
+    const isRelapse = known?.state === 'back' && guest.since - (known.until ?? 0) < workedSec
+    all.set(guest.vmid, isRelapse ? { ...guest, since: known.since, startedAt: null } : guest)
   }
   const next = [...all.values()].map((guest) => advance(guest, facts))
   const isSame =
