@@ -19,7 +19,7 @@ export const nodeHangs = defineRule({
   // A node that is off looks the same until a connection attempt has failed.
   confirmSec: 2,
   impact: 'outage',
-  fix: 'repair-service',
+  fix: 'bring-node-back',
   repairs: [repairNode, startNamedService],
   onlyInTests: 'reading once beside a node that hangs waits for minutes',
   check: ({ quorum, nodes, guests, storages, installations }) =>
