@@ -146,8 +146,9 @@ function isLost(row: GuestRow, context: GuestContext): boolean {
   // If the node is up, there is no sign that the guest has stopped, unless the node was off and is now booting.
   if (row.unknown === 'node-silent') return lostWithNode.has(row.id) && presence.get(row.node)?.wasOff === true
   // A node that answers for itself has kept its guests, although the others miss it.
-  const { stayedUp, wasOff, online } = presence.get(row.node) ?? {}
-  const answers = nodes.get(row.node)?.state === 'cut-off' || (stayedUp && !online)
+  const { stayedUp, wasOff, online, since = 0 } = presence.get(row.node) ?? {}
+  const hasJustReturned = since >= (context.motion.get(row.id)?.movedAt ?? Infinity)
+  const answers = nodes.get(row.node)?.state === 'cut-off' || (stayedUp && (!online || hasJustReturned))
   if (row.unknown !== 'node-offline' && answers && !wasOff) return false
   const last = before.get(row.id)
   const wasUp =
