@@ -1,7 +1,7 @@
 import type { FindingRow, Incident, IncidentProblem, TargetSettings } from '@steward/contracts'
 import { causeOfIncident, guestOutcomesOf, isAwaited, pastParamsOf } from '@steward/verdicts'
 import { isFlapping } from '../../pve/incidents/advance-incidents.ts'
-import { objectOf } from '../../pve/incidents/problem-roles.ts'
+import { isDisruption, isSameService, objectOf } from '../../pve/incidents/problem-roles.ts'
 import { linkTo, type ClusterLink, type MessageDetail, type NotificationMessage } from './compose.ts'
 import type { DueIncident } from './due-incidents.ts'
 import { createPhrases, type Phrases } from './phrases.ts'
@@ -60,12 +60,6 @@ function guestLines(
 const pastTitleOf = (problem: IncidentProblem, { titleOf }: Phrases): string =>
   titleOf({ rule: problem.rule, params: problem.role === 'event' ? problem.params : pastParamsOf(problem) })
 
-/** A stopped service is found both in the node's list of services and by its effects. */
-const isSameService = (
-  { params }: Pick<FindingRow, 'params'>,
-  other: Pick<FindingRow, 'params'> | undefined,
-): boolean => params['service'] !== undefined && ['node', 'service'].every((key) => params[key] === other?.params[key])
-
 /** Names the cause unless the title does. */
 function causeLines({ whole }: DueIncident['part'], named: string | undefined, phrases: Phrases): string[] {
   const cause = causeOfIncident(whole)
@@ -120,7 +114,8 @@ function describeActive(
   // A locked phone shows only the title, so it has the news.
   const recovered = guests.filter(({ isMovedByHa, until }) => isMovedByHa && (until ?? 0) > notifiedAt)
   const [news] = guestLines({ ...part, guests: recovered }, phrases)
-  const suffix = alike > 0 ? say('notification:problems', { count: alike + 1 }) : news
+  const added = lead.since <= notifiedAt ? others.find((row) => row.since > notifiedAt && isDisruption(row)) : undefined
+  const suffix = alike > 0 ? say('notification:problems', { count: alike + 1 }) : (news ?? (added && titleOf(added)))
   return {
     title: [titleOf(lead), ...(suffix === undefined ? [] : [suffix])].join(' · '),
     lines: [

@@ -2,7 +2,7 @@ import { isUrgentProblem, problemRankOf, type FindingRow, type IncidentProblem }
 import { causeOfIncident, hasIncidentEnded, isAwaited } from '@steward/verdicts'
 import type { NotifiedIncident, NotifiedProblem } from '../../data/store/tables/notifications.ts'
 import { togetherSec } from '../../pve/incidents/assign-problems.ts'
-import { isOccurrence } from '../../pve/incidents/problem-roles.ts'
+import { isOccurrence, isSameService, objectOf } from '../../pve/incidents/problem-roles.ts'
 import { deliveryStatusResolver, isInQuietHours, isSilenced, type DueQuery } from './due-notifications.ts'
 import type { IncidentPart } from './incident-parts.ts'
 
@@ -120,9 +120,15 @@ function judgeActive(
   // The power has failed again before the incident could end, and the countdown cannot wait.
   const isAnotherPowerCut = lead.rule === 'ups-on-battery' && before.rule !== lead.rule && lead.since > before.at
   if (isWorse || isReminder || isAnotherUpdate || isAnotherPowerCut) return { event: 'changed', isExtra: true }
+  // HA resets the node before an ordinary update would be sent.
+  const isResetDue =
+    lead.params['context'] === 'ha' && before.params['context'] !== 'ha' && objectOf(lead) === 'cluster'
+  if (isResetDue && messages < maxMessages - 1) return { event: 'changed' }
+  const isTold = (problem: Pick<FindingRow, 'params'> | undefined) =>
+    before.params['context'] === 'stopped' && isSameService(before, problem)
   const hasNews =
-    part.cause !== cause ||
-    lead.id !== before.incident.lead ||
+    (part.cause !== cause && !isTold(causeOfIncident(part.whole))) ||
+    (lead.id !== before.incident.lead && !isTold(lead)) ||
     part.guests.some(({ isMovedByHa, until }) => isMovedByHa && (until ?? 0) > before.at)
   const isSteady = now - part.updatedAt >= steadySec && !lead.mayPass && part.causeEndedAt === null
   return hasNews && isSteady && messages < maxMessages - 1 ? { event: 'changed' } : null

@@ -164,7 +164,7 @@ test('nothing ends while the cluster cannot be read, and guests that kept runnin
   expect(await scene.pass(600)).toEqual([])
   scene.status.isReadable = true
   expect(await scene.pass(120)).toEqual(['Resolved: Cluster home is unreachable'])
-  expect(last(scene)?.lines).toContain('Kept running: dns, films, photos, wiki')
+  expect(last(scene)?.lines).toContain('Not restarted: dns, films, photos, wiki')
 })
 
 test.each<[string, (scene: Scene) => void]>([
@@ -368,10 +368,61 @@ test('a guest that has worked between two failures of one incident is down since
   await scene.pass(120)
   const failedAt = scene.now()
   scene.failNode('beech')
-  scene.open('cluster-no-quorum:cluster/quorum', {}, { impact: 'outage' })
+  scene.open('quorum-lost:cluster/quorum', {}, { impact: 'outage' })
   await scene.pass(10)
   const photos = scene
     .incidents()
     .flatMap(({ guests }) => guests.filter(({ vmid, state }) => vmid === 101 && state === 'down'))
   expect(photos.map(({ since }) => since)).toEqual([failedAt])
+})
+
+test('a stopped service that is found a second way is no news', async () => {
+  const scene = createOutageScene()
+  const pvestatd = { node: 'ash', service: 'pvestatd' }
+  scene.open('node-statistics-stalled:node/ash/statistics', { ...pvestatd, context: 'stopped' })
+  expect(await scene.pass(15)).toHaveLength(1)
+  scene.open('node-service-down:node/ash/pvestatd', { ...pvestatd, state: 'dead' }, { severity: 'warning' })
+  scene.change('node-statistics-stalled:node/ash/statistics', { under: 'node-service-down:node/ash/pvestatd' })
+  expect(await scene.pass(120)).toEqual([])
+})
+
+test('a message about a further failure has it in its title', async () => {
+  const scene = createOutageScene()
+  scene.open('node-service-down:node/ash/corosync', { node: 'ash', service: 'corosync', state: 'dead' })
+  await scene.pass(15)
+  scene.failNode('ash')
+  scene.resolve('node-offline:node/ash')
+  scene.open(
+    'quorum-split:cluster/quorum',
+    { context: 'ha', nodes: 'ash' },
+    { impact: 'outage', under: 'node-service-down:node/ash/corosync' },
+  )
+  expect(await scene.pass(15)).toEqual([
+    'corosync is not running on ash · Cluster is split: HA resets ash within a minute',
+  ])
+})
+
+test('the last node’s reset belongs to the loss of quorum, although nobody saw it offline', async () => {
+  const scene = createOutageScene()
+  scene.failNode('ash')
+  scene.open('quorum-lost:cluster/quorum', {}, { impact: 'outage' })
+  await scene.pass(70)
+  const lastSeenAt = scene.now() - 5
+  scene.status.isReadable = false
+  await scene.pass(90)
+  scene.status.isReadable = true
+  scene.bootNode('beech')
+  await scene.pass(10)
+  expect(scene.incidents()).toHaveLength(1)
+  expect(scene.incidents()[0]?.guests.find(({ name }) => name === 'dns')?.since).toBe(lastSeenAt)
+})
+
+test('HA’s countdown is sent at once', async () => {
+  const scene = createOutageScene()
+  scene.failNode('ash')
+  scene.open('quorum-lost:cluster/quorum', {}, { impact: 'outage' })
+  await scene.pass(5)
+  scene.change('node-offline:node/ash', { under: 'quorum-lost:cluster/quorum' })
+  scene.change('quorum-lost:cluster/quorum', { params: { context: 'ha', nodes: 'beech', names: 'dns' } })
+  expect(await scene.pass(15)).toEqual(['No quorum: HA resets beech within a minute'])
 })

@@ -20,6 +20,9 @@ function toProblem(row: FindingRow, role: IncidentProblem['role']): IncidentProb
 /** `failure`: the problem belongs to the incident, but nothing in it accounts for the problem's object. */
 type Relation = 'effect' | 'cause' | 'failure'
 
+const isClusterDisruption = (row: FindingRow): boolean =>
+  row.state === 'open' && objectOf(row) === 'cluster' && isDisruption(row)
+
 function relationOf(row: FindingRow, incident: Incident, facts: IncidentFacts): Relation | null {
   const { state, failures, guests, problems, startedAt } = incident
   const object = objectOf(row)
@@ -38,7 +41,10 @@ function relationOf(row: FindingRow, incident: Incident, facts: IncidentFacts): 
   if (isPowerCut && row.subject.kind !== 'guest' && row.subject.kind !== 'steward') return 'failure'
   if (object === 'cluster') return hasNodes || failures.includes(object) ? 'failure' : null
   if (row.subject.kind === 'node') {
-    const lacksQuorum = current.some((problem) => problem.endedAt === null && objectOf(problem) === 'cluster')
+    // A second node's failure and the loss of quorum are found in the same reading.
+    const lacksQuorum =
+      current.some((problem) => problem.endedAt === null && objectOf(problem) === 'cluster') ||
+      (incident.causeEndedAt === null && hasNodes && [...facts.findings.values()].some(isClusterDisruption))
     return failures.includes(object) || isUnder || explainsOne || lacksQuorum ? 'failure' : null
   }
   if (explainsOne || failures.includes(object)) return 'cause'
@@ -126,10 +132,13 @@ function assignEvent(
   const [node = ''] = idsOf('node', [object])
   const snapshot = facts.snapshotOf(node, bootedAt)
   const ran = new Set(snapshot?.guests.map(({ vmid }) => `guest/${vmid}`))
+  // Nobody sees the last node of a cluster go offline.
+  const wasClusterDown = (problem: IncidentProblem) =>
+    objectOf(problem) === 'cluster' && problem.since <= bootedAt && bootedAt <= (problem.endedAt ?? facts.now)
   const incident = all.findLast(
-    ({ failures, startedAt, causeEndedAt }) =>
+    ({ failures, problems, startedAt, causeEndedAt }) =>
       bootedAt <= (causeEndedAt ?? facts.now) + bootSlackSec &&
-      (failures.includes(object)
+      (failures.includes(object) || problems.some(wasClusterDown)
         ? bootedAt >= startedAt - bootSlackSec
         : startedAt >= bootedAt && causeEndedAt === null && failures.some((other) => ran.has(other))),
   )

@@ -50,3 +50,9 @@ export function failuresOf(row: FindingRow, { nodes, isReadable }: IncidentFacts
   )
   return [object, ...missing.map(({ name }) => `node/${name}`)]
 }
+
+/** A stopped service is found both in the node's list of services and by its effects. */
+export const isSameService = (
+  { params }: Pick<FindingRow, 'params'>,
+  other: Pick<FindingRow, 'params'> | undefined,
+): boolean => params['service'] !== undefined && ['node', 'service'].every((key) => params[key] === other?.params[key])

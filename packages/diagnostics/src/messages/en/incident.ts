@@ -8,6 +8,6 @@ export const incident = {
   'incident.back': 'Back after {{duration}}: {{names}}',
   'incident.off': 'Turned off since: {{names}}',
   'incident.removed': 'No longer in the cluster: {{names}}',
-  'incident.kept-running': 'Kept running: {{names}}',
+  'incident.kept-running': 'Not restarted: {{names}}',
   'incident.leftover': 'Still off after the outage: {{names}}',
 } as const

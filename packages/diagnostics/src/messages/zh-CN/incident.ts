@@ -10,6 +10,6 @@ export const incident = translationOf<typeof english>()({
   'incident.back': '{{duration}}后恢复：{{names}}',
   'incident.off': '此后已被关闭：{{names}}',
   'incident.removed': '已不在集群中：{{names}}',
-  'incident.kept-running': '一直在运行：{{names}}',
+  'incident.kept-running': '未重启：{{names}}',
   'incident.leftover': '故障后仍未恢复：{{names}}',
 })
