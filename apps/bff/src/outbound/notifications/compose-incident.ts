@@ -1,7 +1,7 @@
 import type { FindingRow, Incident, IncidentProblem, TargetSettings } from '@steward/contracts'
 import { causeOfIncident, guestOutcomesOf, isAwaited, pastParamsOf } from '@steward/verdicts'
 import { isFlapping } from '../../pve/incidents/advance-incidents.ts'
-import { isDisruption, isSameService, objectOf } from '../../pve/incidents/problem-roles.ts'
+import { isDisruption, isSameService, objectOf, sameBootSec } from '../../pve/incidents/problem-roles.ts'
 import { linkTo, type ClusterLink, type MessageDetail, type NotificationMessage } from './compose.ts'
 import type { DueIncident } from './due-incidents.ts'
 import { createPhrases, type Phrases } from './phrases.ts'
@@ -75,7 +75,8 @@ function causeLines({ whole }: DueIncident['part'], named: string | undefined, p
   const nodes = [...new Set(alike.flatMap(({ params }) => params['node']?.toString() ?? []))].toSorted()
   const shown = nodes.length > 1 ? { ...cause, params: { ...cause.params, node: phrases.listOf(nodes) } } : cause
   const title = cause.endedAt === null ? phrases.titleOf(shown) : pastTitleOf(shown, phrases)
-  const key = cause.role === 'event' ? 'notification:causeAt' : 'notification:cause'
+  const isOneBoot = alike.every(({ since }) => Math.abs(since - cause.since) < sameBootSec)
+  const key = cause.role === 'event' && isOneBoot ? 'notification:causeAt' : 'notification:cause'
   return [phrases.say(key, { title, time: phrases.timeOf(cause.since) })]
 }
 

@@ -426,3 +426,17 @@ test('HA’s countdown is sent at once', async () => {
   scene.change('quorum-lost:cluster/quorum', { params: { context: 'ha', nodes: 'beech', names: 'dns' } })
   expect(await scene.pass(15)).toEqual(['No quorum: HA resets beech within a minute'])
 })
+
+test('nodes that booted at different times are not given one boot time', async () => {
+  const scene = createOutageScene()
+  for (const node of ['ash', 'beech']) scene.failNode(node)
+  scene.open('quorum-lost:cluster/quorum', {}, { impact: 'outage' })
+  await scene.pass(120)
+  scene.bootNode('ash')
+  scene.resolve('quorum-lost:cluster/quorum')
+  await scene.pass(180)
+  scene.bootNode('beech')
+  for (const vmid of [101, 102, 103, 104]) scene.start(vmid)
+  await scene.pass(120)
+  expect(last(scene)?.lines).toContain('Cause: ash, beech rebooted unexpectedly')
+})

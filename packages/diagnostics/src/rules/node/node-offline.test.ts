@@ -129,3 +129,9 @@ test('does not blame a node that booted lately for a guest that HA has brought f
   expect(subjectsOf(nodeOffline, facts('online', [moved], { startedAt: now - 400 }))).toEqual([])
   expect(subjectsOf(nodeOffline, facts('online', [moved], { startedAt: now - 30 }))).toHaveLength(1)
 })
+
+test('does not blame it for a guest that a user has brought from another either', () => {
+  const moved = guest(100, { state: 'unknown', unknown: 'not-read-yet', lostWithNode: true, downSince: now - 60 })
+  expect(subjectsOf(nodeOffline, facts('online', [moved], { startedAt: now - 500 }))).toEqual([])
+  expect(subjectsOf(nodeOffline, facts('online', [moved], { startedAt: now - 100 }))).toHaveLength(1)
+})

@@ -93,6 +93,9 @@ function precedingChange(
   return downSince >= change.at && downSince <= change.at + 120 ? { run: change.run, context: 'changed' } : null
 }
 
+/** After all nodes were off, Steward only finds their guests stopped this long after the boot. */
+const readAfterBootSec = 180
+
 /** A node's outage lasts until its guests run. Those that nothing will start, or that stay off, have their own rules. */
 function awaitedGuests(
   node: NodeWithoutMetrics,
@@ -104,9 +107,9 @@ function awaitedGuests(
     ha === null
       ? !isMissingInput(guestConfigs) && isPveTrue(guestConfigs.read.get(id)?.value.values['onboot'])
       : !['stopped', 'disabled', 'ignored', 'error'].includes(ha)
-  // HA may have brought a guest here from a node that failed after this one had booted.
+  // HA or a user may have brought a guest here from a node that failed after this one had booted.
   const isFromElsewhere = ({ ha, downSince }: GuestWithoutMetrics) =>
-    ha !== null && !isStarting && (downSince ?? 0) > (node.startedAt ?? 0)
+    !isStarting && (downSince ?? 0) > (node.startedAt ?? 0) + (ha === null ? readAfterBootSec : 0)
   const awaited = guests.value.filter(
     (guest) =>
       guest.node === node.name &&
