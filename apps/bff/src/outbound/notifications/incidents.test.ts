@@ -395,7 +395,7 @@ test('a message about a further failure has it in its title', async () => {
   scene.open(
     'quorum-split:cluster/quorum',
     { context: 'ha', nodes: 'ash' },
-    { impact: 'outage', under: 'node-service-down:node/ash/corosync' },
+    { since: scene.now() - 20, impact: 'outage', under: 'node-service-down:node/ash/corosync' },
   )
   expect(await scene.pass(15)).toEqual([
     'corosync is not running on ash · Cluster is split: HA resets ash within a minute',
