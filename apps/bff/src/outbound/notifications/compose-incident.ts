@@ -84,7 +84,7 @@ function causeLines({ whole }: DueIncident['part'], named: string | undefined, p
 const promptSec = 120
 
 function describeActive(
-  { part, event, lead, notifiedAt }: DueIncident,
+  { part, lead, isLeadKnown, notifiedAt }: DueIncident,
   phrases: Phrases,
   { findings, now }: { findings: Rows; now: number },
 ): Text {
@@ -115,7 +115,7 @@ function describeActive(
   // A locked phone shows only the title, so it has the news.
   const recovered = guests.filter(({ isMovedByHa, until }) => isMovedByHa && (until ?? 0) > notifiedAt)
   const [news] = guestLines({ ...part, guests: recovered }, phrases)
-  const added = event === 'changed' && lead.since <= notifiedAt ? others.findLast(isDisruption) : undefined
+  const added = isLeadKnown ? others.findLast(isDisruption) : undefined
   const suffix = alike > 0 ? say('notification:problems', { count: alike + 1 }) : (news ?? (added && titleOf(added)))
   return {
     title: [titleOf(lead), ...(suffix === undefined ? [] : [suffix])].join(' · '),

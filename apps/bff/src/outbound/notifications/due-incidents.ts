@@ -15,6 +15,8 @@ export type DueIncident = {
   event: IncidentEvent | null
   /** The worst problem that is open now, if the target gets it. */
   lead: FindingRow | undefined
+  /** The target's last message had the same title as `lead` has now. */
+  isLeadKnown: boolean
   /** When the target was last told of the incident (Unix seconds). */
   notifiedAt: number
   notified: NotifiedProblem
@@ -61,6 +63,7 @@ export function findDueIncident(part: IncidentPart, query: IncidentQuery): DueIn
     part,
     event,
     lead,
+    isLeadKnown: !isNew && before?.incident?.lead === lead?.id && before?.params['context'] === params['context'],
     notifiedAt: before?.at ?? Infinity,
     notified: { id: notifiedIdOf(part), rule, params, severity: worst, at: query.now, incident },
   }

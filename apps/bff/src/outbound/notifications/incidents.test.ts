@@ -440,3 +440,22 @@ test('nodes that booted at different times are not given one boot time', async (
   await scene.pass(120)
   expect(last(scene)?.lines).toContain('Cause: ash, beech rebooted unexpectedly')
 })
+
+test('a service that runs again is not the cause of its node’s failure, and the first failed node is', async () => {
+  const scene = createOutageScene()
+  const [service, stalled] = ['node-service-down:node/ash/pvestatd', 'node-statistics-stalled:node/ash/statistics']
+  scene.open(service, { node: 'ash', service: 'pvestatd' }, { severity: 'warning', impact: 'risk' })
+  scene.open(stalled, { node: 'ash' })
+  await scene.pass(90)
+  scene.resolve(service)
+  await scene.pass(10)
+  scene.failNode('ash')
+  scene.open('quorum-lost:cluster/quorum', {}, { impact: 'outage' })
+  await scene.pass(120)
+  expect(scene.incidents().map(({ cause }) => cause)).toEqual([service, 'node-offline:node/ash'])
+  scene.bootNode('beech')
+  await scene.pass(10)
+  scene.bootNode('ash')
+  await scene.pass(10)
+  expect(scene.incidents().at(-1)?.cause).toBe('node-reset:node/ash/boot')
+})

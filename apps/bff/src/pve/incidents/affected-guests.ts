@@ -2,7 +2,7 @@ import type { GuestRow, Incident, IncidentGuest } from '@steward/contracts'
 import { guestVerdict, hasIncidentEnded, isAwaited, nodeVerdict } from '@steward/verdicts'
 import { memoizeByObject } from '@steward/verdicts/memoize'
 import type { IncidentFacts } from './facts.ts'
-import { explainedBootOf, idsOf, objectOf } from './problem-roles.ts'
+import { explainedBootOf, idsOf, isRepairedMinorFault, objectOf } from './problem-roles.ts'
 
 /** Start times are derived from uptimes, which are read some seconds apart. */
 const sameStartSec = 30
@@ -109,7 +109,7 @@ function advance(guest: IncidentGuest, { guests, quorum, isReadable, isShutDown,
 export function advanceGuests(incident: Incident, facts: IncidentFacts): IncidentGuest[] {
   const all = new Map(incident.guests.map((guest) => [guest.vmid, guest]))
   const found =
-    incident.state === 'active'
+    incident.state === 'active' && !isRepairedMinorFault(incident)
       ? [guestsOfShutdown, guestsOfNodes, guestsWithSymptoms].flatMap((find) => find(incident, facts))
       : []
   for (const guest of found) {

@@ -2,7 +2,15 @@ import type { FindingRow, Incident, IncidentProblem } from '@steward/contracts'
 import { hasIncidentEnded, isAwaited } from '@steward/verdicts'
 import { flapWindowSec, isAwaitingConfirmation } from '../diagnosis/finding-lifecycle.ts'
 import type { IncidentFacts } from './facts.ts'
-import { explainedBootOf, failuresOf, idsOf, isDisruption, isOccurrence, objectOf } from './problem-roles.ts'
+import {
+  explainedBootOf,
+  failuresOf,
+  idsOf,
+  isDisruption,
+  isOccurrence,
+  isRepairedMinorFault,
+  objectOf,
+} from './problem-roles.ts'
 
 /** Guests that fail in the same way within this time share an incident, because they usually share a cause. */
 export const togetherSec = 60
@@ -32,6 +40,7 @@ function relationOf(row: FindingRow, incident: Incident, facts: IncidentFacts): 
   const isOver =
     incident.causeEndedAt !== null && !guests.some(isAwaited) && problems.every(({ endedAt }) => endedAt !== null)
   if (isOver && !problems.some(({ id }) => id === row.id)) return null
+  if (row.impact === 'outage' && isRepairedMinorFault(incident)) return null
   const current = problems.filter(({ endedAt, role }) => endedAt === null || role === 'event')
   const isUnder = current.some(({ id }) => id === row.under)
   const explainsOne = current.some(({ id }) => facts.findings.get(id)?.under === row.id)
@@ -146,7 +155,13 @@ function assignEvent(
     if (!snapshot || row.onPurpose !== null) return all
     return [...all, begin(event, [object], Math.min(bootedAt, Math.max(snapshot.at, row.eventAt ?? 0)), all, facts.now)]
   }
-  const isKnown = incident.problems.some(({ id, role }) => id === incident.cause && role === 'event')
+  // The node that failed first explains the others, such as one that HA has reset afterwards.
+  const orderOf = (failed: string) =>
+    incident.failures.includes(failed) ? incident.failures.indexOf(failed) : Infinity
+  const isKnown = incident.problems.some(
+    (problem) =>
+      problem.id === incident.cause && problem.role === 'event' && orderOf(objectOf(problem)) <= orderOf(object),
+  )
   const isGuestOfNode = ({ subject, params }: IncidentProblem) => ran.has(objectOf({ subject, params }))
   return all.with(all.indexOf(incident), {
     ...incident,

@@ -1,4 +1,4 @@
-import type { FindingRow, IncidentProblem } from '@steward/contracts'
+import type { FindingRow, Incident, IncidentProblem } from '@steward/contracts'
 import { isAboutUps, rules } from '@steward/diagnostics'
 import { nodeVerdict } from '@steward/verdicts'
 import { isIntended } from '../diagnosis/expected-problems.ts'
@@ -56,3 +56,9 @@ export const isSameService = (
   { params }: Pick<FindingRow, 'params'>,
   other: Pick<FindingRow, 'params'> | undefined,
 ): boolean => params['service'] !== undefined && ['node', 'service'].every((key) => params[key] === other?.params[key])
+
+/** A fault that stopped no guest and has been repaired. Its effects may still fade, but it accounts for no new outage. */
+export const isRepairedMinorFault = ({ problems, guests, cause }: Incident): boolean =>
+  guests.length === 0 &&
+  problems.every(({ impact, role }) => impact !== 'outage' && role !== 'event') &&
+  problems.every(({ id, endedAt, isUnseen }) => id !== cause || (endedAt !== null && !isUnseen))
