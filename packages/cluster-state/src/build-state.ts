@@ -3,7 +3,7 @@ import { applyGuestConditions, type GuestObservations } from './guest-conditions
 import { applyGuestObstacles, type GuestDependencies } from './guest-obstacles.ts'
 import { buildGuestRows, type GuestConfigSummary, type GuestExtras } from './guests.ts'
 import { applyNewStorageGrace } from './new-storages.ts'
-import { applyNodeConditions } from './node-conditions.ts'
+import { applyNodeConditions, findBootingNodes } from './node-conditions.ts'
 import { buildNodeRows } from './nodes.ts'
 import { reuseUnchangedRows } from './patch.ts'
 import { updateNodePresence, type NodePresence, dropStaleNodeView } from './presence.ts'
@@ -150,6 +150,12 @@ export function buildClusterState(
   )
   const awaited = guestsAwaitedBy(readings.observations?.incompleteShutdown?.(), listed.values())
   for (const id of awaited) stoppedByPerson.delete(id)
+  const booting = findBootingNodes(nodes.rows, listed.values(), readings.now)
+  const isAboutToStart = (id: string, node: string) =>
+    booting.has(node) && readings.guestConfigs.get(id)?.startsAtBoot === true
+  if (booting.size > 0)
+    for (const { vmid, node = '' } of resources)
+      if (isAboutToStart(String(vmid), node)) stoppedByPerson.delete(String(vmid))
   const failedToStart = guestsWithFailedStart(tasks.values())
   const steady = rests && steadyNodes(before.nodes, nodes.rows)
   const guests = buildGuestRows(resources, {
@@ -198,6 +204,7 @@ export function buildClusterState(
     now,
     before: before.guests,
     tasks: listed.values(),
+    isAboutToStart,
     observations,
   })
   return {

@@ -18,6 +18,8 @@ type Context = {
   before: ReadonlyMap<string, GuestRow>
   nodes?: ReadonlyMap<string, NodeRow>
   tasks: Iterable<TaskRow>
+  /** Whether the guest's node has just booted, and is about to start it. */
+  isAboutToStart?: (id: string, node: string) => boolean
   observations: GuestObservations | undefined
 }
 
@@ -30,7 +32,7 @@ const listLagSec = 20
 /** Brings the inputs of `guestVerdict` up to date, also in rows that were reused because PVE reports no change. */
 export function applyGuestConditions(
   rows: Map<string, GuestRow>,
-  { now, before, nodes, tasks, observations }: Context,
+  { now, before, nodes, tasks, isAboutToStart, observations }: Context,
 ): void {
   const isInTask = createTaskLookup(tasks, now)
   for (const [id, row] of rows) {
@@ -42,7 +44,10 @@ export function applyGuestConditions(
     const beingChanged =
       row.unknown === 'node-offline'
         ? Boolean(nodes?.get(row.node)?.shutdownAt)
-        : isInTask(row) || movedByHa.has(row.ha ?? '') || observations?.isInRun(row) === true
+        : isInTask(row) ||
+          (row.state === 'stopped' && !row.lostWithNode && isAboutToStart?.(id, row.node) === true) ||
+          movedByHa.has(row.ha ?? '') ||
+          observations?.isInRun(row) === true
     const brokenByUpdate = observations?.isBrokenByUpdate?.(row.vmid) ?? false
     const isSame =
       brokenByUpdate === row.brokenByUpdate &&

@@ -1,3 +1,4 @@
+import { guestVerdict } from '@steward/verdicts'
 import { expect, test } from 'vitest'
 import { buildTestState, guestResource, nodeResource } from './testing/builders.ts'
 
@@ -41,4 +42,29 @@ test('a guest that HA is relocating is not off on purpose', () => {
   const purposeIn = (hastate: string) =>
     buildTestState({ ...listed({ status: 'stopped', hastate }), guestConfigs }).guests.get('100')?.offOnPurpose
   expect(['relocate', 'stopped'].map(purposeIn)).toEqual([null, 'not-started-at-boot'])
+})
+
+test('a guest that its node is about to start at boot is not off on purpose', () => {
+  const task = (type: string, id: string, starttime: number) => ({
+    upid: `UPID:alder:1:1:${starttime}:${type}:${id}:root@pam:`,
+    node: 'alder',
+    user: 'root@pam',
+    status: 'OK',
+    type,
+    id,
+    starttime,
+    endtime: starttime + 5,
+  })
+  const verdictOf = (startsAtBoot: boolean, uptime: number, ...more: ReturnType<typeof task>[]) => {
+    const { guests } = buildTestState({
+      resources: [nodeResource('alder', { uptime }), guestResource(100, { status: 'stopped', uptime: 0 })],
+      tasks: [task('qmshutdown', '100', 9000), ...more],
+      guestConfigs: new Map([['100', { startsAtBoot, addresses: [], readAt: 9000 }]]),
+    })
+    return guestVerdict(guests.get('100')!).state
+  }
+  expect(verdictOf(true, 60)).toBe('changing')
+  expect(verdictOf(false, 60)).toBe('off')
+  expect(verdictOf(true, 600)).toBe('off')
+  expect(verdictOf(true, 60, task('startall', '', 9960))).toBe('off')
 })

@@ -63,3 +63,22 @@ function shutdownStartOf(row: NodeRow, task: TaskRow | undefined, now: number): 
   const leftAt = row.downSince ?? now
   return leftAt <= leavesBy && now - leftAt < expectedAbsenceSec ? startedAt : null
 }
+
+/** PVE begins to start a node's guests within this time of its boot. */
+const startsGuestsWithinSec = 120
+
+/** The nodes that have just booted, and have not finished starting their guests. */
+export function findBootingNodes(
+  nodes: ReadonlyMap<string, NodeRow>,
+  tasks: Iterable<TaskRow>,
+  now: number,
+): Set<string> {
+  const booted = [...nodes.values()].filter(
+    ({ startedAt }) => startedAt !== null && now - startedAt < startsGuestsWithinSec,
+  )
+  if (booted.length === 0) return new Set()
+  const ended = [...tasks].filter(({ type, state }) => type === 'startall' && state !== 'running')
+  const isDone = ({ name, startedAt }: NodeRow) =>
+    ended.some((task) => task.node === name && (task.endedAt ?? 0) >= (startedAt ?? 0))
+  return new Set(booted.flatMap((node) => (isDone(node) ? [] : node.name)))
+}
