@@ -121,6 +121,15 @@ describe('a node that has lost the others and answers Steward', () => {
     expect(clusterState.guests.get('100')).toMatchObject({ node: 'alder', state: 'running' })
   })
 
+  test('has not lost its guests when it rejoins before their next metrics', () => {
+    const missed = buildTestState({ now: 10_205, status: split, resources: stale }, cutOff)
+    expect(missed.guests.get('100')?.lostWithNode).toBe(true)
+    const status = [clusterStatusRow, memberStatusRow('alder', 1), memberStatusRow('birch', 1)]
+    const resources = [nodeResource('alder'), nodeResource('birch', { uptime: 5200 }), onBirch()]
+    const rejoined = buildTestState({ now: 10_210, status, resources }, missed)
+    expect(rejoined.guests.get('100')).toMatchObject({ unknown: 'not-read-yet', lostWithNode: false })
+  })
+
   test('is not starting when it sees the others again', () => {
     const whole = [clusterStatusRow, memberStatusRow('alder', 1), memberStatusRow('birch', 1)]
     const healed = buildTestState(
