@@ -2,6 +2,7 @@ import type { RunReply } from '@steward/contracts'
 import { afterEach, expect, test } from 'vitest'
 import { advanceClocks } from '../../../outbound/notifications/testing/helpers.ts'
 import { callAsRoot, eventually, guestsOf } from '../../../testing/steward.ts'
+import { testTile } from '../../../users/boards/testing/helpers.ts'
 import type { WorldDump } from '../testing/harness-rig.ts'
 import { cluster, openWorldOf, params, type RunWorld } from '../testing/world.ts'
 import { thin } from './safety/testing.ts'
@@ -63,6 +64,11 @@ const decide = (id: number, what: 'start-now' | 'cancel' | 'retry') =>
 const dump = () => world.simulator.ask<WorldDump>('/world')
 const guestStates = async () => (await dump()).guests.map(({ vmid, state }) => `${vmid} ${state}`)
 const stepStates = ({ steps }: RunReply) => Object.fromEntries(steps.map(({ id, state }) => [id, state]))
+async function boardOf(...vmids: string[]) {
+  const body = { name: 'Home', locale: 'en' as const, notices: [], tiles: vmids.map((id) => testTile(id, id, id)) }
+  const { power, tiles } = await world.root.call('previewBoard', { body })
+  return [power?.state, ...tiles.map(({ state }) => state)]
+}
 const powerOn = async (...nodes: string[]) => {
   for (const node of nodes) await world.simulator.event('node-power-on', { node })
 }
@@ -150,7 +156,10 @@ test('a node that stays off holds up only its own guests, which a retry starts',
     return rows.find(({ rule }) => rule === 'guest-lost-with-node')
   }, 'a problem for the missing guest')
   expect(problem).toMatchObject({ subject: { id: '103' }, params: { context: 'shutdown' } })
+  // Nothing is being started while the run waits, so the household must not be told to wait.
+  expect(await boardOf('102', '103')).toEqual([undefined, 'works', 'broken'])
   await decide(id, 'retry')
+  expect(await boardOf('102')).toEqual(['starting', 'works'])
   expect(await untilSettled(id)).toMatchObject({ state: 'succeeded' })
   expect(await guestStates()).toEqual(asBefore)
 })
