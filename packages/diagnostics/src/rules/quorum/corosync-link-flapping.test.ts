@@ -20,3 +20,12 @@ test('a link that went down because a node failed or rebooted does not count', (
   const observed = testReading({ nodeAbsences: [{ node: 'birch', from: 610, to: 900 }] } as never)
   expect(findingsOf(corosyncLinkFlapping, { ...journalInputs([event]), observed })).toEqual([])
 })
+
+test('a single drop hours later does not renew the problem', () => {
+  const event = journalEvent('[KNET  ] link: host: 2 link: 0 is down', {
+    program: 'corosync',
+    at: 9000,
+    times: [0, 600, 1200, 1800, 9000],
+  })
+  expect(findingsOf(corosyncLinkFlapping, journalInputs([event]))).toMatchObject([{ began: 1800 }])
+})

@@ -1,6 +1,7 @@
 import { repairQuorum } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
-import { journalMatches, journalRule } from '../../helpers/journal.ts'
+import { journalMatch, journalRule } from '../../helpers/journal.ts'
+import type { JournalEvent } from '../../engine/input-values.ts'
 import { isMissingInput } from '../../engine/rule-input.ts'
 
 const minDowns = 4
@@ -20,9 +21,15 @@ export const corosyncLinkFlapping = defineRule({
     const absences = isMissingInput(observed) ? [] : (observed.value.nodeAbsences ?? [])
     const isExplained = (at: number) =>
       absences.some(({ from, to }) => [from, to ?? from].some((time) => Math.abs(at - time) <= slackSec))
-    return journalMatches(nodeJournals, ['corosync-link-down'], (event) => {
+    function lastBurstOf(event: JournalEvent): number | undefined {
       const times = event.times.filter((at) => !isExplained(at))
-      return times.slice(minDowns - 1).some((at, first) => at - (times[first] ?? 0) <= 3600)
+      return times.slice(minDowns - 1).findLast((at, first) => at - (times[first] ?? 0) <= 3600)
+    }
+    return [...nodeJournals.read].flatMap(([node, journal]) => {
+      const events = journal.value.events.filter((event) => event.cause === 'corosync-link-down' && lastBurstOf(event))
+      // A single later drop must not bring back a problem that was marked as seen.
+      const began = Math.max(...events.map((event) => lastBurstOf(event) ?? 0))
+      return journalMatch(events, { node, journal }).map((match) => ({ ...match, began }))
     })
   },
 })
