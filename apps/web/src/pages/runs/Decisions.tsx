@@ -104,7 +104,7 @@ export function RunDecisionPanel({ run }: { run: RunReply }) {
   const isScheduled = run.planned !== null && (run.planned.until ?? 0) > now
   // A retry completes the original change, which after a failed undo means keeping it.
   const hasFailedUndo = run.steps.some(({ state }) => state === 'undo-failed')
-  const safe = run.planned !== null || (hasChangedNothing(run.steps) && run.children === null)
+  const safe = !undo && (run.planned !== null || (hasChangedNothing(run.steps) && run.children === null))
   return (
     <Section heavy label={t('run:decide')} small={t('run:decideSmall')}>
       <div className="grid content-start gap-4">
