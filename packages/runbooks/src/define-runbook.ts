@@ -242,6 +242,8 @@ export const ok = (id: string, says: TranslatableMessage): RunCheck => ({ id, le
 /** Says what will happen. Unlike a passed check, the plan does not fold it. */
 export const inform = (id: string, says: TranslatableMessage): RunCheck => ({ ...ok(id, says), informs: true })
 export const warn = (id: string, says: TranslatableMessage): RunCheck => ({ id, level: 'warning', says })
+/** A warning that does not hold back a scheduled change. */
+export const advise = (id: string, says: TranslatableMessage): RunCheck => ({ ...warn(id, says), advisory: true })
 
 /** Only compiles if `ways-out/table.ts` has a way out for its message, or for its group. */
 export const block = (

@@ -76,3 +76,12 @@ test.each([
   expect(ways.length).toBeGreaterThan(0)
   expect(ways.some((way) => 'runbook' in way && way.runbook === 'cluster-shutdown')).toBe(isOffered)
 })
+
+test.each([
+  ['reboot', '0', true],
+  ['reboot', '1', false],
+  ['shutdown', '0', false],
+])('a %s names a guest with onboot=%s as staying off: %s', async (command, onboot, isNamed) => {
+  const { checks } = (await planIn('node-power', { input: { node: 'alder', command }, config: { onboot } })).plan
+  expect(checks.some(({ id }) => id === 'stays-off')).toBe(isNamed)
+})

@@ -1,7 +1,7 @@
 import { propertiesOf, type RunCheck } from '@steward/contracts'
 import * as z from 'zod'
 import { pveAct } from '../acts.ts'
-import { block, defineRunbook, listChecks, ok, warn } from '../define-runbook.ts'
+import { advise, block, defineRunbook, listChecks, ok, warn } from '../define-runbook.ts'
 import { joinGuestNames } from '../shared/guest/read-guest.ts'
 import { nodeAclPath } from '../permissions.ts'
 import type { GuestNow, LiveTask, PveReader, NodeNow } from '../pve-reader.ts'
@@ -11,6 +11,7 @@ import type { Step } from '../step.ts'
 import type { WithOptional } from '../stored-readings.ts'
 import { type Json } from '../text.ts'
 import { hasBootedSince } from './boot.ts'
+import { startsAtBoot } from './cluster-shutdown/acts.ts'
 import { cephChecks, cephSteps, readCephBefore, upgradeCeph, type CephBeforeReboot } from './ceph.ts'
 import { readShutdownPolicy, type ShutdownPolicy } from '../shared/node/shutdown-policy.ts'
 
@@ -35,6 +36,8 @@ type Readings = {
   disarmed?: 'freeze' | 'ignore'
   /** Set if no other node is online to take HA's guests. */
   isLast?: true
+  /** The running guests that nothing starts after a reboot, if there are any. */
+  staysOff?: readonly number[]
 }
 
 /**
@@ -64,8 +67,10 @@ export const nodePower = defineRunbook<Input, Readings>({
     ])
     const hasHaGuests = guests.some(({ status, ha }) => status === 'running' && ha.managed)
     const disarmed = hasHaGuests && (await pve.safety.ha())?.disarmed
+    const staysOff = command === 'reboot' ? await readGuestsStayingOff(guests, pve) : []
     return {
       node: { ...node },
+      ...(staysOff.length > 0 && { staysOff }),
       ...(disarmed && { disarmed }),
       ...(!hasOtherNode(nodes, name) && { isLast: true }),
       guests: [...guests],
@@ -104,6 +109,12 @@ export const nodePower = defineRunbook<Input, Readings>({
   permissions: [{ privilege: 'Sys.PowerMgmt', on: nodeAclPath, beforeReading: true }],
 })
 
+async function readGuestsStayingOff(guests: readonly GuestNow[], pve: PveReader): Promise<number[]> {
+  const running = guests.filter(({ status, ha }) => status === 'running' && !ha.managed)
+  const starts = await Promise.all(running.map((guest) => startsAtBoot(guest, pve)))
+  return running.filter((_, index) => starts[index] === false).map(({ vmid }) => vmid)
+}
+
 function nodeCheck({ node: name }: Input, { node }: Readings): RunCheck[] {
   if (!node) return [block('node', say('node-power.missing', { node: name }))]
   return [
@@ -127,17 +138,20 @@ function haFate(command: Input['command'], { policy, node }: Pick<Readings, 'pol
 
 function forecast(
   { node: name, command }: Input,
-  { node, guests, tasks, policy, allSeen, disarmed, isLast }: Readings,
+  { node, guests, tasks, policy, allSeen, disarmed, isLast, staysOff }: Readings,
 ): RunCheck[] {
   const running = guests.filter((guest) => guest.status === 'running')
   const stays = running.filter((guest) => disarmed || !guest.ha.managed)
   const byHa = running.filter((guest) => !stays.includes(guest))
+  const manual = running.filter(({ vmid }) => staysOff?.includes(vmid))
   const busy = tasks.filter((task) => !/proxy|shell/.test(task.type))
   return listChecks(
     !allSeen && warn('unseen', say('node-power.unseen', { node: name })),
     running.length === 0 && ok('guests', say('node-power.no-guests')),
     stays.length > 0 &&
       warn('guests', say('node-power.guests-stop', { count: stays.length, names: joinGuestNames(stays) })),
+    manual.length > 0 &&
+      advise('stays-off', say('node-power.stays-off', { count: manual.length, names: joinGuestNames(manual) })),
     byHa.length > 0 &&
       warn(
         'ha',

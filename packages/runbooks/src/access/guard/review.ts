@@ -1,5 +1,5 @@
 import type { TranslatableMessage } from '@steward/contracts'
-import { listChecks, ok } from '../../define-runbook.ts'
+import { advise, listChecks, ok } from '../../define-runbook.ts'
 import type { PveReader } from '../../pve-reader.ts'
 import type { Resource } from '../../resource/define-resource.ts'
 import { withReview, type Review } from '../../resource/review.ts'
@@ -23,7 +23,7 @@ import { pathsOf, privilegesOf } from '../model/evaluate.ts'
 import { readAccess, readLockedUsers, readPrivileges, seesAllAccess } from '../model/read.ts'
 import { checkDelegation } from './delegation.ts'
 import { dependentChecks, lockOutChecks, pendingRemovalChecks, type GuardContext } from './lock-out.ts'
-import { advise, entryChecks } from './validate.ts'
+import { entryChecks } from './validate.ts'
 
 const maxCompared = 8
 /** Each of these leads to all others, or to a root shell. */

@@ -1,5 +1,5 @@
 import type { RunCheck } from '@steward/contracts'
-import { block, listChecks, warn } from '../../define-runbook.ts'
+import { advise, block, listChecks, warn } from '../../define-runbook.ts'
 import { say } from '../../say.ts'
 import { listNames } from '../../shared/list-names.ts'
 import {
@@ -20,9 +20,6 @@ import type { GuardContext } from './lock-out.ts'
 
 export const isBuiltInRole = (role: string): boolean =>
   /^pve/i.test(role) || role === 'Administrator' || role === noAccess
-
-/** A warning that only helps to read the plan, and so stops neither a write nor an undo. */
-export const advise = (...args: Parameters<typeof warn>): RunCheck => ({ ...warn(...args), advisory: true })
 
 /** What PVE would refuse, or would accept without the intended effect. */
 export function entryChecks(change: AccessChange, context: GuardContext): RunCheck[] {

@@ -27,6 +27,8 @@ export const node = {
   'node-power.no-guests': 'No guests are running on the node',
   'node-power.guests-stop_one': '{{count}} guest is shut down: {{names}}',
   'node-power.guests-stop_other': '{{count}} guests are shut down: {{names}}',
+  'node-power.stays-off_one': '{{names}} stays off afterwards: “Start at boot” is not set',
+  'node-power.stays-off_other': '{{count}} guests stay off afterwards, because “Start at boot” is not set: {{names}}',
   'node-power.ha-moves_one': 'HA migrates {{count}} guest to other nodes: {{names}}',
   'node-power.ha-moves_other': 'HA migrates {{count}} guests to other nodes: {{names}}',
   'node-power.ha-waits_one': 'HA stops {{count}} guest and starts it again when the node is back: {{names}}',

@@ -26,6 +26,7 @@ export const node = translationOf<typeof english>()({
   'node-power.away': '{{node}} 离线',
   'node-power.no-guests': '节点上没有运行中的客户机',
   'node-power.guests-stop_other': '{{count}} 台客户机将关机：{{names}}',
+  'node-power.stays-off_other': '{{count}} 台客户机未设置“开机自启”，之后将保持关机：{{names}}',
   'node-power.ha-moves_other': 'HA 会把 {{count}} 台客户机迁移到其他节点：{{names}}',
   'node-power.ha-waits_other': 'HA 会停止 {{count}} 台客户机，节点恢复后再启动：{{names}}',
   'node-power.ha-recovers_other': 'HA 会停止 {{count}} 台客户机，若仲裁仍在则在其他节点上启动：{{names}}',

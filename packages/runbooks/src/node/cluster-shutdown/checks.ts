@@ -1,5 +1,5 @@
 import type { RunCheck } from '@steward/contracts'
-import { block, inform, listChecks, warn } from '../../define-runbook.ts'
+import { advise, block, inform, listChecks } from '../../define-runbook.ts'
 import { say } from '../../say.ts'
 import { joinGuestNames } from '../../shared/guest/read-guest.ts'
 import { listNames } from '../../shared/list-names.ts'
@@ -9,7 +9,6 @@ import type { Readings } from './readings.ts'
 import { lateNodeSec } from './start-steps.ts'
 
 /** The power goes at its time whatever a plan says, so these warnings hold back no scheduled shutdown. */
-const advise = (...given: Parameters<typeof warn>): RunCheck => ({ ...warn(...given), advisory: true })
 
 export function shutdownChecks(readings: Readings): RunCheck[] {
   const { running, offline, held, ceph, outsideStorages } = readings
