@@ -54,12 +54,15 @@ export function problemsOf(rows: readonly FindingRow[], now: number): Problem[] 
 const urgent = ['quorum-lost', 'quorum-split', 'node-offline', 'node-hangs', 'shutdown-stuck', 'guest-frozen']
 const rankOf = (problem: Problem): number => problemRankOf(problem.rows[0] ?? problem)
 
-/** By impact and severity, then urgent ones, then those that cause most others. */
+/** By impact and severity, then urgent ones, then those that cause most others. What is over comes last. */
 export function worstCauseFirst(problems: readonly Problem[], all: readonly FindingRow[]): Problem[] {
   const effects = Map.groupBy(all, ({ under, resolvedAt }) => (resolvedAt === null ? under : null))
   const urgency = ({ rule }: Problem) => (urgent.includes(rule) ? urgent.indexOf(rule) : urgent.length)
   const caused = ({ id }: Problem) => effects.get(id)?.length ?? 0
-  return problems.toSorted((a, b) => rankOf(a) - rankOf(b) || urgency(a) - urgency(b) || caused(b) - caused(a))
+  const past = ({ rows }: Problem) => Number(rows[0]?.eventAt !== undefined)
+  return problems.toSorted(
+    (a, b) => rankOf(a) - rankOf(b) || urgency(a) - urgency(b) || caused(b) - caused(a) || past(a) - past(b),
+  )
 }
 
 /** The open problems. All pages count with this function, so that they show the same number. */

@@ -126,3 +126,8 @@ test('a restart by HA is promised only while HA can act', () => {
   expect(willHaRecover(offline, 'lost', [offline])).toBe(false)
   expect(willHaRecover(offline, 'quorate', [row('ha', { rule: 'ha-disarmed', resolvedAt: null })])).toBe(false)
 })
+
+test('a past event gives way to a current problem of the same rank', () => {
+  const rows = [row('a', { eventAt: 1, since: 1 }), row('b', { since: 5 })]
+  expect(headline(clusterStatus(), rows, 10).problem?.rule).toBe('b')
+})
