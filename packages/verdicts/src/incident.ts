@@ -52,3 +52,13 @@ export function guestOutcomesOf(guests: readonly IncidentGuest[]): GuestOutcome[
     })
     .toSorted((a, b) => outcomes.indexOf(a.outcome) - outcomes.indexOf(b.outcome) || b.seconds - a.seconds)
 }
+
+/** The line for an outcome. The guests of a shutdown count as down from its start, although they still run for a while. */
+export function incidentLineOf(
+  outcome: GuestOutcome['outcome'],
+  { state, problems }: Pick<Incident, 'state' | 'problems'>,
+): GuestOutcome['outcome'] | 'still-off' | 'stopping' {
+  if (outcome !== 'down') return outcome
+  if (state !== 'active') return 'still-off'
+  return problems.some(({ rule, endedAt }) => rule === 'ups-shutdown-running' && endedAt === null) ? 'stopping' : 'down'
+}

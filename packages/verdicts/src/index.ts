@@ -26,6 +26,7 @@ export { diskAccessOn } from './disk-access.ts'
 export {
   causeOfIncident,
   guestOutcomesOf,
+  incidentLineOf,
   hasIncidentEnded,
   isAwaited,
   pastParamsOf,

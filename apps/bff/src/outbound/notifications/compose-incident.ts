@@ -1,5 +1,5 @@
 import type { FindingRow, Incident, IncidentProblem, TargetSettings } from '@steward/contracts'
-import { causeOfIncident, guestOutcomesOf, isAwaited, pastParamsOf } from '@steward/verdicts'
+import { causeOfIncident, guestOutcomesOf, incidentLineOf, isAwaited, pastParamsOf } from '@steward/verdicts'
 import { isFlapping } from '../../pve/incidents/advance-incidents.ts'
 import { isDisruption, isSameService, objectOf, sameBootSec } from '../../pve/incidents/problem-roles.ts'
 import { linkTo, type ClusterLink, type MessageDetail, type NotificationMessage } from './compose.ts'
@@ -45,11 +45,11 @@ export async function composeIncidentMessage(
 }
 
 function guestLines(
-  { guests, state }: Pick<Incident, 'guests' | 'state'>,
+  incident: Pick<Incident, 'guests' | 'state' | 'problems'>,
   { say, listOf, durationOf }: Phrases,
 ): string[] {
-  return guestOutcomesOf(guests).map(({ outcome, names, node, seconds }) =>
-    say(`rules:incident.${outcome === 'down' && state !== 'active' ? 'still-off' : outcome}`, {
+  return guestOutcomesOf(incident.guests).map(({ outcome, names, node, seconds }) =>
+    say(`rules:incident.${incidentLineOf(outcome, incident)}`, {
       names: listOf(names),
       node: node ?? '',
       duration: durationOf(seconds),

@@ -2,6 +2,7 @@
 export const incident = {
   'incident.down': 'Unavailable: {{names}}',
   'incident.unknown': 'State unknown: {{names}}',
+  'incident.stopping': 'Included in the shutdown: {{names}}',
   'incident.still-off': 'Still off: {{names}}',
   'incident.moved-by-ha': 'HA started {{names}} on {{node}} after {{duration}}',
   'incident.moved': 'Back on {{node}} after {{duration}}: {{names}}',

@@ -16,7 +16,7 @@ export const journal = {
   'hardware-errors-logged.detail': 'Found in the journal of {{node}}',
   'hardware-errors-logged.cost': 'The node can crash or damage data',
   'corosync-link-flapping.title': 'Corosync link is unstable',
-  'corosync-link-flapping.says': '{{node}} repeatedly lost contact',
+  'corosync-link-flapping.says': '{{node}} repeatedly lost contact with another node',
   'corosync-link-flapping.detail': 'Found in the journal of {{node}}',
   'corosync-link-flapping.cost': 'The node can lose quorum, and HA then resets it',
   'nfs-server-silent.title': 'NFS server does not respond',

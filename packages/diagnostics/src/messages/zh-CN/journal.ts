@@ -19,7 +19,7 @@ export const journal = translationOf<typeof english>()({
   'hardware-errors-logged.detail': '见 {{node}} 的系统日志',
   'hardware-errors-logged.cost': '节点可能崩溃或损坏数据',
   'corosync-link-flapping.title': 'Corosync 链路不稳定',
-  'corosync-link-flapping.says': '{{node}} 反复失去联系',
+  'corosync-link-flapping.says': '{{node}} 与其他节点反复失去联系',
   'corosync-link-flapping.detail': '见 {{node}} 的系统日志',
   'corosync-link-flapping.cost': '节点可能失去仲裁，随后被 HA 重置',
   'nfs-server-silent.title': 'NFS 服务器无响应',
