@@ -153,9 +153,6 @@ export function buildClusterState(
   const booting = findBootingNodes(nodes.rows, listed.values(), readings.now)
   const isAboutToStart = (id: string, node: string) =>
     booting.has(node) && readings.guestConfigs.get(id)?.startsAtBoot === true
-  if (booting.size > 0)
-    for (const { vmid, node = '' } of resources)
-      if (isAboutToStart(String(vmid), node)) stoppedByPerson.delete(String(vmid))
   const failedToStart = guestsWithFailedStart(tasks.values())
   const steady = rests && steadyNodes(before.nodes, nodes.rows)
   const guests = buildGuestRows(resources, {
@@ -168,11 +165,14 @@ export function buildClusterState(
     extras: readings.extras,
     stoppedByPerson,
     failedToStart,
+    isAboutToStart,
     lostWithNode:
       awaited.length === 0 ? before.memory.lostWithNode : new Set([...before.memory.lostWithNode, ...awaited]),
     presence,
-    rests: (raw, { id, node }) =>
+    rests: (raw, { id, node, beingChanged }) =>
       rests?.(raw) === true &&
+      !beingChanged &&
+      !booting.has(node) &&
       steady?.has(node) === true &&
       stoppedByPerson.has(id) === before.memory.stoppedByPerson.has(id) &&
       failedToStart.has(id) === (before.memory.failedToStart?.has(id) ?? false),

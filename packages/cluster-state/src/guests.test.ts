@@ -56,11 +56,18 @@ test('a guest that its node is about to start at boot is not off on purpose', ()
     endtime: starttime + 5,
   })
   const verdictOf = (startsAtBoot: boolean, uptime: number, ...more: ReturnType<typeof task>[]) => {
-    const { guests } = buildTestState({
-      resources: [nodeResource('alder', { uptime }), guestResource(100, { status: 'stopped', uptime: 0 })],
-      tasks: [task('qmshutdown', '100', 9000), ...more],
-      guestConfigs: new Map([['100', { startsAtBoot, addresses: [], readAt: 9000 }]]),
+    const beforeReboot = buildTestState({
+      now: 8000,
+      resources: [nodeResource('alder', { uptime: 7000 }), guestResource(100, { status: 'running', uptime: 6000 })],
     })
+    const { guests } = buildTestState(
+      {
+        resources: [nodeResource('alder', { uptime }), guestResource(100, { status: 'stopped', uptime: 0 })],
+        tasks: [task('qmshutdown', '100', 9000), ...more],
+        guestConfigs: new Map([['100', { startsAtBoot, addresses: [], readAt: 9000 }]]),
+      },
+      beforeReboot,
+    )
     return guestVerdict(guests.get('100')!).state
   }
   expect(verdictOf(true, 60)).toBe('changing')

@@ -47,6 +47,7 @@ export type GuestContext = {
   failedToStart: ReadonlySet<string>
   /** Guests that were running when their node failed, and have not run since. */
   lostWithNode: ReadonlySet<string>
+  isAboutToStart: (id: string, node: string) => boolean
   presence: ReadonlyMap<string, NodePresence>
   /** Whether this row from the previous cluster state can be reused. */
   rests: (raw: PveResource, row: GuestRow) => boolean
@@ -114,7 +115,7 @@ export function buildGuestRows(resources: readonly PveResource[], given: GuestCo
     else motion.delete(id)
     const row = toGuest({ id, vmid: raw.vmid, kind: raw.type, node: raw.node }, reported, moved, context)
     row.lostWithNode = isLost(row, context) || endedWithBoot(row, held, context)
-    if (row.lostWithNode && !row.template) row.offOnPurpose = null
+    if ((row.lostWithNode || context.isAboutToStart(id, row.node)) && !row.template) row.offOnPurpose = null
     rows.set(id, row)
     if (row.lostWithNode) lost.add(id)
   }
