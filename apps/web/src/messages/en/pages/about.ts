@@ -35,6 +35,7 @@ export const about = {
     'New problems: a network port without link, a VM that runs a replaced QEMU, and a VM that may not have booted',
   newPagesAfterShutdown:
     'After a shutdown of everything, Steward also checks the guests’ web pages. Any user who may shut down the nodes can wake them.',
+  newGuestsStayingOff: 'The plan for a node’s reboot names the guests that stay off afterwards',
   newSlowNodes: 'Steward waits longer for a slow node before it reports the node or its guests as not responding',
   newIncidents:
     'An outage is one incident, from its cause until its guests work again. Overview, boards, Activity and at most three notifications tell it alike. Webhooks get the new field incident.',
