@@ -56,7 +56,7 @@ export function guestOutcomesOf(guests: readonly IncidentGuest[]): GuestOutcome[
 /** The line for an outcome. The guests of a shutdown count as down from its start, although they still run for a while. */
 export function incidentLineOf(
   outcome: GuestOutcome['outcome'],
-  { state, problems }: Pick<Incident, 'state' | 'problems'>,
+  { state, problems }: Pick<Incident, 'state'> & { problems: readonly Pick<IncidentProblem, 'rule' | 'endedAt'>[] },
 ): GuestOutcome['outcome'] | 'still-off' | 'stopping' {
   if (outcome !== 'down') return outcome
   if (state !== 'active') return 'still-off'
