@@ -15,3 +15,11 @@ test('an absence that ends with a boot is kept for a day', () => {
 test('a node that returns without a boot had only lost its links', () => {
   expect(trackNodeAbsences(away, seen({ startedAt: 5 }), 1200)).toEqual([])
 })
+
+test('a shutdown counts although the node is never seen offline', () => {
+  const stopping = seen({ startedAt: 5, shutdownAt: 990 })
+  const leaving = trackNodeAbsences(trackNodeAbsences(noAbsences, stopping, 1000), stopping, 1010)
+  expect(trackNodeAbsences(leaving, seen({ startedAt: 5000 }), 5100)).toEqual([{ node: 'ash', from: 1000, to: 5000 }])
+  expect(trackNodeAbsences(leaving, seen({ startedAt: 5 }), 1300)).toEqual([])
+  expect(trackNodeAbsences(leaving, seen({ state: 'offline', downSince: 1200 }), 1205)).toMatchObject([{ from: 1200 }])
+})
