@@ -9,7 +9,7 @@ import { queryClient } from '../../api/index.ts'
 import { ClusterContext } from '../../cluster/index.ts'
 import { loadRunStrings, loadStartupStrings, LocaleProvider } from '../../messages/index.ts'
 import { ChildRuns } from './ChildRuns.tsx'
-import { RunHeaderActions } from './Decisions.tsx'
+import { RunDecisionPanel, RunHeaderActions } from './Decisions.tsx'
 import { runHeadlineOf, runSubtitlesOf } from './run-headline.ts'
 import { RunLog } from './RunLog.tsx'
 
@@ -146,4 +146,11 @@ test.each([
   const log = [{ at: 1, user: 'lena@pve', step: null, kind: 'state', text: 'partly' }]
   await show(() => <RunLog run={{ ...cancelled, state: 'partly', told: { key }, log } as RunReply} />)
   expect(await screen.findByText(word)).not.toBeNull()
+})
+
+test.each([true, false])('a stopped run only says that there is nothing to undo without Undo (%s)', async (undo) => {
+  const run = { ...cancelled, children: null, changedSince: [], may: { giveUp: true, undo } } as unknown as RunReply
+  await show(() => <RunDecisionPanel run={run} />)
+  await screen.findByRole('button', { name: 'Abort' })
+  expect(screen.queryByText(/nothing to undo/) === null).toBe(undo)
 })
