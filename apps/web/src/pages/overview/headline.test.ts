@@ -131,3 +131,8 @@ test('a past event gives way to a current problem of the same rank', () => {
   const rows = [row('a', { eventAt: 1, since: 1 }), row('b', { since: 5 })]
   expect(headline(clusterStatus(), rows, 10).problem?.rule).toBe('b')
 })
+
+test('a problem from before a restart is not the headline until the cluster has been read', () => {
+  const connecting = clusterStatus({ connection: { state: 'connecting' } })
+  expect(headline(connecting, [row('storage-filling')], 10)).toMatchObject({ key: 'connecting', worst: 'unknown' })
+})

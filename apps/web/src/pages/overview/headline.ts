@@ -77,6 +77,8 @@ export function headlineOf(cluster: ClusterStatus, { findings, now, isStale }: K
   if (connection.state === 'token-refused') return say('token', 'critical')
   if (connection.state === 'waiting-for-sign-in') return say('waiting', 'unknown')
   if (connection.state === 'joined') return say('joined', 'unknown', { cluster: connection.name })
+  // The problems are those from before a restart, and something worse may have happened since.
+  if (connection.state === 'connecting') return say('connecting', 'unknown')
   if (findings === null) return say('checking', 'unknown')
   const { grave, pending } = openProblems(findings, now)
   const [first] = grave
@@ -85,7 +87,6 @@ export function headlineOf(cluster: ClusterStatus, { findings, now, isStale }: K
       ...say('one', first.severity === 'critical' ? 'critical' : 'warn', { count: grave.length - 1 }),
       problem: first,
     }
-  if (connection.state === 'connecting') return say('connecting', 'unknown')
   // HA or a node may be about to start them, so no rule has a problem yet.
   const awaited = (cluster.incidents ?? []).reduce((sum, incident) => sum + incident.awaited, 0)
   if (awaited > 0) return say('incident', 'warn', { count: awaited })
