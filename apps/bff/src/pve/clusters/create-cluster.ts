@@ -24,6 +24,7 @@ import type { FailureSources } from '../failures/sources.ts'
 import type { EventStreamHub } from '../live/hub.ts'
 import { createRunUpdatePublisher } from '../live/run-updates.ts'
 import type { ClusterPoller } from '../readers/cluster-poller.ts'
+import { unreadableSinceOf } from '../readers/connection.ts'
 import { createInstallations, type Installations } from '../saved-settings/installations.ts'
 import { createConfirmedWebPages } from '../web-pages/confirmed-pages.ts'
 import type { PageMonitor } from '../web-pages/monitor.ts'
@@ -205,7 +206,8 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
     if (poller === pollers.shared()) followIncidents()
     if (poller === pollers.shared()) deps.onJudged()
     views.update(poller)
-    if (poller === pollers.shared()) saver.saveIfOutagesChanged(poller.clusterState())
+    if (poller === pollers.shared())
+      saver.saveIfOutagesChanged(poller.clusterState(), unreadableSinceOf(poller.connection()))
   }
 
   const saver = createStateSaver(clock, () =>

@@ -16,6 +16,7 @@ import type { Installations } from '../saved-settings/installations.ts'
 import type { FailureSources } from '../failures/sources.ts'
 import type { EventStreamHub } from '../live/hub.ts'
 import { createClusterPoller, type ClusterPoller } from '../readers/cluster-poller.ts'
+import { unreadableSinceOf } from '../readers/connection.ts'
 import type { RequestBudget } from '../readers/scheduler/budget.ts'
 import { restoreLastKnownGuests } from '../readers/sources/last-known-guests.ts'
 import type { NewObjectTracker } from './new-objects.ts'
@@ -167,12 +168,11 @@ export function createPollers(deps: Deps) {
     },
     async saveClusterState() {
       const readAt = shared?.readAt()
-      if (shared && readAt)
-        await store.saveClusterState(
-          id,
-          readAt,
-          packClusterState(shared.clusterState(), shared.gathered().guestConfigs),
-        )
+      if (!shared || !readAt) return
+      const since = unreadableSinceOf(shared.connection())
+      const unreadable = since === null ? null : { since, at: unixSeconds(clock) }
+      const text = packClusterState(shared.clusterState(), shared.gathered().guestConfigs, unreadable)
+      await store.saveClusterState(id, readAt, text)
     },
     async stop() {
       await Promise.all(all().map((poller) => poller.stop()))

@@ -1,7 +1,7 @@
 import type { ClusterState } from '@steward/cluster-state'
 import type { Clock } from '../../runtime/clock.ts'
 
-const stateSaveMs = 5 * 60_000
+export const stateSaveMs = 5 * 60_000
 
 /** Decides when the cluster state is saved. `save` must not reject. */
 export function createStateSaver(clock: Clock, save: () => Promise<void>) {
@@ -18,9 +18,10 @@ export function createStateSaver(clock: Clock, save: () => Promise<void>) {
     saveIfDue() {
       if (clock.monotonic() - savedAtMs > stateSaveMs) saveInBackground()
     },
-    saveIfOutagesChanged({ nodes, storages }: ClusterState) {
+    saveIfOutagesChanged({ nodes, storages }: ClusterState, unreadableSince: number | null) {
       // A power cut may take Steward next, and the start of the outage cannot be read again.
       const outages = [
+        unreadableSince,
         ...[...nodes.values()].flatMap(({ downSince, stalledSince }) => downSince ?? stalledSince ?? []),
         ...[...storages.values()].flatMap(({ id: storage, fault }) => (fault?.reason === 'hangs' ? storage : [])),
       ].join()

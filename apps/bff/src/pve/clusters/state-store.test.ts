@@ -19,3 +19,12 @@ test.each([
   const restored = unpackClusterState({ at: 1040, text }, 1100)?.clusterState
   expect(poll(1100, uptime, restored).nodes.get('alder')?.stalledSince).toBe(stalledSince)
 })
+
+test.each([
+  ['is kept over a short gap', 1100, 1010],
+  ['is dropped after a long one', 5000, null],
+  ['does not lie in the future if the clock was set back', 900, 900],
+])('the time since which the cluster has been unreadable %s', (_, now, since) => {
+  const text = packClusterState(poll(1000, 500), new Map(), { since: 1010, at: 1040 })
+  expect(unpackClusterState({ at: 1000, text }, now)?.unreadableSince).toBe(since)
+})

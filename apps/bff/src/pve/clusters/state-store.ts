@@ -6,6 +6,13 @@ import {
 } from '@steward/cluster-state'
 import { type GuestRow, type NodeRow, type StorageRow, type TaskRow, upgradeGuestRow } from '@steward/contracts'
 import { z } from 'zod'
+import { stateSaveMs } from './state-saver.ts'
+
+/** After a longer gap than the last save and a restart take, the cluster may have worked in between. */
+const sameOutageSec = stateSaveMs / 1000 + 120
+
+/** When the cluster stopped being readable, and when it was last known to be so (Unix seconds). */
+const Unreadable = z.object({ since: z.number(), at: z.number() })
 
 const row = <T extends { id: string }>() =>
   z.custom<T>((value) => typeof value === 'object' && value !== null && 'id' in value && typeof value.id === 'string')
@@ -22,12 +29,17 @@ const Packed = z.object({
   stalled: z.array(z.object({ node: z.string(), uptime: z.number(), movedAt: z.number() })).default([]),
   configs: z.array(z.tuple([z.string(), z.boolean(), z.string().nullable(), z.number()])).default([]),
   webPages: z.array(z.tuple([z.string(), z.object({ written: link, likely: link, usual: link })])).default([]),
+  unreadable: Unreadable.nullable().default(null),
 })
 
 /**
  * Serialises the cluster state, so that the last known state can be shown after a restart even if PVE does not respond.
  */
-export function packClusterState(clusterState: ClusterState, configs: ReadonlyMap<string, GuestConfigSummary>): string {
+export function packClusterState(
+  clusterState: ClusterState,
+  configs: ReadonlyMap<string, GuestConfigSummary>,
+  unreadable: z.infer<typeof Unreadable> | null = null,
+): string {
   return JSON.stringify({
     format: 1,
     guests: [...clusterState.guests.values()],
@@ -46,6 +58,7 @@ export function packClusterState(clusterState: ClusterState, configs: ReadonlyMa
       readAt,
     ]),
     webPages: [...configs].flatMap(([id, { webPage }]) => (webPage ? [[id, webPage]] : [])),
+    unreadable,
   })
 }
 
@@ -57,7 +70,7 @@ export function unpackClusterState(stored: { at: number; text: string }, now = I
   const parsed = Packed.safeParse(JSON.parse(stored.text))
   if (!parsed.success) return null
   const byId = <T extends { id: string }>(rows: readonly T[]) => new Map(rows.map((item) => [item.id, item]))
-  const { guests, nodes, storages, tasks, stoppedByPerson, lostWithNode, stalled, configs } = parsed.data
+  const { guests, nodes, storages, tasks, stoppedByPerson, lostWithNode, stalled, configs, unreadable } = parsed.data
   const webPages = new Map(parsed.data.webPages)
   const clusterState: ClusterState = {
     ...emptyClusterState,
@@ -82,6 +95,7 @@ export function unpackClusterState(stored: { at: number; text: string }, now = I
   return {
     clusterState,
     readAt: Math.min(stored.at, now),
+    unreadableSince: unreadable && now - unreadable.at <= sameOutageSec ? Math.min(unreadable.since, now) : null,
     gathered: {
       reportedAddresses: new Map(
         [...clusterState.guests.values()].flatMap(({ id, addresses }) => {

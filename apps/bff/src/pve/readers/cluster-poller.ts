@@ -50,6 +50,7 @@ export type PollerDeps = Omit<ListDeps, 'onClusterState'> &
     restored: {
       clusterState: ClusterState
       readAt: number
+      unreadableSince: number | null
       gathered: Pick<RoundResults, 'guestConfigs' | 'reportedAddresses'>
     } | null
   }
@@ -111,7 +112,7 @@ export function createClusterPoller(deps: PollerDeps): ClusterPoller {
     ...sectionReaders.map(({ section }) => section),
     ...pollingRounds.flatMap(({ section }) => section ?? []),
   ])
-  const connection = createConnectionTracker(transport, nowSec)
+  const connection = createConnectionTracker(transport, nowSec, deps.restored?.unreadableSince)
   const confirmedGuests = createConfirmedGuestStates(() => clock.monotonic())
   if (deps.restored) {
     sections.of('resources').readAt = deps.restored.readAt

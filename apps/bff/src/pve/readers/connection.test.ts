@@ -28,3 +28,14 @@ test('a node that answers without pve-cluster is notified with that service', ()
     )?.params,
   ).toMatchObject({ service: 'pve-cluster' })
 })
+
+test('an outage from before a restart only continues if the first attempt fails too', () => {
+  const timeout = new PveError({ ...request, kind: 'timeout', reason: 'no answer' })
+  const tracker = createConnectionTracker({ endpoints: () => [] } as never, () => 100, 30)
+  expect(tracker.now()).toEqual({ state: 'connecting' })
+  tracker.down(timeout, 0)
+  expect(tracker.now()).toMatchObject({ state: 'away', since: 30 })
+  tracker.up()
+  tracker.down(timeout, 0)
+  expect(tracker.now()).toMatchObject({ state: 'away', since: 100 })
+})

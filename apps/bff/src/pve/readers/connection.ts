@@ -5,8 +5,19 @@ import { brokenServiceOf } from './rounds/view-rounds.ts'
 
 const serviceNames = { 'no-file-system': 'pve-cluster', 'no-daemon': 'pvedaemon' } as const
 
-/** Whether the cluster answers, and if not, since when and why. */
-export function createConnectionTracker(transport: PveTransport, nowSec: () => number) {
+/** Since when the cluster has not been readable (Unix seconds); null if it is, or has not been tried yet. */
+export const unreadableSinceOf = (connection: ConnectionState): number | null =>
+  'since' in connection && connection.state !== 'connected' ? connection.since : null
+
+/**
+ * Whether the cluster answers, and if not, since when and why. `earlierSince`: the start of a failure from before
+ * Steward's restart, which continues if the first attempt fails too.
+ */
+export function createConnectionTracker(
+  transport: PveTransport,
+  nowSec: () => number,
+  earlierSince: number | null = null,
+) {
   let connection: ConnectionState = { state: 'connecting' }
   return {
     now: () => connection,
@@ -15,7 +26,7 @@ export function createConnectionTracker(transport: PveTransport, nowSec: () => n
       connection = { state: 'connected', since: nowSec() }
     },
     down(error: unknown, nextTryMs: number) {
-      const since = 'since' in connection && connection.state !== 'connected' ? connection.since : nowSec()
+      const since = (connection.state === 'connecting' ? earlierSince : unreadableSinceOf(connection)) ?? nowSec()
       const kind = error instanceof PveError ? error.kind : null
       if (error instanceof PveError && (kind === 'certificate-changed' || kind === 'certificate-untrusted')) {
         const pinned = transport.endpoints().find(({ name }) => name === error.via)?.fingerprint ?? ''

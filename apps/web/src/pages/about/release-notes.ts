@@ -1,5 +1,5 @@
 const entries = [
-  { version: '0.18.2', keys: ['newGuestsStayingOff'] },
+  { version: '0.18.2', keys: ['newGuestsStayingOff', 'newOutageOverRestart'] },
   { version: '0.18.1', keys: ['newPagesAfterShutdown', 'newSlowNodes'] },
   { version: '0.18.0', keys: ['newIncidents', 'newCalmMessages', 'newShutDownEverything', 'newUps'] },
   {

@@ -36,6 +36,7 @@ export const about = {
   newPagesAfterShutdown:
     'After a shutdown of everything, Steward also checks the guests’ web pages. Any user who may shut down the nodes can wake them.',
   newGuestsStayingOff: 'The plan for a node’s reboot names the guests that stay off afterwards',
+  newOutageOverRestart: 'A restart of Steward no longer delays the message about an unreachable cluster',
   newSlowNodes: 'Steward waits longer for a slow node before it reports the node or its guests as not responding',
   newIncidents:
     'An outage is one incident, from its cause until its guests work again. Overview, boards, Activity and at most three notifications tell it alike. Webhooks get the new field incident.',

@@ -34,6 +34,7 @@ export const about = translationOf<typeof english>()({
   newSilentFaults: '新增问题：网络端口无链路、虚拟机仍在运行旧版 QEMU、虚拟机可能未完成引导',
   newPagesAfterShutdown: '全部关机后恢复时，Steward 还会检查客户机的网页。有权关闭节点的用户都可以唤醒节点。',
   newGuestsStayingOff: '节点重启的计划会列出之后保持关机的客户机',
+  newOutageOverRestart: '重启 Steward 不再推迟集群无法连接的通知',
   newSlowNodes: '节点缓慢时，Steward 会等待更久，才报告节点或其客户机无响应',
   newIncidents:
     '一次故障从起因到客户机恢复都记录在一起。概览、看板、活动记录和最多三条通知的说法保持一致。Webhook 新增 incident 字段。',

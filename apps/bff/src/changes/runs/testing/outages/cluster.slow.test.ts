@@ -50,3 +50,18 @@ test('a dead node’s guests keep their disks and its outage its start, after a 
   const { checks } = await world.plan('guest-start-elsewhere', { vmid: 104, target: 'ash' })
   expect(checks.find(({ id }) => id === 'disks')?.says.key).toBe('elsewhere.disks')
 })
+
+test('an outage of all nodes keeps its start over a restart of Steward, so that its message is not delayed', async () => {
+  const { world, lab } = await open()
+  const awaySince = async () => {
+    const { connection } = await world.root.call('readCluster', { params })
+    return connection.state === 'away' && connection.since
+  }
+  const cookie = world.root.cookie()
+  for (const { name } of lab.simulator.nodes) await lab.simulator.event('node-power-off', { node: name })
+  const since = await lab.until('the outage', awaySince)
+  await lab.within(20, async () => null)
+  await world.restart(world.steward.clock)
+  world.root = world.steward.browser(cookie)
+  expect(await lab.until('the first failed attempt', awaySince)).toBe(since)
+})
