@@ -171,6 +171,8 @@ type World = WorldOptions & {
   simulator: Simulator
   /** Steward in demo mode, connected to the simulator. */
   server: Pick<Server, 'url'>
+  /** Starts a further server for `page`, with its own settings. It runs until the test has ended. */
+  startOwnServer: (env: Record<string, string>) => Promise<Omit<Server, 'stop'>>
   /**
    * Signs in through the API, and opens the path directly. Loading the app takes longer than most tests, so it is done
    * only once.
@@ -196,6 +198,17 @@ export const test = base.extend<World>({
     const server = await openServer(simulator, serverEnv)
     await use(server)
     await server.stop()
+  },
+  startOwnServer: async ({ page }, use) => {
+    const servers: Server[] = []
+    await use(async (env) => {
+      const server = await startServer(env)
+      servers.push(server)
+      return server
+    })
+    // Requests that are still open would fail once the server stops.
+    await page.goto('about:blank')
+    await Promise.all(servers.map((server) => server.stop()))
   },
   baseURL: async ({ server }, use) => use(server.url),
   openSignedIn: async ({ simulator }, use) => {

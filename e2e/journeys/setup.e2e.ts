@@ -1,11 +1,11 @@
 import type { Page } from '@playwright/test'
-import { expect, startServer, test } from '../world.ts'
+import { expect, type Server, test } from '../world.ts'
 
 const codeOf = (output: string) => /[2-9A-Z]{4}-[2-9A-Z]{4}-[2-9A-Z]{4}/.exec(output)?.[0] ?? ''
 
 /** Goes from a fresh installation to a connected cluster. */
-test('first start: code, address, certificate, one password, overview', async ({ page, simulator }) => {
-  const server = await startServer({})
+test('first start: code, address, certificate, one password, overview', async ({ page, simulator, startOwnServer }) => {
+  const server = await startOwnServer({})
   const code = codeOf(server.output())
   const node = simulator.nodes[0]
   await page.goto(`${server.url}/`)
@@ -53,38 +53,38 @@ test('first start: code, address, certificate, one password, overview', async ({
   await page.getByRole('link', { name: 'Go to overview' }).click()
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(/problem|Checking|unknown/)
   await expect(page.getByText('alder').first()).toBeVisible()
-  // Requests that are still open would fail once the server stops.
-  await page.goto('about:blank')
-  await server.stop()
 })
 
 test.describe('after an installation on the node', () => {
-  async function enterCode(page: Page, address: string, fingerprint = '') {
-    const server = await startServer({ STEWARD_SETUP_ADDRESS: address, STEWARD_SETUP_FINGERPRINT: fingerprint })
+  const settings = (address: string, fingerprint = '') => ({
+    STEWARD_SETUP_ADDRESS: address,
+    STEWARD_SETUP_FINGERPRINT: fingerprint,
+  })
+
+  async function enterCode(page: Page, server: Omit<Server, 'stop'>) {
     await page.goto(`${server.url}/`)
     await page.getByRole('textbox', { name: 'Set-up code' }).fill(codeOf(server.output()))
     await page.getByRole('button', { name: 'Continue' }).click()
-    return server
   }
 
-  test('the set-up is the code and one password', async ({ page, simulator }) => {
+  test('the set-up is the code and one password', async ({ page, simulator, startOwnServer }) => {
     const node = simulator.nodes[0]
-    const server = await enterCode(page, `${node?.host}:${node?.port}`, node?.fingerprint)
+    await enterCode(page, await startOwnServer(settings(`${node?.host}:${node?.port}`, node?.fingerprint)))
     await page.getByLabel('Password').fill('steward-demo')
     await page.getByRole('button', { name: 'Sign in and create' }).click()
     await expect(page.getByRole('link', { name: /^Set up (SSH access|notifications)$/ })).toHaveCount(2)
     await page.getByRole('link', { name: 'Go to overview' }).click()
     await expect(page.getByText('alder').first()).toBeVisible()
-    await page.goto('about:blank')
-    await server.stop()
   })
 
-  test('another certificate must be compared before a password is asked', async ({ page, simulator }) => {
+  test('another certificate must be compared before a password is asked', async ({
+    page,
+    simulator,
+    startOwnServer,
+  }) => {
     const node = simulator.nodes[0]
-    const server = await enterCode(page, `${node?.host}:${node?.port}`, `${'00:'.repeat(31)}00`)
+    await enterCode(page, await startOwnServer(settings(`${node?.host}:${node?.port}`, `${'00:'.repeat(31)}00`)))
     await expect(page.getByText('not the certificate that the node had', { exact: false })).toBeVisible()
     await expect(page.getByRole('button', { name: 'Trust certificate' })).toHaveAttribute('aria-disabled', 'true')
-    await page.goto('about:blank')
-    await server.stop()
   })
 })

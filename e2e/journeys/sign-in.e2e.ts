@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { totp } from '../totp.ts'
 import { inMainMenu } from '../locators.ts'
-import { noProblemsHeadline, expect, startServer, test } from '../world.ts'
+import { noProblemsHeadline, expect, test } from '../world.ts'
 
 test('a wrong password shows PVE’s message, the right one opens the overview, and signing out closes it', async ({
   page,
@@ -82,11 +82,12 @@ test('a form survives a reload and the end of its session, which hides it until 
 test('when PVE’s sign-in is down, the code from the terminal opens the last known state', async ({
   page,
   simulator,
+  startOwnServer,
 }) => {
   const node = simulator.nodes[0]
   const tokenFile = join(mkdtempSync(join(tmpdir(), 'steward-token-')), 'token')
   writeFileSync(tokenFile, simulator.readingToken)
-  const server = await startServer({
+  const server = await startOwnServer({
     STEWARD_PVE_URL: `https://${node?.host}:${node?.port}`,
     STEWARD_PVE_FINGERPRINT: node?.fingerprint ?? '',
     STEWARD_PVE_TOKEN_FILE: tokenFile,
@@ -100,7 +101,6 @@ test('when PVE’s sign-in is down, the code from the terminal opens the last kn
   await expect(page.getByText('opened with a terminal code', { exact: false })).toBeVisible()
   await expect(page.getByText('alder').first()).toBeVisible()
   await expect(page.getByText(noProblemsHeadline)).toHaveCount(0)
-  await server.stop()
 })
 
 test('the URL of an unknown cluster keeps the top bar, and a failed sign-out is reported', async ({
