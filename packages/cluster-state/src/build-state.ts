@@ -130,7 +130,7 @@ export function buildClusterState(
     mute,
     off: nodesThat((notAsked) => notAsked === 'offline'),
   })
-  const listed = readings.tasks === null ? before.tasks : buildTaskRows(readings.tasks, nodes.rows)
+  const listed = readings.tasks === null ? before.tasks : buildTaskRows(readings.tasks, nodes.rows, before.tasks)
   const tasks =
     readings.tasks === null
       ? before.tasks

@@ -19,3 +19,16 @@ test('a failed start stays repaired when the good start drops out of PVE’s lis
   expect(guestsWithFailedStart(withOlderFailedTasks(new Map(), { failures, nodes }).values()).size).toBe(1)
   expect(guestsWithFailedStart(withOlderFailedTasks(new Map(), { failures, nodes, before }).values()).size).toBe(0)
 })
+
+test.each([
+  ['has sent no metrics yet', { unknown: 'starting', startedAt: 10 }, true],
+  ['has booted since', { unknown: null, startedAt: 200 }, true],
+  ['had only lost its links', { unknown: null, startedAt: 10 }, false],
+])('whether a task stays unconfirmed when its node is back and %s', (_, node, unconfirmed) => {
+  const shutdown = { upid: 'old', node: 'alder', type: 'vzshutdown', id: '100', user: 'root@pam', starttime: 100 }
+  const nodes = (row: object) => new Map([['alder', row as never]])
+  const away = buildTaskRows([shutdown], nodes({ state: 'offline' }))
+  const tasks = [shutdown, { ...shutdown, upid: 'new', type: 'startall', starttime: 205 }]
+  const back = buildTaskRows(tasks, nodes({ state: 'online', ...node }), away)
+  expect([...back.values()]).toMatchObject([{ unconfirmed }, { unconfirmed: false }])
+})

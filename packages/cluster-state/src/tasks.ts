@@ -2,9 +2,13 @@ import type { NodeRow, TaskRow, TaskState } from '@steward/contracts'
 import type { PveTask } from '@steward/pve-format'
 
 /** Rows of `/cluster/tasks`: up to 25 finished tasks for each node, and the running ones. */
-export function buildTaskRows(tasks: readonly PveTask[], nodes: ReadonlyMap<string, NodeRow>): Map<string, TaskRow> {
+export function buildTaskRows(
+  tasks: readonly PveTask[],
+  nodes: ReadonlyMap<string, NodeRow>,
+  before?: ReadonlyMap<string, TaskRow>,
+): Map<string, TaskRow> {
   const rows = new Map<string, TaskRow>()
-  for (const raw of tasks) rows.set(raw.upid, toTask(raw, nodes.get(raw.node)))
+  for (const raw of tasks) rows.set(raw.upid, toTask(raw, nodes.get(raw.node), before?.get(raw.upid)))
   return rows
 }
 
@@ -65,7 +69,16 @@ export function lastFailureActivityByNode(tasks: Iterable<TaskRow>): Map<string,
   return last
 }
 
-function toTask(raw: PveTask, node: NodeRow | undefined): TaskRow {
+/**
+ * A node that is off cannot report that its tasks have ended. After its boot, PVE lists them as running for some more
+ * seconds.
+ */
+function mayHaveEnded(raw: PveTask, node: NodeRow, before: TaskRow | undefined): boolean {
+  if (node.state !== 'online') return true
+  return before?.unconfirmed === true && (node.unknown === 'starting' || raw.starttime < (node.startedAt ?? 0))
+}
+
+function toTask(raw: PveTask, node: NodeRow | undefined, before?: TaskRow): TaskRow {
   const state = taskState(raw)
   return {
     id: raw.upid,
@@ -78,8 +91,7 @@ function toTask(raw: PveTask, node: NodeRow | undefined): TaskRow {
     endedAt: raw.endtime ?? null,
     state,
     exit: raw.status ?? null,
-    // A node that is off cannot report that its tasks have ended, so they are listed as running until it is back.
-    unconfirmed: state === 'running' && node !== undefined && node.state !== 'online',
+    unconfirmed: state === 'running' && node !== undefined && mayHaveEnded(raw, node, before),
   }
 }
 
