@@ -36,7 +36,10 @@ async function readLeft(
   for (const { id, leavesGuest: leaves } of steps) {
     const record = stepRecordOf(run, id)
     const isDone = mayHaveChanged(record) && record.state !== 'undone'
-    if (leaves && isDone && (await leaves.is(proof).catch(asDone))) names[leaves.how].add(leaves.name)
+    if (!leaves || !isDone) continue
+    // A possible loss is always named. An unfinished shutdown says nothing about a guest that cannot be read.
+    const isAssumed = leaves.how === 'gone' || record.state === 'done'
+    if (await leaves.is(proof).catch((error: unknown) => asDone(error) && isAssumed)) names[leaves.how].add(leaves.name)
   }
   const how: InterimState['how'] = names.gone.size > 0 ? 'gone' : 'off'
   const count = names[how].size

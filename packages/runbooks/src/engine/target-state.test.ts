@@ -2,10 +2,13 @@ import { expect, test } from 'vitest'
 import { pveAct } from '../acts.ts'
 import { guestRestore } from '../guest/backup/restore.ts'
 import { guestDelete } from '../guest/delete.ts'
+import { powerStep } from '../guest/power/step.ts'
 import { guest } from '../guest/testing/guest.ts'
 import type { GuestNow } from '../pve-reader.ts'
+import { PveUnreachable } from '../reader/errors.ts'
 import { readerWith, type ReaderOverrides } from '../reader/testing.ts'
 import { say } from '../say.ts'
+import { recordAffectedGuests } from './affected-guests.ts'
 import { newStepRecord, outputLookupFor } from './record.ts'
 import { openToy, taskFailed, type Toy } from './testing/toy.ts'
 import { transition } from './transition.ts'
@@ -171,4 +174,17 @@ test('a failed run names the backups that it has made on the way', async () => {
     state: 'failed',
     left: { key: 'engine.left-backups', params: { names: 'paper', storage: 'local' } },
   })
+})
+
+test.each([
+  ['done', 'engine.left-off'],
+  ['failed', null],
+] as const)('if PVE cannot be read, a shutdown that is %s is reported as %s', async (state, key) => {
+  const step = powerStep('shutdown', { ...off, status: 'running' })
+  const toy = openToy([step])
+  const find = () => Promise.reject(new PveUnreachable('no route to host'))
+  const steps = [{ ...newStepRecord(step.id), state, tries: 1 }]
+  const run = { ...toy.run, state: 'needs-attention' as const, steps }
+  await recordAffectedGuests(run, [step], { ...toy.ports, proof: readerWith({ guest: { find } }) })
+  expect(run.left?.key ?? null).toBe(key)
 })
