@@ -2,7 +2,7 @@ import type { TaskRow } from '@steward/contracts'
 import { guestRow } from '@steward/contracts/testing'
 import { expect, test } from 'vitest'
 import { loadStartupStrings } from '../messages/index.ts'
-import { stateDuringShutdown } from './shutdown.ts'
+import { pendingShutdownTaskOf, stateDuringShutdown } from './shutdown.ts'
 
 const t = await loadStartupStrings('en')
 const guest = guestRow(101, { state: 'running', startedAt: 1000 })
@@ -23,4 +23,9 @@ test('a web page that is down has its own age', () => {
     word: 'web page down',
     since: 4000,
   })
+})
+
+test.each([false, true])('a shutdown is only pending while its node can confirm it (%s)', (unconfirmed) => {
+  const listed = { subject: '101', type: 'vzshutdown', state: 'running', unconfirmed }
+  expect(pendingShutdownTaskOf([listed as never], '101')).toBe(unconfirmed ? undefined : listed)
 })

@@ -10,7 +10,10 @@ const waits = /^(qm|vz)(shutdown|reboot)$/
 
 /** The shutdown or reboot that waits for the guest. */
 export const pendingShutdownTaskOf = (tasks: readonly TaskRow[], id: string): TaskRow | undefined =>
-  tasks.find(({ subject, state, type }) => subject === id && state === 'running' && waits.test(type))
+  tasks.find(
+    ({ subject, state, type, unconfirmed }) =>
+      subject === id && state === 'running' && !unconfirmed && waits.test(type),
+  )
 
 /** Whether a shutdown has taken longer than most guests need. */
 export const isShutdownTaskOverdue = (task: TaskRow | undefined, now: number): boolean =>
