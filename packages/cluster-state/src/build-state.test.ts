@@ -335,3 +335,15 @@ describe('a guest that is off in the first reading after a gap', () => {
     expect(after(5200).guests.get('100')).toMatchObject({ lostWithNode: false, offOnPurpose: 'not-started-at-boot' })
   })
 })
+
+test('a task of an offline node is still unconfirmed in the first reading after its boot', () => {
+  const task: PveTask = { upid: 'UPID:y', node: 'alder', type: 'qmshutdown', id: '100', user: 'root@pam', starttime: 1 }
+  const read = (online: 0 | 1, before?: ClusterState) => {
+    const node = nodeResource('alder', online ? { uptime: 5 } : { status: 'offline' })
+    const status = [clusterStatusRow, memberStatusRow('alder', online)]
+    return buildTestState({ resources: [node], status, tasks: [task] }, before)
+  }
+  const back = read(1, read(0))
+  expect(back.nodes.get('alder')?.state).toBe('online')
+  expect(back.tasks.get('UPID:y')?.unconfirmed).toBe(true)
+})
