@@ -39,7 +39,8 @@ async function readLeft(
     if (!leaves || !isDone) continue
     // A possible loss is always named. An unfinished shutdown says nothing about a guest that cannot be read.
     const isAssumed = leaves.how === 'gone' || record.state === 'done'
-    if (await leaves.is(proof).catch((error: unknown) => asDone(error) && isAssumed)) names[leaves.how].add(leaves.name)
+    if (await leaves.is(proof).catch((error: unknown) => isUnreadable(error) && isAssumed))
+      names[leaves.how].add(leaves.name)
   }
   const how: InterimState['how'] = names.gone.size > 0 ? 'gone' : 'off'
   const count = names[how].size
@@ -72,14 +73,14 @@ async function readLitter(run: RunRecord, steps: readonly Step[], { proof }: Eng
       continue
     const volids = await step
       .leftoverVolumes(proof, startedAt ?? intent.at)
-      .catch((error: unknown) => asDone(error) && [])
+      .catch((error: unknown) => isUnreadable(error) && [])
     for (const volid of volids) found.push({ node: act.node, volid })
   }
   return found
 }
 
-/** If PVE cannot be read, the guest is assumed to be as the run has left it. */
-function asDone(error: unknown): true {
+/** Accepts the errors which mean that PVE cannot be read, and throws all others. */
+function isUnreadable(error: unknown): true {
   if (error instanceof ReadRefused || error instanceof PveUnreachable || error instanceof TicketExpired) return true
   throw error
 }

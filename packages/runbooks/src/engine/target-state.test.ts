@@ -177,10 +177,12 @@ test('a failed run names the backups that it has made on the way', async () => {
 })
 
 test.each([
-  ['done', 'engine.left-off'],
-  ['failed', null],
-] as const)('if PVE cannot be read, a shutdown that is %s is reported as %s', async (state, key) => {
-  const step = powerStep('shutdown', { ...off, status: 'running' })
+  ['shutdown', 'done', 'engine.left-off'],
+  ['shutdown', 'failed', null],
+  ['restore', 'failed', 'engine.left-gone'],
+] as const)('if PVE cannot be read, a %s that is %s is reported as %s', async (action, state, key) => {
+  const restore = replacing.find(({ leavesGuest }) => leavesGuest?.how === 'gone')!
+  const step = action === 'restore' ? restore : powerStep(action, { ...off, status: 'running' })
   const toy = openToy([step])
   const find = () => Promise.reject(new PveUnreachable('no route to host'))
   const steps = [{ ...newStepRecord(step.id), state, tries: 1 }]
