@@ -269,6 +269,6 @@ export const TaskRow = z.object({
     ),
   unconfirmed: z
     .boolean()
-    .describe('The task is only listed as running because its node is offline and cannot report its end.'),
+    .describe('The task is listed as running, but may have ended: its node is offline, or has only just returned.'),
 })
 export type TaskRow = z.infer<typeof TaskRow>
