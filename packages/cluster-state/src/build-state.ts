@@ -191,7 +191,12 @@ export function buildClusterState(
     buildStorageRows(resources, { nodes: nodes.rows, before: before.storages, reserved: readings.reserved }),
     { now: readings.now, before },
   )
-  applyStorageFaults(storages.rows, { now, before: before.storages, evidenceOf: readings.storageEvidenceOf })
+  applyStorageFaults(storages.rows, {
+    now,
+    before: before.storages,
+    nodes: nodes.rows,
+    evidenceOf: readings.storageEvidenceOf,
+  })
   applyGuestObstacles(guests.rows, {
     before: before.guests,
     storages: storages.rows,

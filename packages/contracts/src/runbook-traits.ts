@@ -133,6 +133,7 @@ const traits: Readonly<Record<string, RunbookTraits>> = {
   'guest-secure-boot-certificates': { section: 'guests' },
   'guest-share': { section: 'guests', tab: 'users', result: 'sign-in' },
   'guest-snapshot': { section: 'guests' },
+  'guest-zfs-snapshots-delete': { section: 'guests' },
   'guest-snapshot-delete': { section: 'guests' },
   'guest-snapshot-keep': { section: 'guests' },
   'guest-snapshot-rotate': { section: 'guests' },
@@ -226,6 +227,7 @@ const traits: Readonly<Record<string, RunbookTraits>> = {
   'storage-edit': { section: 'storage' },
   'storage-file-delete': { section: 'storage' },
   'storage-mount': { section: 'storage' },
+  'storage-retire': { section: 'storage' },
   'storage-remove': { section: 'storage' },
   'template-create': { section: 'templates' },
   'template-from-guest': { section: 'templates' },
@@ -240,6 +242,7 @@ const traits: Readonly<Record<string, RunbookTraits>> = {
   'vm-create': { section: 'guests' },
   'zfs-clear-errors': { section: 'nodes', tab: 'disks' },
   'zfs-disk-replace': { section: 'nodes', tab: 'disks' },
+  'zfs-pool-import': { section: 'nodes', tab: 'disks' },
   'zfs-scrub': { section: 'nodes', tab: 'disks' },
 } satisfies Record<RunbookId, RunbookTraits>
 

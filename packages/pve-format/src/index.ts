@@ -61,6 +61,7 @@ export { parseBootStatus, parseDiskLinks, parseMounts, type BootStatus, type Mou
 export {
   parseZfsScan,
   formerPathIn,
+  hasLostZfsData,
   parseZfsVdevs,
   type ZfsMember,
   type ZfsScan,
@@ -144,3 +145,13 @@ export { parseCardAddresses, pciAddressInName } from './node/card-addresses.ts'
 export { parsePermissionError } from './permission-error.ts'
 export type { GuestInspection } from './guest/inspection.ts'
 export { parseNetworkReport, type NetworkReport, type NodeLink } from './node/links.ts'
+export {
+  guestVolumeIn,
+  parseZfsDamage,
+  parseZfsDatasets,
+  parseZfsTable,
+  zfsColumns,
+  type ZfsDamage,
+  type ZfsDataset,
+  type ZfsSnapshot,
+} from './node/zfs-datasets.ts'

@@ -19,6 +19,7 @@ import {
 } from './testing/samples.ts'
 import type { Situation } from './testing/situation.ts'
 import { planIn, plannedCalls } from './testing/tables.ts'
+import { withDatasets } from './testing/zfs.ts'
 
 const [vmid, node] = [101, 'alder']
 const nodeOff: Situation = { alder: { online: false } }
@@ -312,6 +313,34 @@ planOf('storage-remove', {
   effects: [],
   calls: ['DELETE /storage/vault'],
 })
+
+planOf('storage-retire', {
+  input: { storage: 'fast', target: 'nas', deleteSnapshots: true },
+  'guest.snapshots': [snapshot('old')],
+}).declares({
+  confirm: 'fast',
+  data: 'lost',
+  needs: [
+    'Datastore.Allocate /storage',
+    'VM.Audit /vms',
+    'Sys.Audit /',
+    'VM.Config.Disk /vms/101',
+    'Datastore.AllocateSpace /storage/nas',
+    'VM.Snapshot /vms/101',
+  ],
+  effects: ['deletes-snapshot 101', 'moves-disks 101', 'takes-space alder/nas'],
+  calls: [
+    'DELETE /nodes/alder/qemu/101/snapshot/old',
+    'POST /nodes/alder/qemu/101/move_disk disk=scsi0 storage=nas format=qcow2 delete=1',
+    'DELETE /storage/fast',
+  ],
+})
+
+planOf('guest-zfs-snapshots-delete', {
+  input: { vmid, newerThan: 'old', names: ['hourly'] },
+  'guest.snapshots': [snapshot('old')],
+  ...withDatasets({ snapshots: ['old', 'hourly'] }),
+}).declares({ confirm: 'web', data: 'lost', needs: ['VM.Snapshot /vms/101'], effects: [], calls: [] })
 
 planOf('replication-remove', { input: { id: '101-0' }, ...replicated }).declares({
   confirm: 'web',

@@ -53,7 +53,12 @@ export type TakesSnapshot = {
   /** The snapshot is one of a routine, so the plan does not forecast the case that the guest rewrites all its disks. */
   isRoutine?: true
 }
-export type DeletesSnapshot = { kind: 'deletes-snapshot'; guest: EffectGuest }
+export type DeletesSnapshot = {
+  kind: 'deletes-snapshot'
+  guest: EffectGuest
+  /** Left out if the run has taken the snapshot itself, or goes on whatever the storage says. */
+  name?: string
+}
 export type RollsBackSnapshot = {
   kind: 'rolls-back-snapshot'
   guest: EffectGuest
@@ -116,6 +121,8 @@ export type TakesSpace = {
   use: SpaceUse
   /** The existing guest that gets a new disk there. */
   diskOf?: EffectGuest
+  /** The disk that grows. */
+  grown?: { guest: EffectGuest; key: string }
 }
 
 /** Overwrites a physical disk. Its path may soon mean another disk, so such a plan is never scheduled. */

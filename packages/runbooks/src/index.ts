@@ -37,7 +37,7 @@ export {
 export { commandOutputBytes, commandTimeoutSec } from './channel/command-limits.ts'
 export { isAtomicCommand, commandRisk } from './channel/command-risk.ts'
 export { commandText } from './channel/command-text.ts'
-export { type PveService, shellCommandNames, type ShellCommand } from './channel/commands.ts'
+export { type PveService, shellCommandNames, type ShellCommand, ZfsPoolName } from './channel/commands.ts'
 export { commandInput, dispatcherArguments } from './channel/dispatcher-arguments.ts'
 export * from './guest-update/script/index.ts'
 export { pveServices } from './channel/services.ts'

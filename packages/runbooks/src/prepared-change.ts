@@ -2,7 +2,7 @@ import { uncheckedRequest } from '@steward/contracts'
 import { isHaDisarmed } from '@steward/verdicts'
 import * as z from 'zod'
 import { block, defineRunbook, listChecks, noImpact, warn, type ChildRun, type Runbook } from './define-runbook.ts'
-import { needsManualZfsCheck } from './effects/rollback.ts'
+import { deletionsBeforeRollback, namesOfForeign, readNewerForeignSnapshots } from './guest/snapshot/foreign.ts'
 import { leaveRuleRequest, readMoveBack, type MoveBack } from './ha/move-back.ts'
 import type { Assumptions, GuestNow, PveReader } from './pve-reader.ts'
 import { say } from './say.ts'
@@ -21,6 +21,8 @@ type Readings = {
   guest: GuestNow | null
   /** The snapshots that keep the rollback from working, newest first. */
   newer: readonly string[]
+  /** Those of other tools. Earlier releases did not store them. */
+  foreign?: readonly string[]
   needsZfsCheck: boolean
   moveBack: MoveBack | null
   isHaArmed: boolean
@@ -41,7 +43,10 @@ const MainFields = z.object({
 async function read({ first, runbook, input }: Input, pve: PveReader): Promise<Readings> {
   const { vmid, node, name, target } = MainFields.parse(input)
   const guest = first === 'disarm-ha' ? null : await pve.guest.find(vmid)
-  const newer = guest && first === 'delete-snapshots' ? snapshotsNewerThan(name, await pve.guest.snapshots(guest)) : []
+  const snapshots = guest && first.endsWith('-snapshots') ? await pve.guest.snapshots(guest) : []
+  const newer = snapshotsNewerThan(name, snapshots)
+  const exists = snapshots.some((snapshot) => snapshot.name === name)
+  const ofOthers = guest && exists ? await readNewerForeignSnapshots(guest, name, pve) : null
   const moveBack = guest && first === 'leave-ha-rule' ? await readMoveBack(guest, target, pve) : null
   const [onNode, ha] =
     first === 'disarm-ha' && runbook === 'node-power' ? await Promise.all([pve.node.guests(node), pve.safety.ha()]) : []
@@ -51,7 +56,8 @@ async function read({ first, runbook, input }: Input, pve: PveReader): Promise<R
       ha?.serving?.includes(node) || onNode?.some((other) => other.status === 'running' && other.ha.managed),
     ),
     newer,
-    needsZfsCheck: guest !== null && newer.length > 0 && (await needsManualZfsCheck(guest, name, pve)),
+    ...(first === 'delete-all-snapshots' && { foreign: namesOfForeign(ofOthers?.datasets ?? []) }),
+    needsZfsCheck: newer.length > 0 && ofOthers?.isUnlisted === true,
     moveBack: moveBack === 'unknown' ? null : moveBack,
     isHaArmed: first === 'disarm-ha' && !isHaDisarmed(await pve.get('/cluster/ha/status/current')),
     at: pve.now(),
@@ -67,7 +73,8 @@ const armsLater = ({ first, input }: Input): boolean =>
 
 type Parts = { before: ChildRun[]; assumes: Assumptions; afterwards?: ChildRun | false }
 
-function partsOf(request: Input, { guest, newer, needsZfsCheck, moveBack, isHaArmed }: Readings): Parts {
+function partsOf(request: Input, readings: Readings): Parts {
+  const { guest, newer, foreign = [], needsZfsCheck, moveBack, isHaArmed } = readings
   const { vmid, name } = MainFields.parse(request.input)
   switch (request.first) {
     case 'shutdown':
@@ -88,12 +95,10 @@ function partsOf(request: Input, { guest, newer, needsZfsCheck, moveBack, isHaAr
         assumes: { unlocked: vmid },
       }
     case 'delete-snapshots':
+    case 'delete-all-snapshots':
       return {
-        before: newer.map((snapshot, at) => ({
-          runbook: 'guest-snapshot-delete',
-          input: { vmid, name: snapshot, ...(at === 0 && needsZfsCheck && { forRollbackTo: name }) },
-        })),
-        assumes: { deletedSnapshots: newer },
+        before: deletionsBeforeRollback({ vmid, name }, { newer, foreign, needsZfsCheck }),
+        assumes: { deletedSnapshots: [...newer, ...foreign] },
       }
     case 'disarm-ha':
       return {
@@ -163,12 +168,11 @@ export const definePreparedChange = (bookOf: (id: PreparedId) => Runbook): Runbo
         ...(request.first === 'disarm-ha' && { waitsForGuests: true }),
       }
     },
-    impact: ({ first }, { guest, newer, moveBack }) => ({
+    impact: ({ first }, { guest, newer, foreign = [], moveBack }) => ({
       ...noImpact,
-      says:
-        first === 'delete-snapshots'
-          ? say('prepared.deletes', { names: newer.join(', ') })
-          : moveBack && say('prepared.leaves-rule', { name: guest?.name ?? '', haRule: moveBack.rule }),
+      says: first.endsWith('-snapshots')
+        ? say('prepared.deletes', { names: [...newer, ...foreign].join(', ') })
+        : moveBack && say('prepared.leaves-rule', { name: guest?.name ?? '', haRule: moveBack.rule }),
     }),
     permissions: [],
     cleanUp: (request, { at }, state) =>

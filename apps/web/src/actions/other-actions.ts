@@ -148,6 +148,14 @@ export function storageActions({ node, storage, kind, unknown }: StorageRow, con
       target: { link: paths.storage(cluster, node, storage, 'options') },
     },
     { id: 'versions', icon: 'clock', group: 'rare', target: { link: paths.versions(cluster, 'storage', storage) } },
+    {
+      id: 'storage-retire',
+      icon: 'x',
+      group: 'rare',
+      runbook: 'storage-retire',
+      target: { link: paths.askRun(cluster, { runbook: 'storage-retire', given: { storage } }) },
+      fits: storage !== 'local',
+    },
   ]
   const remove: Verb = {
     id: 'storage-remove',

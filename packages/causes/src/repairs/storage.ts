@@ -39,3 +39,5 @@ export const makeBootable = plan(['Make bootable', '设为可引导'], 'disk-mak
 const poolInput = (context: Context) => ({ node: context.node, pool: valueOf(context, 'pool') })
 export const scrubPool = plan(['Scrub now', '立即校验'], 'zfs-scrub', poolInput)
 export const clearPoolErrors = plan(['Reset error counters', '重置错误计数'], 'zfs-clear-errors', poolInput)
+export const importPool = plan(['Import pool', '导入池'], 'zfs-pool-import', poolInput)
+export const restoreDamagedGuest = page(['Restore', '还原'], 'guests/{{damagedGuest}}/backups', 'guest-restore')

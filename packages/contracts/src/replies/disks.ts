@@ -34,6 +34,7 @@ const DiskHealth = z.object({
   badSectors: known.describe('Reallocated and unreadable sectors; for NVMe, media errors.'),
   grownFrom: z.object({ count: z.number(), until: z.number() }).nullable().describe('A lower count within 30 days.'),
   firstSeenAt: known,
+  replaced: z.object({ pool: z.string(), at: z.number() }).nullable().describe('It left this ZFS pool with errors.'),
 })
 
 const DiskRow = z.object({
@@ -72,10 +73,12 @@ const DiskPool = z.object({
       state: z.enum(['running', 'paused', 'canceled', 'finished', 'never']),
       at: known,
       errors: known,
+      repairedBytes: known.describe('What a scrub has rewritten from a good copy.'),
       percent: known,
     })
     .nullable()
     .describe('Its last scrub or resilver; null if that is not known.'),
+  storages: names.describe('The storages on it, including directories.'),
   members: z.array(
     z.object({
       name: z.string().describe('Its path in the pool, or the GUID of a missing disk.'),
@@ -95,6 +98,15 @@ export const NodeDisks = z
   .object({
     disks: z.array(DiskRow),
     pools: z.array(DiskPool),
+    missingPools: z
+      .array(
+        z.object({
+          name: z.string(),
+          disks: names.describe('The serial numbers of the disks on which it was last seen.'),
+          storages: names,
+        }),
+      )
+      .describe('ZFS pools that a storage needs or whose disks are here, but that are not imported.'),
     healthReadAt: known,
     addable: z
       .array(

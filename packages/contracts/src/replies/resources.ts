@@ -213,9 +213,9 @@ export type NodeRow = z.infer<typeof NodeRow>
 
 export const StorageFault = z.object({
   reason: z
-    .enum(['inactive', 'hangs', 'pool-inactive', 'pool-failed', 'data-full', 'metadata-full'])
+    .enum(['inactive', 'hangs', 'pool-inactive', 'pool-failed', 'pool-missing', 'data-full', 'metadata-full'])
     .describe(
-      '`inactive`: PVE cannot open it. `pool-failed` is about ZFS or LVM-thin; the other reasons of pools are about LVM-thin.',
+      '`inactive`: PVE cannot open it. `pool-failed` is about ZFS or LVM-thin, and `pool-missing` about ZFS; the other reasons of pools are about LVM-thin.',
     ),
   since: z.number().describe('When Steward first saw a fault.'),
   error: z.string().nullable().describe("PVE's own message; untrusted input."),
@@ -231,6 +231,13 @@ export const StorageRow = z.object({
   state: z.enum(['available', 'unknown']),
   unknown: UnknownReason.nullable(),
   fault: StorageFault.nullable().describe('Why the node cannot use the storage, or cannot write to it.'),
+  zfsPool: z
+    .object({
+      name: z.string(),
+      health: z.string().nullable().describe('Such as `ONLINE` or `DEGRADED`; null while it is not imported.'),
+    })
+    .optional()
+    .describe('The ZFS pool that holds it, also for a directory.'),
   kind: z.string().nullable(),
   content: z.array(z.string()),
   shared: z.boolean(),

@@ -50,7 +50,9 @@ export const SpaceReport = z
     parts: z.array(z.object({ kind, bytes: z.number() })).describe('They add up to `used`.'),
     growth: lines.describe('What has changed in the last 24 hours.'),
     largest: lines.describe('The largest disks, among those whose real size is known.'),
-    proposals: z.array(SpaceProposal).describe('Those that the user may carry out, by gain.'),
+    proposals: z
+      .array(SpaceProposal)
+      .describe('Those that the user may carry out, by gain; moves come before deletions.'),
     notes: z.array(TranslatableMessage),
     runningGuests: z.array(z.string()).describe('The names of the running guests that have a disk there.'),
   })

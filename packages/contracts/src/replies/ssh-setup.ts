@@ -12,6 +12,7 @@ export const SshScriptFeature = z
     'node-files',
     'scrub',
     'container-inspection',
+    'zfs-details',
   ])
   .describe('Something that a release has added to the script on the nodes.')
 export type SshScriptFeature = z.infer<typeof SshScriptFeature>

@@ -1,6 +1,6 @@
 import type { Knowledge } from '@steward/causes'
 import type { GuestCause, UpsStatus } from '@steward/contracts'
-import type { ConfigValues, PendingRow, ZfsPool } from '@steward/pve-format'
+import type { ConfigValues, PendingRow, ZfsDamage, ZfsPool } from '@steward/pve-format'
 import type { DiskHistory } from '@steward/verdicts/disks'
 import type { FirewallConfig } from '@steward/verdicts/firewall'
 
@@ -77,6 +77,8 @@ export type BackupFailure = {
 export type ZfsPoolStatus = ZfsPool & {
   /** The error summary from ZFS, such as "No known data errors". */
   errors?: string | undefined
+  /** What is damaged; only known with SSH access. */
+  damage?: readonly ZfsDamage[] | undefined
   /** Its last scrub or resilver, as a sentence. */
   scan?: string | undefined
   /**

@@ -57,13 +57,11 @@ export function thinPoolParam(name: string, { storageConfig }: Input): { pool?: 
   return config?.thinpool ? { pool: `${config.vgname}/${config.thinpool}` } : {}
 }
 
-/** The storages of a node on this ZFS pool: its datasets, and directories below its default mount point. */
-export const storagesOnZfsPool = (node: string, name: string, input: Input): ProblemSubject[] =>
-  storagesOn(node, input, ({ type, pool, path }) => {
-    if (type === 'zfspool') return pool?.split('/')[0] === name
-    // The installer puts the system on rpool, including the storage `local`.
-    return type === 'dir' && (path?.split('/')[1] === name || (name === 'rpool' && path === '/var/lib/vz'))
-  })
+/** The storages of a node on this ZFS pool: its datasets, and the directories in them. */
+export const storagesOnZfsPool = (node: string, name: string, storages: Input['storages']): ProblemSubject[] =>
+  (isMissingInput(storages) ? [] : storages.value).flatMap((row): ProblemSubject[] =>
+    row.node === node && row.zfsPool?.name === name ? [{ kind: 'storage', id: row.id }] : [],
+  )
 
 /** Names the storage that holds the most of a pool, on whose page space is freed. */
 export function mainStorageParam(onPool: readonly ProblemSubject[], storages: Input['storages']): { storage?: string } {

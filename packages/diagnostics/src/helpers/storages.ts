@@ -1,4 +1,5 @@
 import type { GuestWithoutMetrics, StorageRow } from '@steward/contracts'
+import { guestVerdict } from '@steward/verdicts'
 import type { ProblemSubject } from '../engine/define-rule.ts'
 import {
   isMissingInput,
@@ -49,3 +50,7 @@ export const isStorageHanging =
   (pvestatd: RuleInputs['pvestatd']) =>
   ({ node, storage }: StorageRow): boolean =>
     !isMissingInput(pvestatd) && pvestatd.value.some((entry) => entry.node === node && entry.waitsFor.includes(storage))
+
+/** Whether the guest has an outage of its own, such as a failed start, that a failed storage accounts for. */
+export const showsStorageSymptom = (guest: GuestWithoutMetrics): boolean =>
+  ['stopped', 'io-error', 'frozen', 'web-page'].includes(guestVerdict(guest).reason ?? '')

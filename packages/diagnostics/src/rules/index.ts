@@ -235,6 +235,7 @@ import { zfsPoolDegraded } from './storage/zfs-pool-degraded.ts'
 import { zfsPoolErrors } from './storage/zfs-pool-errors.ts'
 import { zfsPoolFilling } from './storage/zfs-pool-filling.ts'
 import { zfsPoolFragmented } from './storage/zfs-pool-fragmented.ts'
+import { zfsPoolMissing } from './storage/zfs-pool-missing.ts'
 import { zfsScrubOverdue } from './storage/zfs-scrub-overdue.ts'
 
 export const rules: readonly AnyRule[] = [
@@ -473,5 +474,6 @@ export const rules: readonly AnyRule[] = [
   zfsPoolErrors,
   zfsPoolFilling,
   zfsPoolFragmented,
+  zfsPoolMissing,
   zfsScrubOverdue,
 ]

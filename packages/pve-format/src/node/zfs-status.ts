@@ -1,4 +1,5 @@
 import type { ZfsPoolDetails } from '../replies.ts'
+import { parseZfsSize } from './zfs-datasets.ts'
 
 type Row = NonNullable<ZfsPoolDetails['children']>[number]
 
@@ -55,7 +56,10 @@ export type ZfsScan = {
   state: 'running' | 'paused' | 'canceled' | 'finished'
   /** When it reached this state. */
   at: number | null
+  /** What could not be repaired. */
   errors: number | null
+  /** What a scrub has rewritten from a good copy. */
+  repairedBytes: number | null
   percent: number | null
 }
 
@@ -81,7 +85,12 @@ export function parseZfsScan(text: string | undefined, utcOffsetSec = 0): ZfsSca
     state: stopped ?? (verb === ' in progress' ? 'running' : 'finished'),
     at: timeIn(text, utcOffsetSec),
     errors: errors === undefined ? null : Number(errors),
+    repairedBytes: parseZfsSize(/^scrub repaired (\S+)/.exec(text)?.[1] ?? /(\S+) repaired,/.exec(text)?.[1]),
     // Data that is written meanwhile can take it past 100.
     percent: percent === undefined ? null : Math.min(100, Number(percent)),
   }
 }
+
+/** Whether the `errors` of `zpool status` say that data is lost. The pool stays ONLINE then. */
+export const hasLostZfsData = (errors: string | undefined): boolean =>
+  /^(?:[1-9]\d* data errors?|Permanent errors)/.test(errors ?? '')

@@ -2,14 +2,21 @@ import { nodeOf, type WorldEvent } from '../control/event-target.ts'
 import { jsonFieldsOf, stringField, type JsonFields } from '../control/input.ts'
 import { hash } from '../sim/random.ts'
 import { UsageError } from '../usage-error.ts'
-import { DiskSchema } from '../world/description-node.ts'
+import { DiskSchema, ZfsSchema } from '../world/description-node.ts'
 import { makeDisk } from './build.ts'
-import { findDevice, partitionForZfs, type Disk, type Hardware, type Member } from './model.ts'
+import { findDevice, partitionForZfs, type Disk, type Hardware, type Member, type Pool } from './model.ts'
+import { setPoolState } from './storages.ts'
 
 function diskOf({ disks }: Hardware, body: JsonFields): Disk {
   const disk = disks.find(({ given }) => given.serial === stringField(body, 'serial'))
   if (!disk) throw new UsageError('There is no disk with this serial number.')
   return disk
+}
+
+function poolOf({ pools }: Hardware, body: JsonFields): Pool {
+  const pool = pools.find(({ name }) => name === stringField(body, 'pool'))
+  if (!pool) throw new UsageError('There is no ZFS pool with this name.')
+  return pool
 }
 
 function changeMembers(hardware: Hardware, disk: Disk, change: (member: Member) => Partial<Member>): void {
@@ -44,6 +51,16 @@ export const diskEvents: Readonly<Record<string, WorldEvent>> = {
   'zfs-errors-add': (world, body) => {
     const { hardware } = nodeOf(world, body)
     changeMembers(hardware, diskOf(hardware, body), () => ({ cksum: 12 }))
+  },
+  // As after the pool's disks were moved from another machine. With `exported`, PVE would import it by itself.
+  'zfs-pool-lose': (world, body) => {
+    const node = nodeOf(world, body)
+    setPoolState(world, node, poolOf(node.hardware, body), body.exported === true ? 'exported' : 'foreign')
+  },
+  'zfs-pool-set': (world, body) => {
+    const pool = poolOf(nodeOf(world, body).hardware, body)
+    const { name, size, alloc } = pool
+    Object.assign(pool, ZfsSchema.parse({ name, size, alloc, ...jsonFieldsOf(body.set) }))
   },
   // As after a reboot without the disk: its pool lists it by GUID.
   'disk-unplug': (world, body) => {

@@ -1,4 +1,4 @@
-import type { Member, Pool } from './model.ts'
+import { mib, type Member, type Pool } from './model.ts'
 
 type Row = {
   name: string
@@ -18,12 +18,13 @@ function printTime(time: number): string {
   return `${weekday.slice(0, 3)} ${month} ${String(Number(day)).padStart(2)} ${clock} ${year}`
 }
 
-export function scanText({ scan, alloc, errors = '' }: Pool, now: number): string | undefined {
+export function scanText({ scan, alloc, errors = '', repaired }: Pool, now: number): string | undefined {
   if (!scan) return undefined
   const { kind, from, until } = scan
   const size = (share: number) => `${((alloc * share) / 1024 ** 3).toFixed(0)}G`
   if (now >= until) {
-    const result = kind === 'scrub' ? 'scrub repaired 0B' : `resilvered ${size(1)}`
+    const result =
+      kind === 'scrub' ? `scrub repaired ${repaired ? `${Math.ceil(repaired / mib)}M` : '0B'}` : `resilvered ${size(1)}`
     const duration = new Date(until - from).toISOString().slice(11, 19)
     return `${result} in ${duration} with ${Number.parseInt(errors) || 0} errors on ${printTime(until)}`
   }
@@ -57,14 +58,16 @@ const printRow = (row: Row, indent: string): string[] => [
   ...(row.children ?? []).flatMap((child) => printRow(child, `${indent}  `)),
 ]
 
-export const printPoolStatus = (pool: Pool, now: number): string =>
+export const printPoolStatus = (pool: Pool, now: number, isVerbose = false): string =>
   [
     `  pool: ${pool.name}`,
     ` state: ${pool.health}`,
     ...(pool.scan ? [`  scan: ${scanText(pool, now)}`] : []),
     `config:\n\n\t${'NAME'.padEnd(56)} STATE READ WRITE CKSUM`,
     ...printRow(vdevTree(pool), ''),
-    `\nerrors: ${pool.errors ?? 'No known data errors'}\n`,
+    isVerbose && pool.damaged?.length
+      ? `\nerrors: Permanent errors have been detected in the following files:\n\n${pool.damaged.map((path) => `        ${path}\n`).join('')}`
+      : `\nerrors: ${pool.errors ?? 'No known data errors'}\n`,
   ].join('\n')
 
 export const foreignPoolError = ({ name }: Pool): string =>

@@ -1,6 +1,7 @@
 import { gigabytes, table, toText } from '../terminal/program.ts'
 import type { Node } from '../world/node.ts'
 import type { World } from '../world/world.ts'
+import { printDatasets } from './datasets.ts'
 import { allDevices, findDevice, importedPools } from './model.ts'
 import { printPoolStatus } from './pool-status.ts'
 import { mountPointOfPool } from './storages.ts'
@@ -97,4 +98,5 @@ export const diskReportSections = (world: World, node: Node): Record<string, str
   'ls -l /dev/disk/by-*/': printLinks(node),
   pvs: printPhysicalVolumes(node),
   'zpool status': printPools(world, node),
+  'zfs list': printDatasets({ world, node }),
 })

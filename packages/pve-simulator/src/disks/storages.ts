@@ -1,5 +1,5 @@
 import type { Node } from '../world/node.ts'
-import { isOnNode, pathOf, type Storage } from '../world/storage.ts'
+import { isOnNode, pathOf, totalBytesOn, usedBytesOn, type Storage } from '../world/storage.ts'
 import type { World } from '../world/world.ts'
 import { installedFstab } from './build.ts'
 import { allDevices, findDevice, importedPools, type Disk, type Hardware, type Pool } from './model.ts'
@@ -69,4 +69,27 @@ export function forgetDataDisks({ hardware }: Node): void {
   hardware.mounts = hardware.mounts.filter(({ path }) => path === '/boot/efi')
   hardware.units = []
   hardware.fstab = installedFstab(hardware.root)
+}
+
+/** The size of each directory storage while its pool is away. */
+const sizesOnPool = new WeakMap<Storage, { total: number; used: number }>()
+
+/** Without its pool, a ZFS storage is inactive, but a directory is created anew on the root disk and stays active. */
+export function setPoolState(world: World, node: Node, pool: Pool, state: Pool['state']): void {
+  pool.state = state
+  if (state === 'imported') activateStoragesOn(world, node, disksOfPool(node.hardware, pool))
+  for (const storage of [...world.storages.values()].filter((other) => isOnNode(other, node.name))) {
+    if (state !== 'imported' && poolOfStorage(node.hardware, storage) === pool) storage.offlineOn.add(node.name)
+    if (storage.type !== 'dir' || !isBelow(pathOf(storage), mountPointOfPool(pool))) continue
+    const own = sizesOnPool.get(storage) ?? {
+      total: totalBytesOn(storage, node.name),
+      used: usedBytesOn(storage, node.name),
+    }
+    sizesOnPool.set(storage, own)
+    const { total, used } = state === 'imported' ? own : { total: node.root, used: node.rootUsed }
+    storage.totalOn.set(node.name, total)
+    storage.used.set(node.name, used)
+    if (state === 'imported') sizesOnPool.delete(storage)
+  }
+  world.touch()
 }

@@ -1,9 +1,10 @@
 import { hasFlag, operandsOf, type Programs, type Session, toText } from '../terminal/program.ts'
+import { destroySnapshots } from './datasets.ts'
 import { findDevice, mib, partitionForZfs } from './model.ts'
 import { foreignPoolError, printPoolStatus } from './pool-status.ts'
 import { printPools } from './report.ts'
 import { openPool, scanSec, scrub, startScan } from './scan.ts'
-import { activateStoragesOn, disksOfPool } from './storages.ts'
+import { disksOfPool, setPoolState } from './storages.ts'
 
 function replace(args: readonly string[], session: Session): string {
   const { hardware } = session.node
@@ -44,8 +45,7 @@ function importPool(args: readonly string[], { world, node }: Session): string {
   const pool = available.find((candidate) => candidate.name === name)
   if (!pool) throw new Error(`cannot import '${name}': no such pool available`)
   if (pool.state === 'foreign' && !hasFlag(args, 'f')) throw new Error(foreignPoolError(pool))
-  pool.state = 'imported'
-  activateStoragesOn(world, node, disksOfPool(node.hardware, pool))
+  setPoolState(world, node, pool, 'imported')
   return ''
 }
 
@@ -54,8 +54,9 @@ export const zpoolPrograms: Programs = {
     const [name] = operandsOf(args)
     return name === undefined
       ? printPools(session.world, session.node)
-      : printPoolStatus(openPool(session, name), session.world.now())
+      : printPoolStatus(openPool(session, name), session.world.now(), hasFlag(args, 'v'))
   },
+  'zfs destroy': destroySnapshots,
   'zpool scrub': scrub,
   'zpool replace': replace,
   'zpool import': importPool,

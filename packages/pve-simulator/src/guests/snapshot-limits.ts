@@ -1,3 +1,4 @@
+import { heldSnapshotError, zfsVolumesOf } from '../disks/datasets.ts'
 import { drivesOf, isRunning, type Drive, type Guest, type Snapshot } from '../world/guest.ts'
 import { totalBytesOn, usedBytesOn, type Storage } from '../world/storage.ts'
 import type { World } from '../world/world.ts'
@@ -36,7 +37,10 @@ export function requireSnapshotSupport(world: World, guest: Guest, name: string)
 export function requireNewestSnapshot(world: World, guest: Guest, snapshot: Snapshot): void {
   const newest = guest.snapshots.toSorted((a, b) => b.snaptime - a.snaptime)[0]
   for (const { drive, storage } of storedDrives(world, { config: snapshot.config })) {
-    const hasForeign = world.seconds() - snapshot.snaptime > (storage.foreignSnapshotsEvery ?? Infinity)
+    const hasForeign = zfsVolumesOf(world, guest).some(
+      (volume) =>
+        volume.storage === storage && volume.snapshots.some(({ isForeign, at }) => isForeign && at > snapshot.snaptime),
+    )
     if ((isZfs(storage) || isChained(storage)) && (newest !== snapshot || hasForeign))
       throw new Error(`can't rollback, '${snapshot.name}' is not most recent snapshot on '${drive.volid}'`)
   }
@@ -63,20 +67,9 @@ export function requireNotReplicationBase(world: World, guest: Guest, name: stri
     throw new Error(`snapshot '${name}' needed by replication job '${job.id}' - run replication first`)
 }
 
-/** The output of `zfs list -H -t snapshot -o name -s creation DATASET`. */
-export function zfsSnapshotListOutput(world: World, dataset: string): string {
-  const guest = world.guests.get(Number(/-(\d+)-[^/]*$/.exec(dataset)?.[1]))
-  const every = guest && storedDrives(world, guest).find(({ storage }) => isZfs(storage))?.storage.foreignSnapshotsEvery
-  const all = (guest?.snapshots ?? []).flatMap(({ name, snaptime }) => {
-    const foreignAt = snaptime + (every ?? Infinity)
-    return [
-      { name, at: snaptime },
-      ...(world.seconds() > foreignAt ? [{ name: `autosnap_${foreignAt}`, at: foreignAt }] : []),
-    ]
-  })
-  // The other tool ran before PVE's first snapshot.
-  return [...(every ? [{ name: 'autosnap_monthly', at: 0 }] : []), ...all]
-    .toSorted((a, b) => a.at - b.at)
-    .map(({ name }) => `${dataset}@${name}\n`)
-    .join('')
+/** PVE only learns of a hold from ZFS, when it has already set its lock. */
+export function requireNoHold(world: World, guest: Guest, name: string): void {
+  for (const volume of zfsVolumesOf(world, guest))
+    if (volume.snapshots.some((snapshot) => snapshot.name === name && snapshot.isHeld))
+      throw new Error(`zfs error: ${heldSnapshotError(`${volume.name}@${name}`)}`)
 }

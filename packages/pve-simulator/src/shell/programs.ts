@@ -1,9 +1,10 @@
 import { hasBrokenCorosync } from '../cluster/corosync-file.ts'
 import { votesOf } from '../cluster/membership.ts'
 import { worldEvents } from '../control/world-events.ts'
-import { scrub } from '../disks/scan.ts'
+import { openPool, scrub } from '../disks/scan.ts'
 import { runUpdateScript } from '../guest-system/update-script.ts'
-import { zfsSnapshotListOutput } from '../guests/snapshot-limits.ts'
+import { listDatasets } from '../disks/datasets.ts'
+import { printPoolStatus } from '../disks/pool-status.ts'
 import { aptUpdateErrorLines } from '../handlers/apt.ts'
 import { removeMember } from '../handlers/cluster-config.ts'
 import { setServiceState } from '../handlers/node-admin.ts'
@@ -22,7 +23,6 @@ import {
   removePackages,
   runEmptyUnit,
   unshare,
-  zfsUsage,
 } from './space-programs.ts'
 
 /** The result of a program in a node's shell. */
@@ -295,10 +295,10 @@ export const simulatedPrograms: Readonly<Record<string, Program>> = {
   lvchange,
   lvconvert,
   unshare,
-  zfs: (world, node, args) =>
-    args.includes('-Hp') ? zfsUsage(world, node, args) : ok(zfsSnapshotListOutput(world, args.at(-1) ?? '')),
+  zfs: (world, node, args) => ok(listDatasets(args, { world, node })),
   zpool(world, node, [verb, ...args]) {
     try {
+      if (verb === 'status') return ok(printPoolStatus(openPool({ world, node }, args.at(-1)), world.now(), true))
       return verb === 'scrub' ? ok(scrub(args, { world, node })) : dies(`unrecognized command '${verb}'`)
     } catch (error) {
       return { status: 1, output: `${error instanceof Error ? error.message : String(error)}\n` }

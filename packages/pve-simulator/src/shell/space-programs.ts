@@ -77,14 +77,6 @@ export const lvchange: Program = (world, node, args) => {
     : printed([])
 }
 
-/** Snapshots and reservations take no space in the simulation. */
-export const zfsUsage: Program = (world, node) =>
-  printed(
-    disksOn(world, node, 'zfspool').map(
-      ({ guest, config, name, size }) => `${config.pool}/${name}\t${Math.floor(size * allocatedShareOf(guest))}\t0\t0`,
-    ),
-  )
-
 /** Stands for the two scripts that look below the mounts: one measures, the other deletes. */
 export const unshare: Program = (_, node, args) => {
   const emptied = /cd -P \/mnt\/(\S+)/.exec(args.at(-1) ?? '')?.[1]

@@ -64,7 +64,7 @@ export const DiskSchema = z.strictObject({
 })
 export type DiskDescription = ReadonlyInferred<typeof DiskSchema>
 
-const Zfs = z.strictObject({
+export const ZfsSchema = z.strictObject({
   name: z.string(),
   size: nonNegativeNumber,
   alloc: nonNegativeNumber,
@@ -78,6 +78,16 @@ const Zfs = z.strictObject({
   imported: z.boolean().exactOptional(),
   /** Seconds since the last scrub. */
   scrubAge: nonNegativeNumber.exactOptional(),
+  /** Bytes that the last scrub has repaired. */
+  repaired: nonNegativeNumber.exactOptional(),
+  /** Bytes of plain files in its top directory. */
+  files: nonNegativeNumber.exactOptional(),
+  /** What `zpool status -v` lists as damaged. */
+  damaged: z.array(z.string()).exactOptional(),
+  /** Snapshots with a hold, as `DATASET@NAME`. */
+  held: z.array(z.string()).exactOptional(),
+  /** By dataset, the bytes that the oldest snapshot of another tool holds. */
+  snapshotBytes: z.record(z.string(), nonNegativeNumber).exactOptional(),
   status: z.string().exactOptional(),
   action: z.string().exactOptional(),
   errors: z.string().exactOptional(),
@@ -95,7 +105,7 @@ const Zfs = z.strictObject({
     )
     .exactOptional(),
 })
-export type ZfsDescription = ReadonlyInferred<typeof Zfs>
+export type ZfsDescription = ReadonlyInferred<typeof ZfsSchema>
 
 const ThinPool = z.strictObject({
   lv: z.string(),
@@ -178,7 +188,7 @@ export const Node = z.strictObject({
   manager: z.string().exactOptional(),
   services: z.record(z.string(), z.enum(['running', 'dead', 'failed'])).exactOptional(),
   disks: z.array(DiskSchema).exactOptional(),
-  zfs: z.array(Zfs).exactOptional(),
+  zfs: z.array(ZfsSchema).exactOptional(),
   /** Mount points, for storages that require one. */
   mounts: z.array(z.string()).exactOptional(),
   thinPools: z.array(ThinPool).exactOptional(),

@@ -23,4 +23,8 @@ export const commandTimeoutSec = (command: ShellCommand): number => slow[command
 
 /** The most output that the dispatcher passes on for the command. */
 export const commandOutputBytes = (command: ShellCommand): number =>
-  /^guest-(?:updates|inspection)-/.test(command.name) ? guestReportMaxBytes : 64 * 1024
+  command.name === 'zfs-datasets'
+    ? 4 * 1024 ** 2
+    : /^guest-(?:updates|inspection)-/.test(command.name)
+      ? guestReportMaxBytes
+      : 64 * 1024

@@ -1,3 +1,4 @@
+import { zfsColumns } from '@steward/pve-format'
 import { printCommand, receiptCommand, shellLine } from '../shell-words.ts'
 import type { ShellCommand } from './commands.ts'
 import { dispatcherArguments, localCorosync, lockFileOf } from './dispatcher-arguments.ts'
@@ -35,6 +36,8 @@ export function commandText(command: ShellCommand): string {
       return `${shellLine(words)} && ${receiptCommand('clean')}`
     case 'thin-pool-grow':
       return `lvextend ${command.part === 'data' ? '--size' : '--poolmetadatasize'} ${command.mib}m ${command.pool}`
+    case 'zfs-datasets':
+      return `zfs list -Hpr -t filesystem,volume${command.withSnapshots ? ',snapshot' : ''} -s createtxg -o ${zfsColumns} ${command.of}`
     // These commands consist of several steps, so a user also runs them through the dispatcher script.
     case 'space-report':
     case 'interfaces-hold':

@@ -33,6 +33,11 @@ const Dataset = z
   .max(255)
   .regex(/^[A-Za-z][\w.:/-]*\/(?:vm|subvol)-[\w.-]+$/)
 export const ZfsPoolName = z.string().regex(/^[A-Za-z][\w.:-]{0,99}$/)
+/** A pool, or any dataset in it. */
+const ZfsName = z
+  .string()
+  .max(255)
+  .regex(/^[A-Za-z][\w.:/-]*$/)
 /** `vg/lv`. */
 export const ThinPoolName = z.string().regex(/^\w[\w.-]{0,126}\/\w[\w.-]{0,126}$/)
 /** Absolute paths, one per line. */
@@ -69,6 +74,10 @@ export const ShellCommand = z.discriminatedUnion('name', [
   z.object({ name: z.literal('path-types'), content: PathList }),
   /** Lists one `dataset@snapshot` per line, the oldest first. PVE's API lists only its own snapshots. */
   z.object({ name: z.literal('zfs-snapshots'), dataset: Dataset }),
+  /** A dataset and all below it, for `parseZfsDatasets`. Thousands of snapshots take seconds, so they are optional. */
+  z.object({ name: z.literal('zfs-datasets'), of: ZfsName, withSnapshots: z.boolean() }),
+  /** The names of a pool's damaged files, for `parseZfsDamage`. PVE's API has only their number. */
+  z.object({ name: z.literal('zfs-damage'), pool: ZfsPoolName }),
   /** Sizes that PVE's API lacks: of thin volumes, of ZFS datasets, or of some directories on the root disk. */
   z.object({ name: z.literal('space-report'), of: z.enum(['thin', 'zfs', 'root']) }),
   /** An unprivileged container may not trim its own file systems. Leaves a receipt. */
@@ -219,4 +228,5 @@ export const shellCommandNames: readonly ShellCommand['name'][] = ShellCommand.o
 )
 
 export const isPathList = (text: string): boolean => PathList.safeParse(text).success
+export const isZfsName = (text: string): boolean => ZfsName.safeParse(text).success
 export const isDataset = (text: string): boolean => Dataset.safeParse(text).success

@@ -28,6 +28,10 @@ export function dispatcherArguments(given: ShellCommand): readonly string[] {
       return ['space', command.of]
     case 'zfs-scrub':
       return ['zpool', 'scrub', command.pool]
+    case 'zfs-damage':
+      return ['zpool', 'status', '-v', command.pool]
+    case 'zfs-datasets':
+      return ['datasets', command.withSnapshots ? 'with-snapshots' : 'list', command.of]
     case 'container-trim':
       return ['pct', 'fstrim', String(command.vmid)]
     case 'thin-pool-grow':

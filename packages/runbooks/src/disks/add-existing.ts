@@ -1,25 +1,30 @@
 import type { StoredSettings } from '@steward/pve-format'
-import { contentsOf, diskLayoutOf } from '@steward/verdicts/disks'
+import { diskLayoutOf } from '@steward/verdicts/disks'
 import * as z from 'zod'
-import { onNodes } from '../channel/manual-step.ts'
-import { block, defineRunbook, listChecks, noImpact, ok, warn } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, noImpact, ok } from '../define-runbook.ts'
 import { text } from '../form/fields.ts'
 import { entryStep } from '../resource/entry-step.ts'
 import { say } from '../say.ts'
 import { nodeName } from '../shared/node/node-off.ts'
 import { quorateCheck } from '../shared/quorum.ts'
-import { shellLine } from '../shell-words.ts'
 import type { Step } from '../step.ts'
 import { storageRemoval } from '../storage/config/add.ts'
 import { accessCheckStep, nodeListOf } from '../storage/config/node-checks.ts'
 import { findStorageConfig, storageResource } from '../storage/config/resource.ts'
-import { touched } from '../touched.ts'
-import { addableOf, importableDisks } from './addable.ts'
+import { addableOf } from './addable.ts'
 import { storageNamePattern } from './describe.ts'
 import { moveDiskHere, storageNameChecks } from './new-storage.ts'
-import { readDiskUses, type DiskUses } from './obstacles.ts'
-import { readDiskSources, readPool } from '../shared/node/disk-layout.ts'
-import { stableLinkOf } from './stable-link.ts'
+import { readDiskUses } from './obstacles.ts'
+import { readDiskSources } from '../shared/node/disk-layout.ts'
+import {
+  candidateDisks,
+  devicesOfDisks,
+  forcedImportChecks,
+  forcedImportDeclaration,
+  importStep,
+  readSharing,
+  type DiskSharing,
+} from './import-step.ts'
 import { diskPermissions } from './target.ts'
 
 const Input = z.object({
@@ -40,19 +45,14 @@ type Readings = {
   isAddable: boolean
   /** The devices on which ZFS looks for the pool, if it has to be imported. */
   importFrom: string[]
+  /** Of their disks. Earlier releases did not store it. */
+  sharing?: DiskSharing
 }
 
 function placeOf({ type, source }: Input): StoredSettings {
   const [vgname = '', thinpool] = source.split('/')
   return type === 'zfspool' ? { type, pool: source } : { type, vgname, ...(thinpool && { thinpool }) }
 }
-
-const importableDevices = (uses: DiskUses): string[] =>
-  importableDisks(uses).flatMap((disk) => {
-    const link = stableLinkOf(uses.layout, disk)
-    const parts = contentsOf(disk).filter(({ used }) => used === 'ZFS' || used === 'zfs_member')
-    return link === null ? [] : parts.map(({ partition }) => (partition === null ? link : `${link}-part${partition}`))
-  })
 
 /** Adds a ZFS pool, a thin pool or a volume group as a storage, without touching its data. */
 export const storageAddExisting = defineRunbook<Input, Readings>({
@@ -70,11 +70,13 @@ export const storageAddExisting = defineRunbook<Input, Readings>({
     const hasStorage = uses.layout.storages.some(({ id }) =>
       sources.storages.some((row) => row.storage === id && row.pool === source),
     )
+    const disks = mayImport && !hasStorage ? candidateDisks(uses, source) : []
     return {
+      ...(disks.length > 0 && { sharing: await readSharing(pve, node, uses, disks) }),
       quorate: await pve.cluster.quorate(),
       existing: (await findStorageConfig(pve, storage))?.settings ?? null,
       isAddable: addable.some((entry) => entry.type === type && entry.source === source),
-      importFrom: mayImport && !hasStorage ? importableDevices(uses) : [],
+      importFrom: devicesOfDisks(uses, disks),
     }
   },
   title: ({ source, storage }) => say('add-existing.title', { source, storage }),
@@ -84,11 +86,13 @@ export const storageAddExisting = defineRunbook<Input, Readings>({
       readings.isAddable || readings.importFrom.length > 0
         ? ok('source', say('add-existing.kept', input))
         : block('source', say('add-existing.missing', input)),
-      readings.importFrom.length > 0 && warn('import', say('add-existing.import-risk')),
+      readings.sharing && forcedImportChecks(readings.sharing),
       storageNameChecks(input, readings.existing, placeOf(input)),
     ),
+  confirm: ({ source }, { importFrom }) => (importFrom.length > 0 ? source : null),
+  declaration: ({ source }, { importFrom }) => (importFrom.length > 0 ? forcedImportDeclaration(source) : null),
   steps: (input, { existing, importFrom }) => [
-    ...(importFrom.length > 0 ? [importStep(input, importFrom)] : []),
+    ...(importFrom.length > 0 ? [importStep({ node: input.node, pool: input.source }, importFrom, true)] : []),
     addStep(input, existing),
     accessCheckStep(input.storage, input.node),
   ],
@@ -111,21 +115,3 @@ function addStep(input: Input, existing: StoredSettings | null): Step {
   const to = { ...placeOf(input), content: 'images,rootdir', nodes: node, ...(type === 'zfspool' && { sparse: '1' }) }
   return entryStep(storageResource, { id, from: null, to }, { title, undo: storageRemoval(id) })
 }
-
-const importStep = ({ node, source }: Input, devices: readonly string[]): Step => ({
-  id: 'import',
-  title: say('add-existing.import', { source }),
-  act: {
-    kind: 'person',
-    touches: [touched.node(node, 'storage')],
-    noEffects: 'the data in the pool stays',
-    says: say('add-existing.import-says'),
-    risk: say('add-existing.import-risk'),
-    commands: [
-      onNodes([node], [shellLine(['zpool', 'import', '-f', ...devices.flatMap((device) => ['-d', device]), source])]),
-    ],
-  },
-  isAlreadyDone: async (pve) => (await readPool(pve, node, source)) !== null,
-  verify: async (pve) => ((await readPool(pve, node, source)) ? null : say('zfs.missing', { node, pool: source })),
-  undo: { notPossible: say('add-existing.import-undo', { source }) },
-})

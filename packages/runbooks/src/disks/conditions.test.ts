@@ -403,7 +403,12 @@ testChecks(
     ['another storage has it', withStorage({ storage: 'twin', type: 'lvm', vgname: 'old' }), 'add-existing.missing'],
   ],
 )
-const exported = { ...nodeWith({ type: 'zfspool', source: 'old', storage: 'old' }), ...diskD(zfsParts) }
+const exported = {
+  ...nodeWith({ type: 'zfspool', source: 'old', storage: 'old' }),
+  ...diskD(zfsParts),
+  beech: null,
+  cedar: null,
+}
 testChecks('storage-add-existing', exported, [
   ['a pool of that name is imported', { input: { source: 'tank' } }, 'add-existing.missing'],
   [

@@ -173,7 +173,7 @@ test.each(['disk-wipe', 'disk-use'] as const)(
 )
 
 const oldGroup = { ...nodeWith({ type: 'lvm', source: 'old', storage: 'old' }), ...inGroup(1) }
-const foreignPool = { input: { type: 'zfspool' }, ...withDisks(diskRows('e', zfsParts)) }
+const foreignPool = { input: { type: 'zfspool' }, ...withDisks(diskRows('e', zfsParts)), beech: null, cedar: null }
 
 testChecks('storage-add-existing', oldGroup, [
   ['it is a storage already', { input: { type: 'lvmthin', source: 'pve/data' } }, 'add-existing.missing'],

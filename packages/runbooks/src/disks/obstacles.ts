@@ -7,18 +7,24 @@ import {
   type DiskLayout,
   type PhysicalDisk,
 } from '@steward/verdicts/disks'
-import type { DiskGuest, PveReader } from '../pve-reader.ts'
+import type { DiskGuest, KnownDiskHealth, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { shortName } from './describe.ts'
 import { mayCarryStackedDevice, readGuestClaims, type GuestClaim } from './guest-claims.ts'
 import { readLayout } from '../shared/node/disk-layout.ts'
 
-export type DiskUses = { layout: DiskLayout; guests: readonly DiskGuest[]; claims: readonly GuestClaim[] }
+export type DiskUses = {
+  layout: DiskLayout
+  guests: readonly DiskGuest[]
+  claims: readonly GuestClaim[]
+  histories: KnownDiskHealth['histories']
+}
 
 export async function readDiskUses(pve: PveReader, node: string, known?: DiskLayout): Promise<DiskUses> {
   const guests = await pve.disks.guests(node)
   const layout = known ?? (await readLayout(pve, node))
-  return { layout, guests, claims: await readGuestClaims(pve, node, layout, guests) }
+  const { histories } = await pve.disks.health(node)
+  return { layout, guests, histories, claims: await readGuestClaims(pve, node, layout, guests) }
 }
 
 export const hasContent = (disk: PhysicalDisk, kind: RegExp): boolean =>
@@ -43,7 +49,10 @@ export function nodeUseOf(layout: DiskLayout, found: PhysicalDisk): Translatable
   const pool = layout.pools.find((candidate) =>
     membersOfPool(candidate).some(({ device }) => device?.disk === found.id),
   )
-  if (pool) return say('disks.of-pool', { disk, pool: pool.name })
+  if (pool) {
+    const isIdle = !isOnIt({ carrier: layout.root }) && !layout.storages.some((storage) => storage.pool === pool.name)
+    return say('disks.of-pool', { disk, pool: pool.name, ...(isIdle && { context: 'idle' }) })
+  }
   const storage = layout.storages.find(isOnIt)
   if (storage) return say('disks.of-storage', { disk, storage: storage.id })
   // An empty group on one disk is what a failed creation leaves behind.
@@ -78,10 +87,20 @@ const contentOfType: Readonly<Record<string, RegExp>> = {
 }
 
 /** A pool that is not imported or a file system that is not mounted looks like leftovers. */
-function possibleUseOf(layout: DiskLayout, found: PhysicalDisk): TranslatableMessage | null {
+function possibleUseOf({ layout, histories }: DiskUses, found: PhysicalDisk): TranslatableMessage | null {
   const { pools } = layout
+  const { pool, replaced } = histories.get(found.id) ?? {}
+  const isLabelled = hasContent(found, /^(?:ZFS|zfs_member)$/)
+  if (
+    isLabelled &&
+    pool !== undefined &&
+    layout.storages.some((storage) => storage.pool === pool && storage.carrier.isUnknown)
+  )
+    return say('disks.of-missing-pool', { disk: shortName(found), pool })
   // `local` is untraced whenever the root is, but does not wait for a disk.
-  const storages = layout.storages.filter(({ id }) => id !== 'local')
+  const storages = layout.storages.filter(
+    (storage) => storage.id !== 'local' && (pool !== undefined || !replaced || storage.pool !== replaced.pool),
+  )
   const owner = [...pools.map(({ name, carrier }) => ({ id: name, type: 'zfspool', carrier })), ...storages].find(
     ({ type, carrier }) => {
       const content = contentOfType[type]
@@ -100,4 +119,4 @@ function possibleUseOf(layout: DiskLayout, found: PhysicalDisk): TranslatableMes
 
 /** Why a disk may not be overwritten, or null. The page, the plans and the guards all ask here. */
 export const obstacleOf = (uses: DiskUses, disk: PhysicalDisk): TranslatableMessage | null =>
-  nodeUseOf(uses.layout, disk) ?? guestUseOf(uses, disk) ?? possibleUseOf(uses.layout, disk)
+  nodeUseOf(uses.layout, disk) ?? guestUseOf(uses, disk) ?? possibleUseOf(uses, disk)

@@ -1,5 +1,5 @@
 import type { TranslatableMessage } from '@steward/contracts'
-import { parseZfsScan, type ZfsScan } from '@steward/pve-format'
+import { hasLostZfsData, parseZfsScan, type ZfsScan } from '@steward/pve-format'
 import type { Pool } from '@steward/verdicts/disks'
 import * as z from 'zod'
 import { ZfsPoolName } from '../channel/commands.ts'
@@ -17,8 +17,7 @@ export function scanOf(pool: Pool | null | undefined): ZfsScan | null {
 export const isScanning = (pool: Pool | null | undefined, kind: ZfsScan['kind']): boolean =>
   scanOf(pool)?.kind === kind && scanOf(pool)?.state === 'running'
 
-export const hasDamagedData = (pool: Pool | null | undefined): boolean =>
-  /^(?:[1-9]|Permanent errors)/.test(pool?.errors ?? '')
+export const hasDamagedData = (pool: Pool | null | undefined): boolean => hasLostZfsData(pool?.errors)
 
 /** Why no work on a pool can begin. A command for a suspended pool would hang. */
 export function whyPoolIsBusy({ node, pool }: PoolInput, found: Pool | null | undefined): TranslatableMessage | null {

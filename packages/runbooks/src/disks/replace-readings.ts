@@ -13,7 +13,7 @@ import type * as z from 'zod'
 import type { KnownDiskHealth, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { readBootLoader, type BootLoader } from './boot-loader.ts'
-import { Serial } from './describe.ts'
+import { describeDisk, Serial } from './describe.ts'
 import { readDiskUses } from './obstacles.ts'
 import { hasDamagedData, isScanning, PoolInput, whyPoolIsBusy } from './pool-state.ts'
 import { stableLinkOf } from './stable-link.ts'
@@ -39,6 +39,8 @@ export type ReplaceReadings = {
   isScrubbing: boolean
   isDamaged: boolean
   isNewDiskFailing: boolean
+  /** The names of the other members that are failing, if the one to replace is not. */
+  failingOthers?: string
 }
 
 const mib = 1024 ** 2
@@ -116,7 +118,12 @@ export async function readReplacement(input: ReplaceInput, pve: PveReader): Prom
   const target = targetOf(uses, serial)
   const dataPartitions =
     oldDisk?.partitions.filter((part) => !isBootPartition(part) && part.used !== 'ZFS reserved') ?? []
+  const isFailing = (other: PoolMember) =>
+    other.hasErrors || other.state !== 'ONLINE' || isKnownToFail(health, serialOfMember(other, layout, health) ?? '')
+  const failing = member && !isFailing(member) ? members.filter(isFailing) : []
+  const nameOf = (other: PoolMember) => disksOfMembers(layout, [other]).map(describeDisk)[0] ?? other.path
   return {
+    ...(failing.length > 0 && { failingOthers: failing.map(nameOf).join(', ') }),
     obstacle: whyPoolRefuses(input, pool) ?? (member && spares.some(isOld) ? say('zfs-replace.spare', { old }) : null),
     target,
     link: target.disk && stableLinkOf(layout, target.disk),

@@ -5,7 +5,7 @@ import { say } from '../say.ts'
 import { roundedSize } from './describe.ts'
 import { readReplacement, ReplaceInput, type ReplaceReadings } from './replace-readings.ts'
 import { replacementSteps } from './replace-steps.ts'
-import { diskLocks, diskPermissions, targetChecks } from './target.ts'
+import { diskLocks, diskPermissions, replacedDiskChecks, targetChecks } from './target.ts'
 
 /** Replaces a disk of a ZFS pool. PVE has no call for it, and only the user sends commands that overwrite a disk. */
 export const zfsDiskReplace = defineRunbook<ReplaceInput, ReplaceReadings>({
@@ -41,6 +41,9 @@ function checksOf(input: ReplaceInput, readings: ReplaceReadings): RunCheck[] {
         ? ok('boot', say('zfs-replace.boots', { loader: boot.loader }))
         : block('boot', say('boot-disk.no-loader', input))),
     member.hasOtherData && warn('other', say('zfs-replace.other-data', input)),
+    readings.failingOthers &&
+      warn('others', say('zfs-replace.other-failing', { ...input, disks: readings.failingOthers })),
+    replacedDiskChecks(target),
     readings.isScrubbing && warn('scrub', say('zfs-replace.cancels-scrub')),
     readings.isDamaged && warn('data', say('zfs.damaged', input)),
     readings.isNewDiskFailing && warn('health', say('disks.failing')),

@@ -14,12 +14,18 @@ import {
 } from '@steward/verdicts/disks'
 import type { DiskUses } from './obstacles.ts'
 
+/** An empty dataset takes about 100 KiB, and a little more for each mount point in it. */
+const emptyDatasetBytes = 4 * 1024 ** 2
+
 /** The topmost mount points that belong neither to the system nor to a storage. Their files are the owner's own. */
 export function ownMounts({ mounts, root, storages, report }: DiskLayout): DiskLayout['mounts'] {
   // All datasets of a pool have the same carrier.
   function isOwnDataset(path: string): boolean {
     const dataset = report?.mounts?.find((mount) => mount.path === path && mount.type === 'zfs')?.source ?? ''
-    const isInstalled = /^[^/]*$|^rpool\/(?:ROOT\b|data$|var-lib-vz$)/.test(dataset)
+    if (/^rpool\/(?:ROOT\b|var-lib-vz$)/.test(dataset)) return false
+    // Guests' volumes are datasets of their own, so what a pool's or a storage's dataset holds itself are plain files.
+    if ((report?.datasets.find(({ name }) => name === dataset)?.ownBytes ?? 0) > emptyDatasetBytes) return true
+    const isInstalled = /^[^/]*$|^rpool\/data$/.test(dataset)
     return !isInstalled && !storages.some((storage) => `${storage.dataset}/`.startsWith(`${dataset}/`))
   }
   const own = mounts.filter(
@@ -85,7 +91,8 @@ export function lossOf(uses: DiskUses, disk: PhysicalDisk, others: readonly stri
     }))
     .filter((entry) => entry.guests.length > 0)
   const directories = layout.storages.filter(({ type, carrier }) => isFileBasedStorage(type) && carrier !== layout.root)
-  const ofNode = [...ownMounts(layout), ...directories.map(({ id, carrier }) => ({ path: id, carrier }))]
+  const mounts = ownMounts(layout).filter(({ path }) => !directories.some((storage) => storage.path === path))
+  const ofNode = [...mounts, ...directories.map(({ id, carrier }) => ({ path: id, carrier }))]
     .filter(
       ({ path, carrier }) => fateOf(carrier, failed) === 'lost' && !ofGuests.some(({ source }) => source === path),
     )

@@ -11,6 +11,7 @@ import {
 import { expect, test } from 'vitest'
 import { ReadRefused } from '../reader/errors.ts'
 import { combine, readerFor, type Situation } from '../testing/situation.ts'
+import { withDatasets } from '../testing/zfs.ts'
 import { surveyDisks } from './survey.ts'
 import { nodeWith, withDisks, withGuest, withPools, withStorage } from './testing/situations.ts'
 
@@ -111,4 +112,14 @@ test('a member of a RAID array is not offered while such an array is mounted', a
   const raid = withDisks(diskRows('d', ['linux_raid_member']))
   expect((await rowOf('D', raid))?.obstacle).toBeNull()
   expect((await rowOf('D', raid, withMounts('/srv /dev/md0 ext4')))?.obstacle?.key).toBe('disks.maybe-of-storage')
+})
+
+test.each([
+  [200 * 1024 ** 2, ['/tank', 'dumps']],
+  [98_304, ['dumps']],
+])('a pool’s top directory with %i bytes is lost as %j', async (own, sources) => {
+  const storages = [...usualNode.storages, { storage: 'dumps', type: 'dir', path: '/tank/dumps' }]
+  const single = nodeWith({}, { ...usualNode, storages, pools: [zfsPool('tank', [member('B')])] })
+  const { disks } = await surveyDisks(readerFor(combine(single, withDatasets({ name: 'tank', own }))), 'alder')
+  expect(disks[1]?.loss.files.map(({ source }) => source)).toEqual(sources)
 })

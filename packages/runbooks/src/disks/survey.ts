@@ -21,9 +21,10 @@ import type { KnownDiskHealth, PveReader } from '../pve-reader.ts'
 import { ReadRefused } from '../reader/errors.ts'
 import { say } from '../say.ts'
 import { addableOf } from './addable.ts'
+import { missingPoolsOf, storagesOnPool } from './missing-pools.ts'
 import { describePartitions, shortName } from './describe.ts'
 import { obstacleOf, readDiskUses, type DiskUses } from './obstacles.ts'
-import { readDiskSources } from '../shared/node/disk-layout.ts'
+import { readDiskSources, withCurrentDatasets } from '../shared/node/disk-layout.ts'
 import { serialOfMember } from './replace-readings.ts'
 import { lossOf, ownMounts } from './survey-loss.ts'
 
@@ -45,6 +46,7 @@ function healthOf(
     badSectors: known?.badSectors ?? null,
     grownFrom: countBeforeGrowth(histories.get(id), now - sectorTrendDays * 86_400),
     firstSeenAt: histories.get(id)?.firstSeenAt ?? null,
+    replaced: histories.get(id)?.replaced ?? null,
   }
 }
 
@@ -113,7 +115,11 @@ function poolRowOf(pool: Pool, layout: DiskLayout, health: KnownDiskHealth, utcO
     sizeBytes: pool.size ?? null,
     usedBytes: pool.alloc ?? null,
     vdevs: pool.vdevs.flatMap(({ kind, role, slots }) => (role === 'data' ? { kind, disks: slots.length } : [])),
-    scan: scan === 'never' ? { kind: 'scrub', state: 'never', at: null, errors: null, percent: null } : scan,
+    scan:
+      scan === 'never'
+        ? { kind: 'scrub', state: 'never', at: null, errors: null, repairedBytes: null, percent: null }
+        : scan,
+    storages: storagesOnPool(layout, pool.name),
     members: pool.vdevs.flatMap(({ role, slots }) =>
       slots.flat().map((member) => {
         const { device, ...own } = member
@@ -131,7 +137,10 @@ export async function surveyDisks(pve: PveReader, node: string): Promise<NodeDis
     hasGaps = true
     return null
   }
-  const sources = await readDiskSources(pve, node, await pve.disks.report(node), noteGap)
+  const sources = await withCurrentDatasets(
+    pve,
+    await readDiskSources(pve, node, await pve.disks.report(node), noteGap),
+  )
   const thinPools =
     sources.groups.length > 0 ? await pve.get('/nodes/{node}/disks/lvmthin', { node }).catch(noteGap) : []
   const clock = sources.pools.length > 0 ? await pve.get('/nodes/{node}/time', { node }) : { time: 0, localtime: 0 }
@@ -141,6 +150,7 @@ export async function surveyDisks(pve: PveReader, node: string): Promise<NodeDis
   return {
     disks: layout.disks.map((disk) => diskRowOf({ ...uses, health, now: pve.now(), hasGaps }, disk)),
     pools: layout.pools.map((pool) => poolRowOf(pool, layout, health, clock.localtime - clock.time)),
+    missingPools: hasGaps ? [] : missingPoolsOf(uses),
     healthReadAt: health.readAt,
     addable: hasGaps ? [] : addableOf(sources, uses, thinPools ?? []),
     guestDisks: guests.flatMap(({ vmid, config, isHidden }) =>

@@ -8,17 +8,32 @@ import { hasContent, obstacleOf, readDiskUses, type DiskUses } from './obstacles
 import { readDisks } from '../shared/node/disk-layout.ts'
 
 /** A disk that a run overwrites. `disk` is null if the node has none with this serial number. */
-export type Target = { serial: string; disk: PhysicalDisk | null; obstacle: TranslatableMessage | null }
+export type Target = {
+  serial: string
+  disk: PhysicalDisk | null
+  obstacle: TranslatableMessage | null
+  replacedIn?: string
+}
 
 export function targetOf(uses: DiskUses, serial: string): Target {
   const disk = uses.layout.disks.find((candidate) => candidate.serial === serial)
-  return { serial, disk: disk ?? null, obstacle: disk ? obstacleOf(uses, disk) : null }
+  const replacedIn = uses.histories.get(serial)?.replaced?.pool
+  return {
+    serial,
+    disk: disk ?? null,
+    obstacle: disk ? obstacleOf(uses, disk) : null,
+    ...(replacedIn && { replacedIn }),
+  }
 }
 
 export function requireDisk({ disk }: Target): PhysicalDisk {
   if (!disk) throw new TypeError('steps were requested without a disk')
   return disk
 }
+
+/** For a disk that is to hold data again. */
+export const replacedDiskChecks = ({ serial, disk, replacedIn: pool }: Target): RunCheck[] =>
+  disk && pool ? [warn(`replaced-${serial}`, say('disks.was-replaced', { disk: shortName(disk), pool }))] : []
 
 export function targetChecks({ serial, disk, obstacle }: Target, { mayWipe }: { mayWipe: boolean }): RunCheck[] {
   const id = `disk-${serial}`

@@ -23,6 +23,7 @@ import {
   diskPermissions,
   isKnownToFail,
   requireDisk,
+  replacedDiskChecks,
   targetChecks,
   targetOf,
   whyNotAsPlanned,
@@ -144,6 +145,7 @@ function checksOf(input: Input, readings: Readings): RunCheck[] {
   return listChecks(
     readings.quorate !== true && quorateCheck(readings),
     readings.targets.flatMap((target) => targetChecks(target, { mayWipe: wipe })),
+    readings.targets.flatMap(replacedDiskChecks),
     nameChecks,
     readings.isPlaceTaken &&
       nameChecks[0]?.level !== 'block' &&

@@ -1,15 +1,16 @@
 import type { RunCheck } from '@steward/contracts'
-import { isDataDisk, ownerOfVolume, parseDisks, type ConfigValues } from '@steward/pve-format'
+import { isDataDisk, ownerOfVolume, parseDisks, type ConfigValues, type ZfsSnapshot } from '@steward/pve-format'
 import { block, listChecks, warn } from '../define-runbook.ts'
 import { findNewestSnapshot, snapshotsNewerThan } from '../shared/guest/newest-snapshot.ts'
-import type { PveReader } from '../pve-reader.ts'
+import type { PveReader, SnapshotNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
+import { foreignSnapshotsOf } from '../shared/zfs/datasets.ts'
 import { lastBackupChecks } from './backups.ts'
 import { readGuestNames, unreadGuestsCheck } from './disks.ts'
 import type { EffectGuest, RollsBackSnapshot } from '../effect.ts'
 import { createSafetyContext, type SafetyContext, type EffectResult } from './result.ts'
 import { isInSnapshot, isZfs, formatDiskKeys, storagesOfDisks, storedDisks, type StoredDisk } from './stored-disks.ts'
-import { datasetOf, listSnapshotsCommand, listZfsSnapshots } from './zfs-snapshots.ts'
+import { datasetOf, listSnapshotsCommand, readZfsVolume } from './zfs-snapshots.ts'
 
 /**
  * The storages that can only roll back to their newest snapshot (pve-storage: volume_rollback_is_possible of
@@ -26,12 +27,31 @@ export const rollsBackToNewestOnly = async (
 ): Promise<boolean> =>
   newestOnly(await storedDisks(await context.pve.guest.snapshotConfig(guest, name), context, isInSnapshot)).length > 0
 
-/** Whether only the user can tell that no other tool has a newer ZFS snapshot. */
-export async function needsManualZfsCheck(guest: EffectGuest, name: string, pve: PveReader): Promise<boolean> {
+/** `unlisted`: the disks for which only the user can tell. */
+type NewerForeign = { found: { disk: StoredDisk; dataset: string; newer: ZfsSnapshot[] }[]; unlisted: StoredDisk[] }
+
+/** ZFS refuses a rollback past any newer snapshot. PVE deletes only those of its replication. */
+async function newerForeignOn(
+  disks: readonly StoredDisk[],
+  { guest, name }: Pick<RollsBackSnapshot, 'guest' | 'name'>,
+  own: readonly SnapshotNow[],
+  pve: PveReader,
+): Promise<NewerForeign> {
+  const result: NewerForeign = { found: [], unlisted: [] }
+  for (const disk of disks.filter(isZfs)) {
+    const volume = await readZfsVolume(disk, guest.node, pve)
+    const at = volume?.snapshots.findIndex((snapshot) => snapshot.name === name) ?? -1
+    const newer = foreignSnapshotsOf(volume?.snapshots.slice(at + 1) ?? [], own)
+    if (!volume || at === -1) result.unlisted.push(disk)
+    else if (newer.length > 0) result.found.push({ disk, dataset: volume.name, newer })
+  }
+  return result
+}
+
+/** The snapshots of other tools that prevent a rollback to this one. */
+export async function readNewerForeign(guest: EffectGuest, name: string, pve: PveReader): Promise<NewerForeign> {
   const disks = await storedDisks(await pve.guest.snapshotConfig(guest, name), createSafetyContext(pve), isInSnapshot)
-  for (const disk of disks.filter(isZfs))
-    if (!(await listZfsSnapshots(disk, guest.node, pve))?.includes(name)) return true
-  return false
+  return newerForeignOn(disks, { guest, name }, await pve.guest.snapshots(guest), pve)
 }
 
 /** PVE rolls back the volumes of the snapshot, not the current ones (pve-guest-common: src/PVE/AbstractConfig.pm). */
@@ -48,7 +68,6 @@ export async function checkRollback(effect: RollsBackSnapshot, context: SafetyCo
   const storages = newestOnly(disks)
   const listed = storages.length === 0 ? [] : await pve.guest.snapshots(guest)
   const newest = findNewestSnapshot(listed.filter((snapshot) => !deletedFirst.includes(snapshot.name)))
-  const known = listed.map((snapshot) => snapshot.name)
   return {
     checks: listChecks(
       newest &&
@@ -61,7 +80,7 @@ export async function checkRollback(effect: RollsBackSnapshot, context: SafetyCo
             storages: storages.join(', '),
           }),
         ),
-      await otherToolsChecks({ ...effect, deletedFirst }, { disks: disks.filter(isZfs), known }, pve),
+      otherToolsChecks(await newerForeignOn(disks, effect, listed, pve), deletedFirst),
       await otherGuestChecks(guest, disks, pve),
       disks.length > 0 && (await unreadGuestsCheck(guest.vmid, pve)),
       // A rollback also discards changes that wait for a restart.
@@ -105,25 +124,11 @@ function settingChecks({ vmid }: EffectGuest, { saved, now, pending }: Settings)
   )
 }
 
-/** ZFS refuses a rollback past any newer snapshot. PVE deletes only those of its replication. */
-async function otherToolsChecks(
-  { guest, name, deletedFirst = [] }: RollsBackSnapshot,
-  { disks, known }: { disks: readonly StoredDisk[]; known: readonly string[] },
-  pve: PveReader,
-): Promise<RunCheck[]> {
-  const unlisted: StoredDisk[] = []
-  for (const disk of disks) {
-    const all = await listZfsSnapshots(disk, guest.node, pve)
-    if (all === null || !all.includes(name)) {
-      unlisted.push(disk)
-      continue
-    }
-    const newer = all
-      .slice(all.indexOf(name) + 1)
-      .filter((other) => !known.includes(other) && !other.startsWith('__replicate_'))
-    if (newer.length === 0) continue
-    const dataset = datasetOf(disk) ?? ''
-    const says = say('safety.zfs-newer', { count: newer.length, snapshot: newer.at(-1) ?? '', disk: disk.key })
+function otherToolsChecks({ found, unlisted }: NewerForeign, deletedFirst: readonly string[]): RunCheck[] {
+  for (const { disk, dataset, newer } of found) {
+    const left = newer.filter(({ name }) => !deletedFirst.includes(name))
+    if (left.length === 0) continue
+    const says = say('safety.zfs-newer', { count: left.length, snapshot: left.at(-1)?.name ?? '', disk: disk.key })
     return [{ ...block('other-tools', says), command: listSnapshotsCommand(dataset) }]
   }
   if (unlisted.length === 0) return []

@@ -2,9 +2,11 @@ import { isPveTrue, parseProperty, type ConfigValues } from '@steward/pve-format
 import { listChecks, warn } from '../define-runbook.ts'
 import { say } from '../say.ts'
 import { takesSpace, type DeletesSnapshot, type EffectGuest, type TakesSnapshot, type TakesSpace } from '../effect.ts'
+import { readReservation } from './reservations.ts'
 import type { SafetyContext, EffectResult } from './result.ts'
 import {
   usesVolumeChain,
+  isInSnapshot,
   isZfs,
   formatDiskKeys,
   machineVersionChecks,
@@ -12,6 +14,7 @@ import {
   storedDisks,
   type StoredDisk,
 } from './stored-disks.ts'
+import { holdChecks, readZfsVolume } from './zfs-snapshots.ts'
 
 async function readDisks(
   guest: EffectGuest,
@@ -53,7 +56,7 @@ export async function checkSnapshot(effect: TakesSnapshot, context: SafetyContex
 
 /**
  * LVM allocates a whole new volume for each link of a chain (pve-storage: src/PVE/Storage/LVMPlugin.pm). A ZFS volume
- * with a reservation needs as much free space as it holds.
+ * with a reservation needs as much free space as was written since its last snapshot.
  */
 async function spaceFor(
   disk: StoredDisk,
@@ -62,9 +65,10 @@ async function spaceFor(
 ): Promise<TakesSpace> {
   const place = { node: guest.node, storage: disk.storage }
   if (disk.traits?.kind === 'lvm' && usesVolumeChain(disk)) return takesSpace(place, 'reserved-snapshot', disk.size)
-  if (isZfs(disk) && disk.traits?.sparse === false && guest.kind === 'qemu') {
-    const volume = await pve.storage.volume({ ...place, volid: disk.volume })
-    return takesSpace(place, 'reserved-snapshot', volume?.used ?? disk.size)
+  const reservation = await readReservation(disk, guest, pve)
+  if (reservation) {
+    const bytes = reservation.writtenBytes ?? (await pve.storage.volume({ ...place, volid: disk.volume }))?.used
+    return takesSpace(place, 'reserved-snapshot', bytes ?? disk.size)
   }
   // A single snapshot is usually deleted long before the guest has rewritten its disks.
   return unattended
@@ -72,7 +76,17 @@ async function spaceFor(
     : takesSpace(place, 'snapshot', null)
 }
 
-export async function checkSnapshotDeletion({ guest }: DeletesSnapshot, context: SafetyContext): Promise<EffectResult> {
-  const { disks } = await readDisks(guest, context)
-  return { ...pauseOf(guest, disks), storages: storagesOfDisks(disks) }
+export async function checkSnapshotDeletion(
+  { guest, name }: DeletesSnapshot,
+  context: SafetyContext,
+): Promise<EffectResult> {
+  const { values, disks } = await readDisks(guest, context)
+  const pause = pauseOf(guest, disks)
+  const checks = [...pause.checks]
+  for (const disk of name === undefined ? [] : (await storedDisks(values, context, isInSnapshot)).filter(isZfs)) {
+    const volume = await readZfsVolume(disk, guest.node, context.pve)
+    const destroyed = volume?.snapshots.filter((snapshot) => snapshot.name === name) ?? []
+    checks.push(...holdChecks(volume?.name ?? '', destroyed))
+  }
+  return { ...pause, checks, storages: storagesOfDisks(disks) }
 }

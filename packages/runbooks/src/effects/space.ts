@@ -4,6 +4,7 @@ import { block, listChecks, ok, warn } from '../define-runbook.ts'
 import type { StorageWithUsage } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { SpaceUse, TakesSpace } from '../effect.ts'
+import { thickGrowthChecks } from './reservations.ts'
 import { overridableBlock, type SafetyContext, type EffectResult, type SafetyCheck } from './result.ts'
 import { newDiskChecks } from './stored-disks.ts'
 
@@ -65,7 +66,9 @@ async function checkSpaceOn(
   const unknown = (check: RunCheck): RunCheck => (effect.bytes === null ? { ...check, unchecked: true } : check)
   return {
     checks: listChecks(
-      forecastChecks(effect, row) ?? amountChecks(effect, row),
+      forecastChecks(effect, row) ??
+        (await thickGrowthChecks(effect, row?.free ?? null, context)) ??
+        amountChecks(effect, row),
       await newDiskChecks(effect, context),
       filled !== null && fillChecks(effect, filled, isThin),
       metadata !== undefined && metadataChecks(effect, metadata),

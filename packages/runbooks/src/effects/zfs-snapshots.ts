@@ -1,11 +1,14 @@
 import type { RunCheck } from '@steward/contracts'
+import type { ZfsDataset, ZfsSnapshot } from '@steward/pve-format'
+import { commandText } from '../channel/command-text.ts'
 import { isDataset } from '../channel/commands.ts'
-import { listChecks, warn } from '../define-runbook.ts'
+import { block, listChecks, warn } from '../define-runbook.ts'
 import type { GuestLocation, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
+import { foreignSnapshotsOf, readDatasets } from '../shared/zfs/datasets.ts'
+import { shellLine } from '../shell-words.ts'
 import type { EffectResult } from './result.ts'
 import { isZfs, storagesOfDisks, type StoredDisk } from './stored-disks.ts'
-import { commandText } from '../channel/command-text.ts'
 
 /** null for a pool on another host, and for a name that SSH access does not accept. */
 export function datasetOf({ traits, volume }: StoredDisk): string | null {
@@ -16,14 +19,25 @@ export function datasetOf({ traits, volume }: StoredDisk): string | null {
 
 export const listSnapshotsCommand = (dataset: string): string => commandText({ name: 'zfs-snapshots', dataset })
 
-/** The ZFS snapshots of a volume, oldest first; null if SSH access is missing or refuses the command. */
-export async function listZfsSnapshots(disk: StoredDisk, node: string, pve: PveReader): Promise<string[] | null> {
-  const dataset = datasetOf(disk)
-  const printed = dataset === null ? null : await pve.node.runCommand({ name: 'zfs-snapshots', dataset }, node)
-  return printed?.status === 0 ? printed.output.split('\n').flatMap((line) => line.split('@')[1] ?? []) : null
+/** What ZFS says about a guest's disk; null without SSH access. An outdated script only lists its snapshots. */
+export async function readZfsVolume(
+  disk: StoredDisk,
+  node: string,
+  pve: PveReader,
+): Promise<(Partial<ZfsDataset> & Pick<ZfsDataset, 'name' | 'snapshots'>) | null> {
+  const of = datasetOf(disk)
+  const listed = of === null ? null : await readDatasets(pve, { node, of, withSnapshots: true })
+  return of === null || !listed ? null : (listed.find(({ name }) => name === of) ?? { name: of, snapshots: [] })
 }
 
-const isInternal = (snapshot: string): boolean => /^(?:__replicate_.*|__base__|__migration__|vzdump)$/.test(snapshot)
+/** PVE only finds a hold after it has begun, and then leaves its lock or the volume behind. */
+export function holdChecks(dataset: string, destroyed: readonly ZfsSnapshot[]): RunCheck[] {
+  const held = destroyed.find(({ isHeld }) => isHeld)
+  if (!held) return []
+  const snapshot = `${dataset}@${held.name}`
+  const check = block(`held-${dataset}`, say('safety.zfs-held', { snapshot }))
+  return [{ ...check, command: shellLine(['zfs', 'holds', snapshot]) }]
+}
 
 /**
  * PVE frees a volume with `zfs destroy -r`, which includes the snapshots of tools such as sanoid (pve-storage:
@@ -36,13 +50,16 @@ export async function checkForeignSnapshots(
 ): Promise<EffectResult> {
   const unlisted: StoredDisk[] = []
   const losses: RunCheck[] = []
+  const holds: RunCheck[] = []
   for (const disk of disks.filter((stored) => isZfs(stored) && stored.role !== 'cloudinit')) {
-    const all = await listZfsSnapshots(disk, owner.node, pve)
-    if (!all) unlisted.push(disk)
-    const own = all?.length && 'vmid' in owner ? await pve.guest.snapshots(owner) : []
-    const foreign = (all ?? []).filter(
-      (snapshot) => !isInternal(snapshot) && !own.some(({ name }) => name === snapshot),
-    )
+    const volume = await readZfsVolume(disk, owner.node, pve)
+    if (!volume) {
+      unlisted.push(disk)
+      continue
+    }
+    holds.push(...holdChecks(volume.name, volume.snapshots))
+    const own = volume.snapshots.length > 0 && 'vmid' in owner ? await pve.guest.snapshots(owner) : []
+    const foreign = foreignSnapshotsOf(volume.snapshots, own).map(({ name }) => name)
     const [oldest] = foreign
     if (oldest === undefined) continue
     const params = { volid: disk.volume, count: foreign.length, oldest, newest: foreign.at(-1) ?? oldest }
@@ -51,6 +68,7 @@ export async function checkForeignSnapshots(
   const storages = storagesOfDisks(unlisted).join(', ')
   return {
     checks: listChecks(
+      holds,
       losses,
       unlisted.length > 0 && { ...warn('zfs-unlisted', say('safety.zfs-may-destroy', { storages })), unchecked: true },
     ),

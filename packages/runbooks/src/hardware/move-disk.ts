@@ -117,7 +117,7 @@ export const guestDiskMove = defineRunbook<Input, Readings>({
   ],
 })
 
-const hasContainerSnapshots = (storage?: Pick<StorageNow, 'kind'>): boolean =>
+export const hasContainerSnapshots = (storage?: Pick<StorageNow, 'kind'>): boolean =>
   ['zfspool', 'lvmthin', 'rbd', 'btrfs'].includes(storage?.kind ?? '')
 
 function moveChecks({ disk, storage, keepSource }: Input, readings: Readings, guest: GuestNow): RunCheck[] {
@@ -198,7 +198,7 @@ function moveStep({ disk, storage, keepSource = false }: Input, readings: Readin
 }
 
 /** By default PVE keeps the format of the source, which is raw on most storages. A TPM state is always raw. */
-const formatFor = (disk: string, kind: string | null): string | null =>
+export const formatFor = (disk: string, kind: string | null): string | null =>
   needsQcow2(kind) && !disk.startsWith('tpmstate') ? 'qcow2' : null
 
 const formatOf = (volume: string): string | null => /\.(raw|qcow2|vmdk)$/.exec(volume)?.[1] ?? null
@@ -211,7 +211,7 @@ const isConversion = (disk: string, { guest, from, format, to }: Readings): bool
 
 type Move = { disk: string; storage: string; format: string | null; digest?: string; keepSource: boolean }
 
-function moveAct({ node, kind, vmid }: GuestNow, { disk, storage, format, digest, keepSource }: Move): PveAct {
+export function moveAct({ node, kind, vmid }: GuestNow, { disk, storage, format, digest, keepSource }: Move): PveAct {
   const isVm = kind === 'qemu'
   const call = isVm ? 'POST /nodes/{node}/qemu/{vmid}/move_disk' : 'POST /nodes/{node}/lxc/{vmid}/move_volume'
   return pveAct(call, {

@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest'
-import { now, printed, snapshot, stopped } from '../testing/samples.ts'
+import { now, snapshot, stopped } from '../testing/samples.ts'
 import { testChildRuns } from '../testing/step-tables.ts'
 import { savePointDescription, savePointNameAt } from '../shared/save-point-name.ts'
-import { testChecks } from '../testing/tables.ts'
+import { planIn, testChecks } from '../testing/tables.ts'
+import { withDatasets } from '../testing/zfs.ts'
 import { describeFailedReturn } from './failed-return.ts'
 
 const point = (ageSec: number, parent: string | null) =>
@@ -14,6 +15,13 @@ const point = (ageSec: number, parent: string | null) =>
 const first = point(3600, null)
 const second = point(1800, first.name)
 const third = point(60, second.name)
+const scheduled = snapshot('auto-ab12-20261219', {
+  takenAt: now - 600,
+  parent: first.name,
+  description: 'Steward schedule ab12. Edit this text to keep the snapshot.\n',
+})
+const own = { ...scheduled, name: 'mine', description: '' }
+const behind = { ...withDatasets({ snapshots: [first.name, 'hourly', 'mine'] }), 'guest.snapshots': [first, own] }
 const rollback = `guest-rollback vmid=101 name=${first.name}`
 
 testChildRuns(
@@ -39,11 +47,24 @@ testChildRuns(
     [
       'SSH access rules out snapshots of other tools',
       {
-        fast: { kind: 'zfspool' },
+        ...withDatasets({ snapshots: [first.name, second.name] }),
         'guest.snapshots': [first, second],
-        'node.runCommand': printed(`a@${first.name}\na@${second.name}`),
       },
       [`guest-snapshot-delete vmid=101 name=${second.name}`, `${rollback} start=true after 101/${second.name}`],
+    ],
+    [
+      'a schedule has taken a snapshot since',
+      { ...withDatasets({ snapshots: [first.name, scheduled.name] }), 'guest.snapshots': [first, scheduled] },
+      [`guest-snapshot-delete vmid=101 name=${scheduled.name}`, `${rollback} start=true after 101/${scheduled.name}`],
+    ],
+    [
+      'the user asks to delete newer snapshots',
+      { ...behind, input: { deleteNewer: true } },
+      [
+        `guest-zfs-snapshots-delete vmid=101 newerThan=${first.name} names=hourly`,
+        'guest-snapshot-delete vmid=101 name=mine after 101/other tools',
+        `${rollback} start=true after 101/mine`,
+      ],
     ],
     [
       'ZFS has older and newer save points',
@@ -89,3 +110,36 @@ testChecks(
   },
   [['the datasets to check are unknown', { 'safety.storageTraits': new Map() }, 'snapshot.no-datasets']],
 )
+
+const back = { input: { name: first.name, vmids: [101] }, 'cluster.savedWith': { networks: {}, running: [] } }
+
+test('snapshots of users and other tools block a return, which offers to delete them, and then names them', async () => {
+  const { plan } = await planIn('save-point-return', { ...back, ...behind })
+  expect(plan.checks[0]).toMatchObject({
+    level: 'block',
+    says: { key: 'savepoint.newer-stay' },
+    waysOut: [{ input: { deleteNewer: true } }],
+  })
+  const asked = await planIn('save-point-return', { ...back, ...behind, input: { ...back.input, deleteNewer: true } })
+  expect(asked.plan.checks.map(({ says }) => says.params)).toEqual(
+    expect.arrayContaining([{ snapshots: 'mine' }, { dataset: 'tank/vm-101-disk-0', count: 1, names: 'hourly' }]),
+  )
+})
+
+test('later save points are named by their labels', async () => {
+  const { plan } = await planIn('save-point-return', {
+    ...back,
+    fast: { kind: 'zfspool' },
+    'guest.snapshots': [first, second],
+  })
+  expect(plan.checks.map(({ says }) => says.params)).toContainEqual({ snapshots: 'before' })
+})
+
+testChecks('save-point-return', { ...back, ...behind, input: { ...back.input, deleteNewer: true } }, [
+  [
+    'another tool’s snapshot has a hold',
+    withDatasets({ snapshots: [first.name, 'hourly!', 'mine'] }),
+    'safety.zfs-held',
+  ],
+  ['one of PVE’s has', withDatasets({ snapshots: [first.name, 'hourly', 'mine!'] }), 'safety.zfs-held'],
+])

@@ -2,6 +2,7 @@ import { backupPermissions } from '../backup-file/backup-file.ts'
 import { jobResource } from '../backup-job/resource.ts'
 import { receiptPermission } from '../channel/receipt.ts'
 import type { Permission } from '../define-runbook.ts'
+import { relocationPermissions } from '../hardware/relocate.ts'
 import type { SpaceAction } from './proposal.ts'
 
 /** Commands for a node's shell are only proposed to those who administer the node. */
@@ -30,6 +31,8 @@ export function permissionsOfAction(node: string, action: SpaceAction): Permissi
       ]
     case 'delete-snapshot':
       return [{ path: `/vms/${action.guest.vmid}`, privilege: 'VM.Snapshot' }]
+    case 'move-disks':
+      return relocationPermissions(action)
     case 'trim':
       return action.guest.kind === 'lxc'
         ? inShellOf(action.guest.node)

@@ -1,7 +1,9 @@
 import { pruneSteps } from '../backup-file/prune.ts'
 import { jobResource } from '../backup-job/resource.ts'
+import { relocationSteps } from '../hardware/relocate.ts'
 import { entryStep } from '../resource/entry-step.ts'
 import { say } from '../say.ts'
+import { destroySnapshotsStep } from '../shared/zfs/destroy-snapshots.ts'
 import type { Step } from '../step.ts'
 import { fileStep, removedGuestStep, snapshotStep, unusedDiskStep } from './deletion-steps.ts'
 import {
@@ -21,6 +23,7 @@ import type { SpaceAction } from './proposal.ts'
  */
 const order: readonly SpaceAction['kind'][] = [
   'grow-pool',
+  'move-disks',
   'delete-file',
   'delete-backup',
   'prune',
@@ -30,17 +33,18 @@ const order: readonly SpaceAction['kind'][] = [
   'unreserve',
   'delete-unused',
   'delete-snapshot',
+  'delete-zfs-snapshots',
   'set-retention',
   'remove-kernels',
   'trim',
 ]
 
-/** The steps are numbered by kind: `file-1`, `file-2`, `trim-1`. */
+/** The steps are numbered by kind: `file-1`, `file-2`, `trim-1`. Those of a move refer to each other by their own IDs. */
 export const stepsOfActions = (node: string, actions: readonly SpaceAction[]): Step[] =>
   order.flatMap((kind) =>
     actions
       .flatMap((action) => (action.kind === kind ? stepsOfAction(node, action) : []))
-      .map((step, index) => ({ ...step, id: `${step.id}-${index + 1}` })),
+      .map((step, index) => (kind === 'move-disks' ? step : { ...step, id: `${step.id}-${index + 1}` })),
   )
 
 function stepsOfAction(node: string, action: SpaceAction): Step | Step[] {
@@ -67,6 +71,10 @@ function stepsOfAction(node: string, action: SpaceAction): Step | Step[] {
       return unusedDiskStep(action)
     case 'delete-snapshot':
       return snapshotStep(action)
+    case 'delete-zfs-snapshots':
+      return destroySnapshotsStep(node, action)
+    case 'move-disks':
+      return relocationSteps(action)
     case 'trim':
       return trimStep(action)
     case 'unreserve':

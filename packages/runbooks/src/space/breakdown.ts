@@ -1,7 +1,9 @@
 import type { SpaceReport } from '@steward/contracts'
+import { guestVolumeIn } from '@steward/pve-format'
 import type { ListedVolume } from '../pve-reader.ts'
 import { say } from '../say.ts'
-import { isGuestDisk, type Inventory } from './inventory.ts'
+import { isGuestDisk } from './inventory.ts'
+import type { Inventory } from './with-pool.ts'
 import { mebibyte, sum } from './limits.ts'
 import { fileNameOf } from './proposal.ts'
 
@@ -79,13 +81,26 @@ export function growthOf(
   return Math.abs(rest) < mebibyte ? lines : [...lines, { title, detail: say('space.grown-rest-why'), bytes: rest }]
 }
 
-/** The disks that occupy the most, among those whose real size is known. */
-export const largestDisksOf = ({ volumes, guests }: Inventory): SpaceReport['largest'] =>
-  volumes
-    .filter((volume) => isGuestDisk(volume) && (volume.used ?? 0) >= 16 * mebibyte)
-    .slice(0, maxLines)
-    .map(({ volid, vmid, used }) => ({
-      title: say('space.names', { names: guests.find((guest) => guest.vmid === vmid)?.name ?? `VMID ${vmid}` }),
-      detail: say('space.names', { names: fileNameOf(volid) }),
-      bytes: used ?? 0,
+/** What occupies the most, among the things whose real size is known. On ZFS, that includes the rest of the pool. */
+export function largestOf({ volumes, guests, zfs }: Inventory): SpaceReport['largest'] {
+  const ofGuests = volumes.filter(isGuestDisk).flatMap(({ volid, vmid, used }) => {
+    const volume = fileNameOf(volid)
+    const title = say('space.names', { names: guests.find((guest) => guest.vmid === vmid)?.name ?? `VMID ${vmid}` })
+    const held = zfs.find(({ name }) => name.endsWith(`/${volume}`))?.snapshotBytes ?? 0
+    return [
+      { title, detail: say('space.names', { names: volume }), bytes: (used ?? 0) - held },
+      { title, detail: say('space.held-by-snapshots', { volume }), bytes: held },
+    ]
+  })
+  const others = zfs
+    .filter(({ name }) => guestVolumeIn(name) === null)
+    .map(({ name, mountPoint, ownBytes, snapshotBytes }) => ({
+      title: say('space.names', { names: mountPoint ?? name }),
+      detail: say('space.other-dataset'),
+      bytes: ownBytes === null ? 0 : ownBytes + (snapshotBytes ?? 0),
     }))
+  return [...ofGuests, ...others]
+    .filter(({ bytes }) => bytes >= 16 * mebibyte)
+    .toSorted((a, b) => b.bytes - a.bytes)
+    .slice(0, maxLines)
+}

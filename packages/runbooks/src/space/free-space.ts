@@ -4,6 +4,7 @@ import { jobResource, readEnabledJobs } from '../backup-job/resource.ts'
 import { block, defineRunbook, listChecks, noImpact, inform, ok, warn } from '../define-runbook.ts'
 import { node as nodeField, storage as storageField } from '../form/fields.ts'
 import { powerStep } from '../guest/power/step.ts'
+import { needsRestart } from '../hardware/relocate.ts'
 import { subjectOfEntry } from '../resource/define-resource.ts'
 import { joinGuestNames } from '../shared/guest/read-guest.ts'
 import type { GuestNow, PveReader, SpaceUsage } from '../pve-reader.ts'
@@ -51,7 +52,14 @@ type Readings = {
 }
 
 const actionsOf = ({ chosen }: Readings): SpaceAction[] => chosen.flatMap(({ actions }) => actions)
-const lossless = new Set<SpaceAction['kind']>(['grow-pool', 'trim', 'unreserve', 'clean-packages', 'remove-kernels'])
+const lossless = new Set<SpaceAction['kind']>([
+  'grow-pool',
+  'move-disks',
+  'trim',
+  'unreserve',
+  'clean-packages',
+  'remove-kernels',
+])
 const losesData = (readings: Readings): boolean => actionsOf(readings).some(({ kind }) => !lossless.has(kind))
 
 /** Carries out the ticked proposals of a storage or a root disk, and resumes the VMs that it had paused. */
@@ -105,8 +113,13 @@ export const freeSpace = defineRunbook<Input, Readings>({
       statisticsStep(place, usage),
     ]
   },
-  impact: (_, readings) =>
-    losesData(readings) ? { downtime: 'none', data: 'lost', says: say('space.costs') } : noImpact,
+  impact: (_, readings) => ({
+    ...noImpact,
+    ...(losesData(readings) && { data: 'lost', says: say('space.costs') }),
+    ...(actionsOf(readings).some((action) => action.kind === 'move-disks' && needsRestart(action)) && {
+      downtime: 'restart',
+    }),
+  }),
   next: (_, { exposed, blockedJobs }) => [
     ...exposed.map(
       ({ vmid, name }) => ({ title: say('fsck.title', { name }), runbook: 'container-fsck', input: { vmid } }) as const,

@@ -1,7 +1,9 @@
 import type { SpaceProposal, TranslatableMessage } from '@steward/contracts'
 import type { Pruned } from '../backup-file/prune.ts'
 import type { Options } from '../backup-job/job.ts'
+import type { Relocation } from '../hardware/relocate.ts'
 import type { GuestNow, PolledGuest } from '../pve-reader.ts'
+import type { ForeignSnapshots } from '../shared/zfs/destroy-snapshots.ts'
 
 /** One thing that a proposal does. Stored with the run, and turned into steps by `stepsOfAction`. */
 export type SpaceAction =
@@ -29,6 +31,8 @@ export type SpaceAction =
   | { kind: 'delete-unused'; storage: string; guest: GuestNow; key: string; volid: string }
   | { kind: 'delete-snapshot'; guest: GuestNow; name: string; takenAt: number | null }
   | { kind: 'trim'; guest: Pick<PolledGuest, 'vmid' | 'kind' | 'node' | 'name'> }
+  | ({ kind: 'move-disks' } & Relocation)
+  | ({ kind: 'delete-zfs-snapshots' } & ForeignSnapshots)
   | { kind: 'unreserve'; datasets: readonly string[] }
   | { kind: 'clean-packages' }
   | { kind: 'vacuum-journal' }

@@ -5,31 +5,42 @@ import { nullIfUnreadable } from '../reader/errors.ts'
 import { say } from '../say.ts'
 import { permissionsOfAction } from './action-permissions.ts'
 import { largestNextBackup, type NextBackup } from './backup-room.ts'
-import { addUpParts, growthOf, largestDisksOf, partsOf, restKindOf } from './breakdown.ts'
+import { addUpParts, growthOf, largestOf, partsOf, restKindOf } from './breakdown.ts'
 import { readDiskGrowthLines, type GrowthInside } from './disk-growth.ts'
-import { readConfigurations, readInventory, type Inventory } from './inventory.ts'
-import { sum, sumIfKnown } from './limits.ts'
+import { readConfigurations, readInventory } from './inventory.ts'
+import { withPool, type Inventory } from './with-pool.ts'
+import { mebibyte, sum, sumIfKnown } from './limits.ts'
 import { notesOf } from './notes.ts'
 import type { Proposal } from './proposal.ts'
 import { proposePruning, proposeRemovedGuests } from './proposals/backups.ts'
 import { proposeFiles, proposeOrphans } from './proposals/files.ts'
 import { proposeSnapshots, proposeTrim, proposeUnusedDisks } from './proposals/guests.ts'
+import { proposeMoves } from './proposals/moves.ts'
 import { proposePoolGrowth, proposeUnreserving } from './proposals/pools.ts'
 import { surveySystem } from './proposals/root-disk.ts'
+import { proposeForeignSnapshots } from './proposals/zfs-snapshots.ts'
 import { findRootStorages } from './root-storages.ts'
 
 /** Among proposals without a known gain, this is also their order: the harmless first. */
 const proposers = [
   proposePoolGrowth,
+  proposeMoves,
   proposeTrim,
   proposeUnreserving,
   proposeFiles,
   proposePruning,
   proposeSnapshots,
+  proposeForeignSnapshots,
   proposeUnusedDisks,
   proposeOrphans,
   proposeRemovedGuests,
 ]
+
+const isMove = ({ actions }: Proposal): boolean => actions.some(({ kind }) => kind === 'move-disks')
+
+/** Growing a pool's metadata, or keeping fewer backups from now on, helps without freeing anything. */
+const freesSomething = ({ gain, addsCapacity, actions }: Proposal): boolean =>
+  gain === null || gain >= mebibyte || addsCapacity || actions.some(({ kind }) => kind === 'set-retention')
 
 export type Survey = {
   usage: SpaceUsage
@@ -63,17 +74,21 @@ export async function surveySpace(pve: PveReader, place: SpacePlace): Promise<Su
   const found: (Proposal[] | null)[] = [system?.proposals ?? []]
   const configurations = await readConfigurations(pve)
   for (const row of active.filter((other) => names.includes(other.storage))) {
-    const inventory = await readInventory(pve, row, configurations)
+    const inventory = await withPool(pve, await readInventory(pve, row, configurations))
     inventories.push(inventory)
     for (const proposer of proposers) found.push(await proposer(pve, inventory, usage).catch(nullIfUnreadable))
   }
-  const all = [...new Map(found.flatMap((some) => some ?? []).map((proposal) => [proposal.id, proposal])).values()]
+  const all = [
+    ...new Map(found.flatMap((some) => some ?? []).map((proposal) => [proposal.id, proposal])).values(),
+  ].filter(freesSomething)
   const may = ({ path, privilege, or = privilege }: Permission) => pve.may(path, privilege) || pve.may(path, or)
   const allowed = all.filter(({ actions }) => actions.every((action) => permissionsOfAction(node, action).every(may)))
   const parts = [...inventories.flatMap(partsOf), ...(system?.parts ?? [])]
   // Where the listed sizes exceed the usage, deleting frees less than they say.
   const scale = Math.min(1, usage.used / (sum(parts.map(({ bytes }) => bytes)) || 1))
   const rank = ({ gain, isPreselected }: Proposal) => (isPreselected && gain === 0 ? Number.MAX_VALUE : (gain ?? -1))
+  // A move loses nothing, so no deletion stands before it.
+  const comesFirst = (proposal: Proposal) => Number(all.some(isMove) && (isMove(proposal) || proposal.addsCapacity))
   return {
     usage,
     pooled,
@@ -84,7 +99,7 @@ export async function surveySpace(pve: PveReader, place: SpacePlace): Promise<Su
       .map((proposal) =>
         proposal.gain && !proposal.addsCapacity ? { ...proposal, gain: Math.floor(proposal.gain * scale) } : proposal,
       )
-      .toSorted((a, b) => rank(b) - rank(a)),
+      .toSorted((a, b) => comesFirst(b) - comesFirst(a) || rank(b) - rank(a)),
     notes: [
       ...(system ? [] : inventories.flatMap((inventory) => notesOf(inventory, usage))),
       ...(system && inventories.length > 0
@@ -134,7 +149,7 @@ export async function reportSpace(
       pve.now() - 86_400,
       usedYesterday === null ? null : usage.used - usedYesterday,
     ),
-    largest: inventories.flatMap(largestDisksOf),
+    largest: inventories.flatMap(largestOf),
     runningGuests: [...new Set(affected.map(({ name }) => name))],
   }
 }

@@ -30,7 +30,13 @@ export const clearHaError = either(
 )
 export const setUpAgent = orGuests(plan('way.agent', 'guest-agent', ofGuest({})))
 export const backUp = either(form('way.backup', 'guest-backup', ofGuest({})), page('backups'))
-export const deleteNewerSnapshots = steps('delete-snapshots', page('guest-snapshots'))
+export const deleteNewerSnapshots = steps('delete-all-snapshots', page('guest-snapshots'))
+export const bringBackAnyway: Offer = ({ runbook, input }) => ({
+  kind: 'plan',
+  label: say('way.delete-all-snapshots-first'),
+  runbook,
+  input: { ...input, deleteNewer: true },
+})
 
 export const wake = orNodes(plan('way.wake', 'node-wake', ofNode))
 export const emptyNode = plan('way.empty-node', 'node-empty', ofNode)

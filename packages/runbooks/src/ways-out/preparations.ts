@@ -1,6 +1,13 @@
 import type { RunbookId } from '@steward/contracts'
 
-export const preparations = ['shutdown', 'unlock', 'delete-snapshots', 'disarm-ha', 'leave-ha-rule'] as const
+export const preparations = [
+  'shutdown',
+  'unlock',
+  'delete-snapshots',
+  'delete-all-snapshots',
+  'disarm-ha',
+  'leave-ha-rule',
+] as const
 export type Preparation = (typeof preparations)[number]
 
 /** The runbooks that each preparation can come before. None is a batch, or has a secret in its input. */
@@ -17,6 +24,8 @@ const prepared = {
     'guest-disk-move',
   ],
   'delete-snapshots': ['guest-rollback'],
+  /** Also those of other tools. */
+  'delete-all-snapshots': ['guest-rollback'],
   'disarm-ha': ['node-power', 'node-address', 'corosync-edit'],
   'leave-ha-rule': ['guest-migrate'],
 } as const satisfies Record<Preparation, readonly RunbookId[]>

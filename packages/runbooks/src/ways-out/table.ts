@@ -1,5 +1,5 @@
-import { anyField, field, instead, page, type Offers } from './builders.ts'
-import { backUp, leaveHaRule, otherNode } from './offers.ts'
+import { anyField, field, form, instead, page, type Offers } from './builders.ts'
+import { backUp, bringBackAnyway, leaveHaRule, otherNode } from './offers.ts'
 import { access } from './tables/access.ts'
 import { backups } from './tables/backups.ts'
 import { cluster } from './tables/cluster.ts'
@@ -17,6 +17,10 @@ const byGroup = {
   'other-guests': [page('guests')],
   'node-disks': [page('node-disks')],
   'no-snapshot': [backUp, page('guest-hardware')],
+  'newer-snapshots': [bringBackAnyway],
+  'retire-storage': [
+    form('way.retire-storage', 'storage-retire', ({ input }) => ({ storage: String(input['storage']) })),
+  ],
   'guest-backups': [page('guest-backups')],
   firewall: [instead('way.add-rule'), page('firewall')],
   'ha-rule': [leaveHaRule],

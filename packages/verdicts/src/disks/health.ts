@@ -6,6 +6,12 @@ export type DiskHistory = {
   badSectors: readonly { count: number; until: number }[]
   /** Its path in a ZFS pool, which is all that the pool remembers of a missing disk. */
   poolPath?: string | undefined
+  /** The ZFS pool in which it was last seen, unless that pool has since been seen without it. */
+  pool?: string | undefined
+  /** ZFS counted errors on it there, or had given up on it. */
+  hasPoolErrors?: boolean | undefined
+  /** It left this pool with such errors. Its SMART values may be fine, and ZFS forgets it. */
+  replaced?: { pool: string; at: number } | undefined
 }
 
 export const sectorTrendDays = 30

@@ -11,6 +11,7 @@ export {
 export { carrierOfSource, dataSourcesOf, forecastLoss, type GuestData, type GuestLoss, type Loss } from './loss.ts'
 export { carrierOfPath } from './paths.ts'
 export { hasFullCopy, membersOfPool, poolOf, type Pool, type PoolMember } from './pools.ts'
+export { zfsPoolOf } from './pool-of-storage.ts'
 export { diskReportOf, type DiskReport } from './report.ts'
 export { savedDiskLayout, savedDiskReport, savedGuestData } from './saved.ts'
 export { bootAbilityOf, onlyBootableDisk, rootPoolOf } from './boot.ts'

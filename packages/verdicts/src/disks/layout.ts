@@ -11,6 +11,7 @@ import {
 import { elsewhere, unknownCarrier, withoutRedundancy, type Carrier } from './carrier.ts'
 import { findDevice, physicalDisksOf, type DeviceLinks, type PhysicalDisk } from './devices.ts'
 import { carrierNamed, carrierOfPath, installedRoot, mountPointsOf, type MountPoint } from './paths.ts'
+import { zfsPoolOf } from './pool-of-storage.ts'
 import { poolOf, type Pool } from './pools.ts'
 import type { DiskReport } from './report.ts'
 
@@ -33,10 +34,10 @@ export type DiskLayout = {
   groups: { name: string; sizeBytes: number; freeBytes: number; carrier: Carrier }[]
   links: DeviceLinks
   mounts: MountPoint[]
-  report: Pick<DiskReport, 'boot' | 'efiDisks' | 'fstabDisks' | 'mounts' | 'addresses'> | null
+  report: Pick<DiskReport, 'boot' | 'efiDisks' | 'fstabDisks' | 'mounts' | 'addresses' | 'datasets'> | null
   root: Carrier
   /** The storages of this node. */
-  storages: { id: string; type: string; carrier: Carrier; dataset?: string }[]
+  storages: { id: string; type: string; carrier: Carrier; dataset?: string; path?: string; pool?: string }[]
 }
 
 export function storageSetting(storage: StorageConfig, key: string): string {
@@ -92,16 +93,21 @@ export function diskLayoutOf(sources: DiskSources): DiskLayout {
   }))
   const volumes = { disks, links, groups, pools: sources.pools.map((pool) => poolOf(pool, find)) }
   const layout = { ...volumes, report, mounts: mountPointsOf(volumes, report, sources.mountUnits) }
+  const storages = sources.storages.filter((storage) => isStorageOn(storage, node))
+  const pools = sources.pools.map(({ name }) => name)
   return {
     ...layout,
     root: report?.mounts ? carrierOfPath(layout, '/') : installedRoot(volumes),
-    storages: sources.storages
-      .filter((storage) => isStorageOn(storage, node))
-      .map((storage) => ({
+    storages: storages.map((storage) => {
+      const pool = zfsPoolOf(storage, { pools, storages, mounts: report?.mounts ?? null })
+      return {
         id: storage.storage,
         type: storage.type,
         ...(storage.type === 'zfspool' && { dataset: storageSetting(storage, 'pool') }),
-        carrier: carrierOfStorage(layout, storage, node),
-      })),
+        ...(storage.type === 'dir' && { path: storageSetting(storage, 'path') }),
+        ...(pool !== null && { pool }),
+        carrier: pool === null || pools.includes(pool) ? carrierOfStorage(layout, storage, node) : unknownCarrier,
+      }
+    }),
   }
 }

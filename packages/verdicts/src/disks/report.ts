@@ -3,11 +3,13 @@ import {
   parseCardAddresses,
   parseDiskLinks,
   parseMounts,
+  parseZfsTable,
   reportOutput,
   type BootStatus,
   type Mount,
   type NodeDisk,
   type NodeReport,
+  type ZfsDataset,
 } from '@steward/pve-format'
 import { findDevice, physicalDisksOf, type Device, type DeviceLinks } from './devices.ts'
 
@@ -19,6 +21,8 @@ export type DiskReport = {
   expectedMounts: string[]
   /** The disks that /etc/fstab names, whether or not they are mounted. */
   fstabDisks: string[]
+  /** Those of all ZFS pools, without snapshots. */
+  datasets: ZfsDataset[]
   links: DeviceLinks
   boot: BootStatus | null
   /** The disks that had an EFI partition. About others, `boot` is out of date. */
@@ -54,6 +58,7 @@ export function diskReportOf(report: Pick<NodeReport, 'files' | 'outputs'>, rows
     fstabDisks: (fstab.match(/^[ \t]*[^#\s]\S*/gm) ?? []).flatMap(
       (source) => findDevice(disks, pathOfSource(source.trim()), Object.fromEntries(links))?.disk ?? [],
     ),
+    datasets: parseZfsTable(reportOutput(report, 'zfs list') ?? ''),
     links: Object.fromEntries(links),
     boot: parseBootStatus(reportOutput(report, 'proxmox-boot-tool status') ?? ''),
     addresses: reportOutput(report, 'ip -details -statistics address')?.match(/(?<=\binet6? )[^/\s]+/g) ?? [],

@@ -57,7 +57,7 @@ describe('the list of allowed commands', () => {
         /^(qm|pct|pvecm|ha-manager|systemctl|journalctl|corosync-cfgtool|ssh-keygen|chronyc|timedatectl|zfs|zpool) /.test(
           run,
         )
-      if (command.name === 'container-trim' || command.name === 'packages-clean')
+      if (['container-trim', 'packages-clean', 'zfs-datasets'].includes(command.name))
         expect(node.calls().join(' && ')).toBe(commandText(command))
       else if (command.name === 'space-report') expect(node.calls()[0]).toMatch(/^(lvs|zfs list|unshare -m) /)
       else if (isProgram) expect(node.calls()).toEqual([run])

@@ -79,6 +79,10 @@ zfs_pool() {
   case $1 in '' | [!A-Za-z]* | *[!A-Za-z0-9._:-]*) refuse 'the name of a ZFS pool is wanted' ;; esac
   [ ${#1} -le 100 ] || refuse 'the name of a ZFS pool is wanted'
 }
+zfs_name() {
+  case $1 in '' | [!A-Za-z]* | *[!A-Za-z0-9._:/-]*) refuse 'the name of a ZFS dataset is wanted' ;; esac
+  [ ${#1} -le 255 ] || refuse 'the name of a ZFS dataset is wanted'
+}
 mebibytes() { digits "$1"; [ ${#1} -le 10 ] || refuse 'a size is wanted'; }
 snippet() {
   case $1 in steward-.yaml | *[!A-Za-z0-9._-]*) refuse 'this name is not allowed' ;; esac
@@ -661,6 +665,12 @@ show_node_files() {
 measure_root() {
   run 60 unshare -m sh -c 'mount -n --bind -o ro / /mnt && cd /mnt || exit
     du -sxB1 var/log/journal var/cache/apt/archives usr/lib/modules/* mnt/pve/* mnt/* media/* 2>/dev/null || :'
+}
+
+# list_datasets TYPES NAME: a tool such as sanoid keeps thousands of snapshots, so the list may be long.
+list_datasets() {
+  longest=4194304
+  run 25 zfs list -Hpr -t "$1" -s createtxg -o name,used,usedbysnapshots,usedbyrefreservation,usedbydataset,refreservation,written,userrefs,creation,mountpoint "$2"
 }
 
 # run_with_receipt SECONDS NAME COMMAND...: an empty unit notes the success in the journal, where PVE's API shows it.
@@ -1392,6 +1402,9 @@ case $asked in
   'guest-config move '*) words 6 && kind "$3" && vmid "$4" && node "$5" && node "$6" && move_config "$3" "$4" "$5" "$6" ;;
   'zfs list -H -t snapshot -o name -s creation '*) words 10 && dataset "${10}" && run 20 zfs list -H -t snapshot -o name -s creation "${10}" ;;
   'zpool scrub '*) words 3 && zfs_pool "$3" && run 120 zpool scrub "$3" ;;
+  'zpool status -v '*) words 4 && zfs_pool "$4" && run 20 zpool status -v "$4" ;;
+  'datasets list '*) words 3 && zfs_name "$3" && list_datasets filesystem,volume "$3" ;;
+  'datasets with-snapshots '*) words 3 && zfs_name "$3" && list_datasets filesystem,volume,snapshot "$3" ;;
   'space thin') run 30 lvs --noheadings --units b --nosuffix -o lv_full_name,lv_size,data_percent ;;
   'space zfs') run 30 zfs list -Hp -t filesystem,volume,snapshot -o name,used,usedbysnapshots,usedbyrefreservation ;;
   'space root') measure_root ;;

@@ -41,3 +41,23 @@ test('remembers bad sectors, pool members and the last scrub across restarts', (
 test('opens observations from before disks were tracked', () => {
   expect(parseObservations('{"lockSince":[],"stateSince":[],"storageUsed":[]}').disks?.size).toBe(0)
 })
+
+test.each([
+  ['with errors', [24], { pool: 'tank', at: 30 }],
+  ['after its counters were reset', [24, 0], undefined],
+])('remembers whether a disk left its pool %s', (_, counts, replaced) => {
+  const readings = createReadingStore()
+  recordReading(readings.nodeLayout, 'alder', { readAt: 1, call: '', value: diskLayoutOf(usualNode) })
+  const device = (serial: string, errors = 0) => ({ name: linkOf(serial, 1), state: 'ONLINE', errors })
+  let observed = emptyObservations
+  for (const [readAt, second] of [
+    ...counts.map((errors, at) => [at + 1, device('C', errors)] as const),
+    [30, device('D')] as const,
+  ]) {
+    const value = [{ name: 'tank', health: 'ONLINE', devices: [device('B'), second] }]
+    recordReading(readings.nodeZfs, 'alder', { readAt, call: '', value })
+    observed = observeDisks(parseObservations(serializeObservations(observed, null, null)), readings, readAt)
+  }
+  const [kept, left] = ['B', 'C'].map((serial) => observed.disks?.get(`alder/${serial}`))
+  expect([kept?.pool, kept?.replaced, left?.pool, left?.replaced]).toEqual(['tank', undefined, undefined, replaced])
+})

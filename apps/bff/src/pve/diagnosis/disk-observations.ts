@@ -1,4 +1,4 @@
-import type { ObservedSince } from '@steward/diagnostics'
+import type { ObservedSince, ZfsPoolStatus } from '@steward/diagnostics'
 import { parseZfsScan } from '@steward/pve-format'
 import { membersOfPool, physicalDisksOf, type DiskHistory } from '@steward/verdicts/disks'
 import { daySec } from '../../runtime/clock.ts'
@@ -18,9 +18,17 @@ function withCount(
   return [...(counts.at(-1)?.count === count ? counts.slice(0, -1) : counts), { count, until }].slice(-maxCounts)
 }
 
+function withMembership(history: DiskHistory, { name, devices }: ZfsPoolStatus, at: number): DiskHistory {
+  if (!devices?.length) return history
+  const member = devices.find((device) => (device.formerPath ?? device.name) === history.poolPath)
+  if (member) return { ...history, hasPoolErrors: member.errors > 0 || /^(?:FAULTED|DEGRADED)$/.test(member.state) }
+  const { pool: _pool, hasPoolErrors, ...rest } = history
+  return hasPoolErrors ? { ...rest, replaced: { pool: name, at } } : rest
+}
+
 function observeHistories(
   before: ObservedSince['disks'],
-  { nodeDisks, nodeLayout }: Readings,
+  { nodeDisks, nodeLayout, nodeZfs }: Readings,
   now: number,
 ): Map<string, DiskHistory> {
   const disks = new Map([...(before ?? [])].filter(([, { lastSeenAt }]) => now - lastSeenAt < keptSec))
@@ -38,10 +46,19 @@ function observeHistories(
     }
   for (const [node, { value, readAt }] of nodeLayout.read)
     for (const serial of value.disks.flatMap((disk) => disk.serial ?? [])) {
-      const member = value.pools.flatMap(membersOfPool).find(({ device }) => device?.disk === serial)
+      const [found] = value.pools.flatMap((pool) =>
+        membersOfPool(pool).flatMap(({ device, path }) =>
+          device?.disk === serial ? { pool: pool.name, poolPath: path } : [],
+        ),
+      )
       const history = historyOf(`${node}/${serial}`, readAt)
-      disks.set(`${node}/${serial}`, { ...history, poolPath: member?.path ?? history.poolPath })
+      disks.set(`${node}/${serial}`, { ...history, ...found })
     }
+  for (const [key, history] of disks) {
+    const reading = nodeZfs.read.get(key.split('/')[0] ?? '')
+    const pool = reading?.value.find(({ name }) => name === history.pool)
+    if (reading && pool) disks.set(key, withMembership(history, pool, reading.readAt))
+  }
   return disks
 }
 

@@ -22,12 +22,13 @@ import { sectionReaders } from './section-readers.ts'
 import { createPowerTaskWatcher } from './sources/power-tasks.ts'
 import { restoreHangingStorages } from './sources/pvestatd.ts'
 import type { NodeFailure } from './storages/checks.ts'
+import { zfsHealthRound } from './sources/zfs.ts'
 import { doubtedStorageRound, quietStorageRound } from './storages/rounds.ts'
 
 /** Seconds between two checks for due readings. */
 const roundPauseSec = { watched: 0.4, idle: 1, calm: idleIntervalMs / 1000 }
 /** These rebuild the cluster state themselves, and only if they have news. */
-const storageRounds = new Set([doubtedStorageRound.id, quietStorageRound.id])
+const storageRounds = new Set([doubtedStorageRound.id, quietStorageRound.id, zfsHealthRound.id])
 const hurriedPauseMs = 50
 /** How often to check for a due list, or for updates that a user is waiting for. */
 const pollSec = { watched: 0.5, idle: 1, calm: idleIntervalMs / 1000 }

@@ -46,6 +46,7 @@ export const channel = {
   'allow-inspection': 'Also look inside containers for a diagnosis (read-only)',
   'off-inspection': 'Diagnosis inside containers is off',
   'on-inspection': 'container diagnosis on',
+  'adds-zfs-details': 'list the reservations, holds and damaged files of ZFS pools',
   'adds-container-inspection': 'look inside containers for a diagnosis, if you allow it',
   'adds-repairs': 'more repairs of cluster and network',
   'adds-container-updates': 'update containers, if you allow it',

@@ -40,6 +40,7 @@ export const channel = translationOf<typeof english>()({
   'allow-inspection': '同时在诊断时查看容器内部（只读）',
   'off-inspection': '容器内的诊断未启用',
   'on-inspection': '已启用容器诊断',
+  'adds-zfs-details': '列出 ZFS 池的预留空间、快照保留和损坏的文件',
   'adds-container-inspection': '诊断时查看容器内部（需你允许）',
   'adds-repairs': '更多集群和网络修复',
   'adds-container-updates': '更新容器（需你允许）',

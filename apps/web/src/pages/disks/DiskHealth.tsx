@@ -13,11 +13,12 @@ function verdictOf(t: T, line: DiskLine, problems: readonly FindingRow[]): Verdi
   const { disk, member } = line
   if (hasFailed(line))
     return { mark: 'critical', text: t('disks:zfsState', { state: sanitizeInlineName(member?.state ?? '') }) }
-  const { state = 'unknown', badSectors, grownFrom } = disk?.health ?? {}
+  const { state = 'unknown', badSectors, grownFrom, replaced } = disk?.health ?? {}
   if (state === 'failed') return { mark: 'critical', text: t('disks:smartFailed') }
   const sectors = t('disks:badSectors', { count: badSectors ?? 0 })
   if (grownFrom) return { mark: 'warn', text: sectors }
   if (member?.hasErrors) return { mark: 'warn', text: t('disks:zfsErrors') }
+  if (replaced) return { mark: 'warn', text: t('disks:replaced') }
   const [logged, worn] = [worstFindingTone(problems, 'disk-errors-logged'), worstFindingTone(problems, 'disk-worn')]
   if (logged) return { mark: logged, text: t('disks:loggedErrors') }
   if (worn) return { mark: worn, text: t('disks:worn') }
@@ -26,7 +27,7 @@ function verdictOf(t: T, line: DiskLine, problems: readonly FindingRow[]): Verdi
 }
 
 function trendOf(
-  { grownFrom, badSectors, powerOnHours, firstSeenAt }: DiskRow['health'],
+  { grownFrom, badSectors, powerOnHours, firstSeenAt, replaced }: DiskRow['health'],
   t: T,
   locale: Locale,
   now: number,
@@ -37,6 +38,7 @@ function trendOf(
       number: grownFrom.count,
       day: day(grownFrom.until),
     })
+  if (replaced) return t('disks:replacedIn', { pool: sanitizeInlineName(replaced.pool), day: day(replaced.at) })
   const months = Math.floor((powerOnHours ?? 0) / 730)
   if (badSectors === 0 && months > 0)
     return months < 12

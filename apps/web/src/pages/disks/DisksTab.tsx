@@ -18,6 +18,7 @@ import { useUrlSearch } from '../../routes/index.ts'
 import { Button, cx, Loading, sanitizeInlineName } from '../../ui/index.ts'
 import { columns, DiskItem } from './DiskItem.tsx'
 import { groupDisks } from './groups.ts'
+import { MissingPoolHead } from './MissingPoolHead.tsx'
 import { PoolHead } from './PoolHead.tsx'
 import { replacementKey } from './use-disk-actions.tsx'
 
@@ -103,8 +104,10 @@ function Disks({ node, survey }: { node: string; survey: NodeDisks }) {
               <h2 className="font-semibold">{t(`disks:group-${heading}`)}</h2>
               {heading === 'boot' && <span className="text-ink-3">{t('disks:unmirrored')}</span>}
             </div>
-          ) : (
+          ) : 'members' in heading ? (
             <PoolHead pool={heading} context={context} />
+          ) : (
+            <MissingPoolHead pool={heading} context={context} />
           )}
           <ul>
             {lines.map((line) => (

@@ -1,4 +1,4 @@
-import type { DiskPool } from '@steward/contracts'
+import type { DiskPool, DiskRow } from '@steward/contracts'
 import { useClusterId, useFindingsBySubject, worstFindingTone } from '../../cluster/index.ts'
 import { formatDay, formatSize } from '../../format/index.ts'
 import { type T, useLocale, useT } from '../../messages/index.ts'
@@ -17,7 +17,19 @@ function shapeOf(t: T, { vdevs }: DiskPool): string {
   return (vdevs.every(({ kind }) => kind === 'single') ? shapes.slice(0, 1) : shapes).join(' + ')
 }
 
-function Scan({ pool: { name, scan }, node }: { pool: DiskPool; node: string }) {
+/** ZFS counts errors for each disk until a reboot or a reset. After that, only the amount is known. */
+function resultOf(t: T, { scan, members }: DiskPool, disks: readonly DiskRow[]): string {
+  if (scan?.errors !== 0) return t('disks:errors', { count: scan?.errors ?? 0 })
+  if (!scan.repairedBytes) return t('disks:noErrors')
+  const names = disks
+    .filter(({ id }) => members.some(({ disk, hasErrors }) => disk === id && hasErrors))
+    .map((disk) => sanitizeInlineName(disk.name))
+    .join(t('disks:separator'))
+  return t(names === '' ? 'disks:repaired' : 'disks:repairedOn', { size: formatSize(scan.repairedBytes), names })
+}
+
+function Scan({ pool, context: { node, survey } }: { pool: DiskPool; context: TabContext }) {
+  const { name, scan } = pool
   const { t, locale } = useLocale()
   const problems = useFindingsBySubject()
     .node({ name: node })
@@ -28,11 +40,12 @@ function Scan({ pool: { name, scan }, node }: { pool: DiskPool; node: string }) 
         {t('disks:scanUnknown')}
       </StatusLabel>
     )
-  const { kind, state, at, errors, percent } = scan
+  const { kind, state, at, errors, repairedBytes, percent } = scan
   const day = at === null ? '?' : formatDay(at, locale)
-  const result = errors === 0 ? t('disks:noErrors') : t('disks:errors', { count: errors ?? 0 })
+  const result = resultOf(t, pool, survey.disks)
   const text = t(`disks:scan-${state}`, { kind: t(`disks:${kind}`), day, result, percent: percent ?? 0 })
-  const tone = errors ? 'critical' : state === 'running' ? undefined : worstFindingTone(problems, 'zfs-scrub-overdue')
+  const overdue = state === 'running' ? undefined : worstFindingTone(problems, 'zfs-scrub-overdue')
+  const tone = errors ? 'critical' : repairedBytes ? 'warn' : overdue
   if (!tone && state !== 'finished') return <span className="text-ink-2">{text}</span>
   return (
     <StatusLabel mark={tone ?? 'ok'} tone={tone ?? 'plain'} wrap>
@@ -90,7 +103,7 @@ export function PoolHead({ pool, context }: { pool: DiskPool; context: TabContex
           <span className="pe-2 text-ink-3">
             {[shapeOf(t, pool), health === 'ONLINE' && t('disks:online'), usage].filter(Boolean).join(' · ')}
           </span>
-          <Scan pool={pool} node={node} />
+          <Scan pool={pool} context={context} />
         </div>
         <Controls name={name} actions={actions} editor={editor} />
       </div>

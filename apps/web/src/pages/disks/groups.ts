@@ -2,10 +2,18 @@ import type { DiskPool, DiskRow, NodeDisks } from '@steward/contracts'
 
 /** A line of the tab. A pool's member has no disk if that is missing or could not be traced. */
 export type DiskLine = { key: string; disk: DiskRow | undefined; pool?: DiskPool; member?: DiskPool['members'][number] }
-export type DiskGroup = { key: string; heading: DiskPool | 'boot' | 'other' | 'unused'; lines: DiskLine[] }
+export type DiskGroup = {
+  key: string
+  heading: DiskPool | NodeDisks['missingPools'][number] | 'boot' | 'other' | 'unused'
+  lines: DiskLine[]
+}
 
 /** The boot disks come first, and unused ones last. A disk with partitions in two pools stands under both. */
-export function groupDisks({ disks, pools }: Pick<NodeDisks, 'disks' | 'pools'>): DiskGroup[] {
+export function groupDisks({
+  disks,
+  pools,
+  missingPools,
+}: Pick<NodeDisks, 'disks' | 'pools' | 'missingPools'>): DiskGroup[] {
   const ofPools = pools.map((pool) => ({
     key: `pool ${pool.name}`,
     heading: pool,
@@ -16,8 +24,14 @@ export function groupDisks({ disks, pools }: Pick<NodeDisks, 'disks' | 'pools'>)
       member,
     })),
   }))
+  const loose = disks.filter(({ id }) => !pools.some(({ members }) => members.some(({ disk }) => disk === id)))
+  const ofMissing = missingPools.map((pool) => ({
+    key: `pool ${pool.name}`,
+    heading: pool,
+    lines: loose.filter(({ id }) => pool.disks.includes(id)).map((disk) => ({ key: disk.id, disk })),
+  }))
   const rest = Map.groupBy(
-    disks.filter(({ id }) => !pools.some(({ members }) => members.some(({ disk }) => disk === id))),
+    loose.filter(({ id }) => !missingPools.some((pool) => pool.disks.includes(id))),
     ({ holdsRoot, isUnused }) => (holdsRoot ? 'boot' : isUnused ? 'unused' : 'other'),
   )
   const plain = (heading: 'boot' | 'other' | 'unused'): DiskGroup[] => {
@@ -25,7 +39,13 @@ export function groupDisks({ disks, pools }: Pick<NodeDisks, 'disks' | 'pools'>)
     return lines ? [{ key: heading, heading, lines }] : []
   }
   const rank = ({ lines }: DiskGroup) => (lines.some(({ disk }) => disk?.holdsRoot) ? 0 : 1)
-  return [...plain('boot'), ...ofPools.toSorted((a, b) => rank(a) - rank(b)), ...plain('other'), ...plain('unused')]
+  return [
+    ...plain('boot'),
+    ...ofPools.toSorted((a, b) => rank(a) - rank(b)),
+    ...ofMissing,
+    ...plain('other'),
+    ...plain('unused'),
+  ]
 }
 
 export const emptyDisks = ({ disks }: NodeDisks): DiskRow[] =>

@@ -76,10 +76,14 @@ export function useDiskActions(line: DiskLine, context: TabContext): RowAction[]
       key: `${key} use`,
       runbook: 'disk-use',
       label: t('disks:use'),
-      emphasis: !needsReplacement(line) && 'link',
+      emphasis: !needsReplacement(line) && !disk.health.replaced && 'link',
       form: <UseDiskForm {...context} disk={disk} />,
     })
-  for (const existing of survey.addable.filter(({ disks }) => !pool && disks.includes(disk.id)))
+  // The pool's own line imports it.
+  const isAwaited = survey.missingPools.some(
+    ({ disks, storages: needing }) => disks.includes(disk.id) && needing.length > 0,
+  )
+  for (const existing of survey.addable.filter(({ disks }) => !pool && !isAwaited && disks.includes(disk.id)))
     actions.push({
       key: `${key} add ${existing.source}`,
       runbook: 'storage-add-existing',

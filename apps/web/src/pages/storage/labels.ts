@@ -1,3 +1,4 @@
+import type { StorageRow } from '@steward/contracts'
 import { storageVerdict, type StorageFacts } from '@steward/verdicts'
 import { unknownReasonLabel } from '../../cluster/index.ts'
 import type { T } from '../../messages/index.ts'
@@ -33,9 +34,13 @@ export function storageTypeLabel(kind: string | null, t: T): string {
   return known ? t(`storage:kind-${known}`) : sanitizeInlineName(kind, 24)
 }
 
-export function storageStateLabel(row: StorageFacts, t: T): string {
+export const isOnDegradedPool = ({ zfsPool }: Pick<StorageRow, 'zfsPool'>): boolean => zfsPool?.health === 'DEGRADED'
+
+export function storageStateLabel(row: StorageFacts & Pick<StorageRow, 'zfsPool'>, t: T): string {
   const { state, reason } = storageVerdict(row)
-  if (state === 'usable') return t('storage:isAvailable')
+  const name = sanitizeInlineName(row.zfsPool?.name ?? '')
+  if (state === 'usable') return isOnDegradedPool(row) ? t('disks:poolDegraded', { name }) : t('storage:isAvailable')
+  if (reason === 'pool-missing') return t('disks:poolMissing', { name })
   if (reason !== null && reason !== 'node-offline') return t(`storage:fault-${reason}`)
   return unknownReasonLabel(row.unknown ?? 'not-read-yet', t)
 }

@@ -17,9 +17,46 @@ export const disk = {
   'zfs-pool-errors.says': 'ZFS pool {{pool}} on {{node}} has disk errors',
   'zfs-pool-errors.says_data': 'ZFS pool {{pool}} on {{node}} has damaged data',
   'zfs-pool-errors.detail': 'Read, write or checksum errors on: {{disks}}',
-  'zfs-pool-errors.detail_data': 'ZFS reports: {{errors}}',
+  'zfs-pool-errors.detail_data':
+    'ZFS reports: {{errors}}. PVE does not say which guest is affected; with SSH access, Steward does.',
   'zfs-pool-errors.cost': 'A disk, cable or memory module may be failing',
   'zfs-pool-errors.cost_data': 'The damaged files or guest disks cannot be read, and their backups fail',
+  'zfs-pool-missing.title': 'ZFS pool missing',
+  'zfs-pool-missing.says': 'ZFS pool {{pool}} is missing on {{node}}',
+  'zfs-pool-missing.detail': 'Not usable: {{storages}}',
+  'zfs-pool-missing.detail_foreign':
+    'Another system used it last, so ZFS does not import it by itself. Not usable: {{storages}}.',
+  'zfs-pool-missing.detail_foreignWithDirectory':
+    'Another system used it last, so ZFS does not import it by itself. Not usable: {{storages}}. PVE now writes what is meant for {{directories}} to the root disk.',
+  'zfs-pool-missing.detail_disks': 'ZFS cannot find or read its disks: {{disks}}. Not usable: {{storages}}.',
+  'zfs-pool-missing.detail_disksWithDirectory':
+    'ZFS cannot find or read its disks: {{disks}}. Not usable: {{storages}}. PVE now writes what is meant for {{directories}} to the root disk.',
+  'zfs-pool-missing.detail_unknown':
+    'ZFS finds no such pool: it is on another node, or its disks are missing. Not usable: {{storages}}.',
+  'zfs-pool-missing.detail_unknownWithDirectory':
+    'ZFS finds no such pool: it is on another node, or its disks are missing. Not usable: {{storages}}. PVE now writes what is meant for {{directories}} to the root disk.',
+  'zfs-pool-missing.detail_exported': 'It is not imported. Not usable: {{storages}}.',
+  'zfs-pool-missing.detail_exportedWithDirectory':
+    'It is not imported. Not usable: {{storages}}. PVE now writes what is meant for {{directories}} to the root disk.',
+  'zfs-pool-missing.cost': 'Guests with a disk there cannot start, and its backups cannot be restored',
+  'zfs-pool-errors.says_repaired': 'A scrub repaired {{size}} in ZFS pool {{pool}} on {{node}}',
+  'zfs-pool-errors.detail_repaired': 'The damage was on {{disks}}. No data was lost.',
+  'zfs-pool-errors.says_guests': '{{names}}: damaged data in ZFS pool {{pool}} on {{node}}',
+  'zfs-pool-errors.detail_guests':
+    'ZFS has no good copy. Restore the guest, or the files that “zpool status -v” lists, from a backup.',
+  'zfs-pool-errors.cost_guests': 'The damaged files or guest disks cannot be read, and their backups fail',
+  'zfs-pool-errors.says_guestsAndFiles': '{{names}}: damaged data in ZFS pool {{pool}} on {{node}}',
+  'zfs-pool-errors.detail_guestsAndFiles':
+    'ZFS has no good copy. Restore the guest from a backup. “zpool status -v” also lists damage outside of guests.',
+  'zfs-pool-errors.cost_guestsAndFiles': 'The damaged files or guest disks cannot be read, and their backups fail',
+  'zfs-pool-errors.says_files': 'ZFS pool {{pool}} on {{node}} has damaged data',
+  'zfs-pool-errors.detail_files':
+    'No guest’s disk is listed as damaged, but {{path}} is. “zpool status -v” has the whole list.',
+  'zfs-pool-errors.cost_files': 'The damaged files or guest disks cannot be read, and their backups fail',
+  'zfs-pool-errors.says_snapshots': 'ZFS pool {{pool}} on {{node}} has a damaged snapshot',
+  'zfs-pool-errors.detail_snapshots':
+    'ZFS lists only snapshots, but the current data may share their blocks. “zpool status -v” names them.',
+  'zfs-pool-errors.cost_snapshots': 'The damaged files or guest disks cannot be read, and their backups fail',
   'zfs-pool-filling.title': 'ZFS pool nearly full',
   'zfs-pool-filling.says': 'ZFS pool {{pool}} on {{node}} is {{percent}} % full',
   'zfs-pool-filling.detail': '{{free}} GiB are free',

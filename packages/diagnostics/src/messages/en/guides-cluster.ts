@@ -128,6 +128,9 @@ export const guidesCluster = {
   'repair-zfs-errors.title': 'Check the ZFS pool',
   'repair-zfs-errors.steps':
     'On {{node}}, list the affected disks and files:\n$ zpool status -v {{pool}}\nRestore damaged files or guests from a backup.\nCheck the cables and the SMART values of the disks, then check all data:\n$ zpool scrub {{pool}}\nWhen the scrub has ended without errors, reset the counters:\n$ zpool clear {{pool}}\nIf the errors return, replace the disk.',
+  'import-zfs.title': 'Import the ZFS pool',
+  'import-zfs.steps':
+    'On {{node}}, list the pools that ZFS can find:\n$ zpool import\nIf {{pool}} or some of its disks are missing there, check cables and power. Otherwise import it:\n$ zpool import {{pool}}\nIf ZFS answers that another system used it last, add -f only when that system is off: two systems that import a pool at once destroy it.\nIf the pool belongs to other nodes, restrict its storages to them.',
   'repair-zfs.title': 'Repair ZFS pool',
   'repair-zfs.steps':
     'On {{node}}, check which disk is affected:\n$ zpool status -v\nCheck the cables first, then run zpool clear and check again.\nIf the disk is defective, plug in one of at least the same size, and choose Replace disk in the node’s Disks tab.\nUntil then, avoid reboots and keep current backups.',

@@ -127,6 +127,9 @@ export const guidesCluster = translationOf<typeof english>()({
   'repair-zfs-errors.title': '检查 ZFS 池',
   'repair-zfs-errors.steps':
     '在 {{node}} 上列出受影响的磁盘和文件：\n$ zpool status -v {{pool}}\n从备份还原损坏的文件或客户机。\n检查线缆和磁盘的 SMART 数据，然后校验全部数据：\n$ zpool scrub {{pool}}\n校验结束且没有错误后，重置计数器：\n$ zpool clear {{pool}}\n如果错误再次出现，请更换磁盘。',
+  'import-zfs.title': '导入 ZFS 池',
+  'import-zfs.steps':
+    '在 {{node}} 上列出 ZFS 能找到的池：\n$ zpool import\n如果其中没有 {{pool}} 或缺少部分磁盘，请检查线缆和电源。否则请导入：\n$ zpool import {{pool}}\n如果 ZFS 提示该池上次由其他系统使用，只有在该系统已关机时才可加上 -f：两个系统同时导入会损毁该池。\n如果该池属于其他节点，请将其存储限定到这些节点。',
   'repair-zfs.title': '修复 ZFS 池',
   'repair-zfs.steps':
     '在 {{node}} 上检查受影响的磁盘：\n$ zpool status -v\n先检查线缆，然后运行 zpool clear 并再次检查。\n如果磁盘损坏，请换上不小于原容量的磁盘，并在节点的“磁盘”页选择“更换磁盘”。\n修复之前，避免重启，并保留最新备份。',

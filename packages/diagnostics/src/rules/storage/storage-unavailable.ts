@@ -1,6 +1,6 @@
 import { editStorage, repairNamedThinPool } from '@steward/causes/repairs'
-import type { GuestWithoutMetrics, StorageRow } from '@steward/contracts'
-import { guestVerdict, hasStorageFailed } from '@steward/verdicts'
+import type { StorageRow } from '@steward/contracts'
+import { hasStorageFailed } from '@steward/verdicts'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { isMissingInput } from '../../engine/rule-input.ts'
@@ -13,15 +13,12 @@ import { joinSorted } from '../../helpers/numbers.ts'
 import { thinPoolParam } from '../../helpers/pool-storages.ts'
 import {
   isStorageHanging,
+  showsStorageSymptom,
   storageId,
   storageParams,
   storageSubject,
   guestsUsingStorage,
 } from '../../helpers/storages.ts'
-
-/** Whether the guest has an outage of its own, such as a failed start, that the storage accounts for. */
-const showsSymptom = (guest: GuestWithoutMetrics): boolean =>
-  ['stopped', 'io-error', 'frozen', 'web-page'].includes(guestVerdict(guest).reason ?? '')
 
 /**
  * pvestatd also lists a storage as inactive if its check took too long, and PVE calls a directory unreachable if a look
@@ -52,7 +49,9 @@ export const storageUnavailable = defineRule({
     const hangs = isStorageHanging(pvestatd)
     const online = new Set(onlineNodesOf(nodes).map((node) => node.name))
     const isMissed = (row: StorageRow) => hangs(row) || (hasStorageFailed(row) && online.has(row.node))
-    return [...Map.groupBy(storages.value.filter(isMissed), storageId)].flatMap(([id, rows]) => {
+    // `zfs-pool-missing` reports those together.
+    const own = storages.value.filter((row) => isMissed(row) && row.fault?.reason !== 'pool-missing')
+    return [...Map.groupBy(own, storageId)].flatMap(([id, rows]) => {
       const [first] = rows
       if (!first) return []
       const users = rows.flatMap((row) => guestsUsingStorage(row, guests, guestConfigs))
@@ -95,7 +94,7 @@ export const storageUnavailable = defineRule({
               nodeSubject(node, 'statistics'),
             ),
             ...rows.flatMap((row) => (row.kind === 'nfs' ? [nodeSubject(row.node, 'nfs')] : [])),
-            ...users.filter(showsSymptom).map((guest) => guestSubject(guest)),
+            ...users.filter(showsStorageSymptom).map((guest) => guestSubject(guest)),
           ],
         },
       ]

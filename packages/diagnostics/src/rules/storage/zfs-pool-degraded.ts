@@ -1,13 +1,12 @@
 import { replacePoolMember, showDisks } from '@steward/causes/repairs'
-import { defineRule } from '../../engine/define-rule.ts'
+import { defineRule, subjectKey } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
-import { nodeSubject, readingsOfOnlineNodes } from '../../helpers/nodes.ts'
+import { readingsOfOnlineNodes } from '../../helpers/nodes.ts'
 import { joinSorted } from '../../helpers/numbers.ts'
+import { storagesOnZfsPool } from '../../helpers/pool-storages.ts'
+import { diskNameOf, lesserPoolProblems, poolSubject } from '../../helpers/zfs-pools.ts'
 
 const bad = new Set(['DEGRADED', 'FAULTED', 'UNAVAIL', 'SUSPENDED', 'REMOVED', 'OFFLINE'])
-
-/** A path by ID has the model and serial number that are printed on the disk. */
-const diskNameOf = (path: string) => path.replaceAll(/^.*\/((ata|nvme|scsi|usb)-)?|-part\d+$/g, '')
 
 export const zfsPoolDegraded = defineRule({
   id: 'zfs-pool-degraded',
@@ -16,17 +15,25 @@ export const zfsPoolDegraded = defineRule({
   causedBy: [],
   effects: { warns: ['stops-node'] },
   needs: ['nodes', 'nodeZfs'],
+  wants: ['storages'],
   fix: 'repair-zfs',
   repairs: [replacePoolMember, showDisks],
   learnMore: 'https://pve.proxmox.com/wiki/ZFS_on_Linux#_zfs_administration',
-  check: ({ nodes, nodeZfs }) =>
+  check: ({ nodes, nodeZfs, storages }) =>
     readingsOfOnlineNodes(nodeZfs, nodes).flatMap(({ node, part }) =>
       part.value
         .filter((pool) => bad.has(pool.health))
         .map((pool) => {
           const failed = (pool.devices ?? []).filter(({ state }) => bad.has(state))
           return {
-            subject: nodeSubject(node.name, `zfs-${pool.name}`),
+            subject: poolSubject(node.name, pool.name),
+            includes: [
+              ...lesserPoolProblems('zfs-pool-degraded', node.name, pool),
+              ...(pool.health === 'DEGRADED' ? [] : storagesOnZfsPool(node.name, pool.name, storages)).map(
+                (storage) => `storage-unavailable:${subjectKey(storage)}`,
+              ),
+            ],
+            ...(pool.health !== 'DEGRADED' && { impact: 'outage' as const }),
             params: {
               node: node.name,
               pool: pool.name,

@@ -16,7 +16,7 @@ export const zfsPoolFilling = defineRule({
   causedBy: [],
   effects: { warns: ['takes-space'], scope: 'storage' },
   needs: ['nodes', 'nodeZfs'],
-  wants: ['storages', 'storageConfig'],
+  wants: ['storages'],
   settings: {
     filling: { unit: 'percent', home: 80, production: 80, min: 50, max: 99 },
     nearlyFull: { unit: 'percent', home: 90, production: 90, min: 60, max: 100 },
@@ -30,12 +30,12 @@ export const zfsPoolFilling = defineRule({
     const pool = pools?.find(({ name }) => name === params?.['pool'])
     return pool ? absenceAtUsage(percentOf(pool.alloc, pool.size), params) : 'obsolete'
   },
-  check: ({ nodes, nodeZfs, storages, storageConfig }, { settings }) =>
+  check: ({ nodes, nodeZfs, storages }, { settings }) =>
     readingsOfOnlineNodes(nodeZfs, nodes).flatMap(({ node, part }) =>
       part.value.flatMap(({ name, alloc, size }) => {
         const percent = percentOf(alloc, size)
         if (percent === null || percent < settings.filling) return []
-        const explains = storagesOnZfsPool(node.name, name, { storages, storageConfig })
+        const explains = storagesOnZfsPool(node.name, name, storages)
         return [
           {
             subject: nodeSubject(node.name, `zfs-${name}`),

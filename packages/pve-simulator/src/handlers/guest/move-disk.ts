@@ -41,7 +41,9 @@ function check(call: ApiCall, guest: Guest, key: string, storage: string) {
   const value = guest.config[key]
   if (value === undefined) throw serverError(`disk '${key}' does not exist`)
   const drive = parseDrive(key, value)
-  if (drive.cdrom) throw serverError("you can't move a cdrom")
+  if (drive.cdrom && !drive.volid.includes('-cloudinit')) throw serverError("you can't move a cdrom")
+  if (guest.type === 'lxc' && key.startsWith('unused'))
+    throw serverError(`cannot move volume '${key}', only configured volumes can be moved to another storage`)
   if (drive.storage === undefined) throw serverError(`unable to parse volume ID '${drive.volid}'`)
   const format = call.text('format')
   const isSame = format === undefined || format === formatOfFile(drive.volid)

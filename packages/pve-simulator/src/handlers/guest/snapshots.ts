@@ -3,6 +3,7 @@ import { requireDisksExist, requireUnlocked, requireWritableConfig, takeFlock } 
 import { handleGuestExit, handleGuestStart, holdFlock, isAgentResponsive } from '../../guests/power.ts'
 import {
   requireNewestSnapshot,
+  requireNoHold,
   requireNotReplicationBase,
   requireSnapshotSupport,
   recordRollback,
@@ -178,6 +179,7 @@ const remove =
       snapshot.snapstate = 'delete'
       worker.unlock(guest.flock)
       await worker.sleep(2)
+      if (!call.flag('force')) requireNoHold(call.world, guest, name)
       for (const candidate of guest.snapshots) if (candidate.parent === name) candidate.parent = snapshot.parent
       if (guest.parent === name) guest.parent = snapshot.parent
       guest.snapshots = guest.snapshots.filter((candidate) => candidate !== snapshot)

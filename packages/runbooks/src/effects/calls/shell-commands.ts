@@ -78,6 +78,8 @@ export const commandEffects: Readonly<Record<ShellCommand['name'], Entry>> = {
   'path-types': readOnly,
   'space-report': readOnly,
   'zfs-snapshots': readOnly,
+  'zfs-datasets': readOnly,
+  'zfs-damage': readOnly,
   'service-state': readOnly,
   'service-log': readOnly,
   'pvecm-status': readOnly,

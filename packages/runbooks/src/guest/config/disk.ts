@@ -124,7 +124,10 @@ export const growthSteps = (
     title: say('disk.step'),
     act: growAct(guest, { disk, gib, ...(before.digest !== undefined && { digest: before.digest }) }),
     effects: [
-      takesSpace({ node: guest.node, storage: before.storage }, 'growth', (gib - (before.size ?? gib)) * gibibyte),
+      {
+        ...takesSpace({ node: guest.node, storage: before.storage }, 'growth', (gib - (before.size ?? gib)) * gibibyte),
+        grown: { guest, key: disk },
+      },
     ],
     change: [
       { what: disk, from: before.size === null ? '?' : formatDisplaySize(before.size * gibibyte), to: `${gib} GiB` },

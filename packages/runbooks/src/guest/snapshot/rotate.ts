@@ -25,8 +25,12 @@ const descriptionOf = ({ series }: Pick<Input, 'series'>): string =>
   `Steward schedule ${series}. Edit this text to keep the snapshot.`
 
 /** A name alone could be anybody's. PVE adds a line break to the description. */
-const isInSeries = ({ name, description = '' }: SnapshotNow, input: Input): boolean =>
+const isInSeries = ({ name, description = '' }: SnapshotNow, input: Pick<Input, 'series'>): boolean =>
   name.startsWith(`auto-${input.series}-`) && description.trim() === descriptionOf(input)
+
+/** Whether a schedule has taken the snapshot, and will delete it in time. */
+export const isScheduledSnapshot = (snapshot: SnapshotNow): boolean =>
+  isInSeries(snapshot, { series: /^auto-([a-z0-9]+)-/.exec(snapshot.name)?.[1] ?? '' })
 
 /** The snapshots of the series that exceed either limit once the new one exists, oldest first. */
 export function expiredSnapshots(snapshots: readonly SnapshotNow[], input: Input, now: number): string[] {

@@ -237,7 +237,7 @@ export const deleteStep = (guest: GuestNow, { name, force }: { name: string; for
   id: 'delete',
   title: say('snapshot.step-delete'),
   act: deleteAct(guest, name, force),
-  effects: [{ kind: 'deletes-snapshot', guest }],
+  effects: [{ kind: 'deletes-snapshot', guest, ...(!force && { name }) }],
   isAlreadyDone: async (pve) => !(await isThere(pve, guest, name)),
   targetState: {
     says: say('snapshot.other', { snapshot: name }),

@@ -69,6 +69,85 @@ export const disks = {
     'The pool is destroyed if another host uses it at the same time. The pool of another operating system may also mount its datasets over directories of the node, such as /boot.',
   'add-existing.import-undo': 'To release the pool, run “zpool export {{source}}” on the node',
 
+  'zfs-import.title': 'Import ZFS pool {{pool}} on {{node}}',
+  'done.zfs-import.title': 'ZFS pool {{pool}} is back on {{node}}',
+  'zfs-import.present': '{{pool}} is already imported on {{node}}',
+  'zfs-import.root':
+    '{{pool}} is the root pool of an installation, and would be mounted over this one’s system. Restrict its storage to the nodes that have it.',
+  'zfs-import.no-disks': '{{node}} has no unused disk that could hold {{pool}}. Check cables and power.',
+  'zfs-import.disks': 'ZFS looks for {{pool}} on {{disks}}',
+  'zfs-import.storages': 'Usable again afterwards: {{storages}}',
+  'zfs-import.hides_one':
+    'PVE has meanwhile written {{count}} file of {{storage}} to the root disk. The import hides it, and it keeps taking space there: copy or delete it first.',
+  'zfs-import.hides_other':
+    'PVE has meanwhile written {{count}} files of {{storage}} to the root disk. The import hides them, and they keep taking space there: copy or delete them first.',
+  'zfs-import.shared':
+    'Another system can reach {{disk}}, so Steward forces no import. Export the pool on the system that used it last.',
+  'zfs-import.unchecked': 'The disks of {{node}} could not be listed, so it may share those of this pool',
+  'zfs-import.declaration': 'The system that last used {{pool}} is off, or no longer has its disks',
+  'zfs-import.says':
+    'If ZFS answers that another system used the pool last, cancel: the result then offers to force the import.',
+  'zfs-import.by-force': 'Force the import',
+  'disks.of-pool_idle':
+    '{{disk}} belongs to ZFS pool {{pool}}. If you no longer need the pool, release it with “zpool export {{pool}}” on the node.',
+  'disks.of-missing-pool': '{{disk}} belongs to ZFS pool {{pool}}, which is not imported',
+  'disks.was-replaced': '{{disk}} was replaced in ZFS pool {{pool}} because of errors',
+  'zfs-replace.other-failing':
+    '{{old}} has no errors. The failing disk of {{pool}} is {{disks}}: replace that one first.',
+  'storage-retire.title': 'Retire storage {{storage}}',
+  'storage-retire.form': 'Retire a storage',
+  'storage-retire.storage': 'Storage to retire',
+  'storage-retire.target': 'Move its disks to',
+  'storage-retire.backup-storage': 'Point its backup jobs to',
+  'storage-retire.delete-snapshots': 'Delete the snapshots that depend on it',
+  'storage-retire.delete-snapshots-why': 'PVE cannot move snapshots. The plan names each one.',
+  'storage-retire.needs-target': 'Choose another storage for the disks of {{names}}',
+  'storage-retire.unfit-target':
+    '{{target}} cannot take the disks of {{names}}: it is not available on their node, or not enabled for them',
+  'storage-retire.replicated':
+    '{{target}} is no ZFS storage, so {{names}} could no longer be replicated. Choose another, or remove the replication first.',
+  'storage-retire.replicates-again':
+    'The next replication of {{names}} sends whole disks, and needs {{target}} on its target node too',
+  'storage-retire.moves_one': '{{count}} disk of {{names}} is copied to {{target}}, and then deleted from {{storage}}',
+  'storage-retire.moves_other':
+    '{{count}} disks of {{names}} are copied to {{target}}, and then deleted from {{storage}}',
+  'storage-retire.restarts': 'Shut down for the move, one at a time, and started again: {{names}}',
+  'storage-retire.leaves-shared': '{{target}} is not shared, so {{names}} can no longer start on other nodes',
+  'storage-retire.no-snapshots': 'On {{target}}, these containers cannot have snapshots: {{names}}',
+  'storage-retire.templates': 'Templates move too, and stay templates: {{names}}',
+  'storage-retire.linked': 'Linked clones become full clones, which take more space: {{names}}',
+  'storage-retire.guest': 'Locked, or not responding: {{names}}. No disk there can be moved now.',
+  'storage-retire.setting': '{{name}} also needs {{storage}} for {{keys}}. Change or apply that first.',
+  'storage-retire.unused': 'PVE cannot move a container’s unused disk. Attach or delete {{keys}} of {{name}} first.',
+  'storage-retire.snapshots_one': '{{name}} has a snapshot on {{storage}}, which PVE cannot move: {{snapshots}}',
+  'storage-retire.snapshots_other':
+    '{{name}} has {{count}} snapshots on {{storage}}, which PVE cannot move: {{snapshots}}',
+  'storage-retire.deletes-snapshots_one': 'A snapshot of {{name}} is deleted: {{snapshots}}',
+  'storage-retire.deletes-snapshots_other': '{{count}} snapshots of {{name}} are deleted: {{snapshots}}',
+  'storage-retire.ejects': '{{volume}} is ejected from {{name}}, which would not start without it',
+  'storage-retire.eject': 'Eject {{volume}} from {{name}}',
+  'storage-retire.eject-undo': 'You can insert the image again in the guest’s Hardware tab',
+  'storage-retire.needs-backup-storage': 'Choose another storage for these backup jobs: {{names}}',
+  'storage-retire.unfit-backup-storage':
+    '{{target}} is not enabled for backups, or not available on all nodes that the jobs need',
+  'storage-retire.jobs': 'These backup jobs will write to {{target}}: {{names}}',
+  'storage-retire.retention': 'Without a retention of their own, these jobs will follow that of {{target}}: {{names}}',
+  'storage-retire.job': 'These backup jobs use {{storage}} for fleecing: {{names}}. Change that first.',
+  'storage-retire.job-step': 'Point backup job {{job}} to {{target}}',
+  'storage-retire.files-unread':
+    'The files on {{storage}} could not be listed. None is deleted, but PVE no longer shows them.',
+  'storage-retire.files-stay_one':
+    '{{count}} ISO image, container template or other file stays on {{storage}}, where PVE no longer shows it',
+  'storage-retire.files-stay_other':
+    '{{count}} ISO images, container templates or other files stay on {{storage}}, where PVE no longer shows them',
+  'storage-retire.disks-stay_one': '{{count}} disk that no guest uses stays on {{storage}}',
+  'storage-retire.disks-stay_other': '{{count}} disks that no guest uses stay on {{storage}}',
+  'storage-retire.mounted':
+    'A directory inside {{storage}} is mounted in {{names}}. It is not moved, and PVE no longer mounts a removed share after a reboot.',
+  'storage-retire.still-used': '{{storage}} is still used by {{names}}, so it was not removed',
+  'storage-retire.costs': 'The named snapshots are deleted. Backups and other files stay where they are.',
+  'storage-retire.rest': 'Plan the rest again',
+  'done.storage-retire.title': 'Storage {{storage}} was retired',
   'zfs.missing': 'ZFS pool {{pool}} not found on {{node}}',
   'zfs.failed': '{{pool}} is {{health}}. Reconnect its disks, or restore from backups.',
   'zfs.resilvering': '{{pool}} is being resilvered. Wait until that has ended.',

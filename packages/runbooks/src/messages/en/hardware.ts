@@ -46,6 +46,8 @@ export const hardware = {
   'hardware.no-snapshots-after': 'On {{storage}}, {{name}} can no longer have snapshots',
   'hardware.source-stays': 'The source stays on {{storage}}, and takes its space until you remove it',
   'hardware.copy-back': 'Move it back to {{storage}}, and keep the ZFS volume as an unused disk',
+  'hardware.relocate-step': 'Move {{disk}} of {{name}} to {{storage}}',
+  'hardware.relocate-undo': 'Moved disks stay where they are. You can move one back in its guest’s Hardware tab.',
   'hardware.move-back': 'Move it back to {{storage}}',
   'hardware.cd': 'CD drive of {{name}}',
   'hardware.cd-title': 'Insert an ISO image into {{name}}',

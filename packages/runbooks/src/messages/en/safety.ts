@@ -14,9 +14,9 @@ export const safety = {
   'safety.metadata-low': 'The thin pool of storage {{storage}} has only {{free}} % of its metadata free',
   'safety.metadata-full':
     'The thin pool of storage {{storage}} has only {{free}} % of its metadata free, and becomes read-only when that is full. At least {{least}} % are needed.',
-  'safety.reserved': 'Storage {{storage}} is not thin provisioned: snapshots take {{size}} at once, of {{free}} free',
+  'safety.reserved': 'Disks on {{storage}} are not thin provisioned: snapshots take {{size}} at once, of {{free}} free',
   'safety.reserved-too-much':
-    'Storage {{storage}} is not thin provisioned: snapshots need {{size}} at once, but only {{free}} is free',
+    'Disks on {{storage}} are not thin provisioned: snapshots need {{size}} at once, but only {{free}} is free',
   'safety.qcow2-pauses':
     'The VM pauses while QEMU makes or removes a snapshot in a qcow2 file ({{disks}}): for seconds, or for minutes with a large disk on NFS',
   'safety.machine-too-old':
@@ -27,6 +27,10 @@ export const safety = {
     '{{count}} ZFS snapshots of another tool are deleted with {{volid}}, from {{oldest}} to {{newest}}',
   'safety.zfs-may-destroy':
     'ZFS snapshots of other tools on {{storages}} could not be listed. If these disks have any, they are deleted too.',
+  'safety.zfs-held':
+    'ZFS snapshot {{snapshot}} has a hold, so it cannot be deleted. A replication tool may still need it; otherwise release it with “zfs release”.',
+  'safety.growth-too-much':
+    'This disk is not thin provisioned: it needs {{size}} more at once, but {{storage}} has only {{free}} free',
   'safety.zfs-costs': 'Files that exist only in the deleted ZFS snapshots are lost',
   'safety.zfs-unlisted':
     'PVE does not list ZFS snapshots of other tools on {{storages}}. If there is a newer one, PVE refuses the rollback.',
@@ -86,9 +90,9 @@ export const safety = {
   'ceph.noout-by-hand':
     'Steward cannot set the Ceph flag noout here: that needs Sys.Modify on / and the address of another Ceph node. Set it yourself, and clear it afterwards.',
   'safety.zfs-newer_one':
-    '{{disk}} has a newer ZFS snapshot of another tool ({{snapshot}}), which prevents the rollback. Remove it on the node first.',
+    '{{disk}} has a newer ZFS snapshot of another tool ({{snapshot}}), which prevents the rollback',
   'safety.zfs-newer_other':
-    '{{disk}} has {{count}} newer ZFS snapshots of another tool, up to {{snapshot}}, which prevent the rollback. Remove them on the node first.',
+    '{{disk}} has {{count}} newer ZFS snapshots of another tool, up to {{snapshot}}, which prevent the rollback',
   'safety.rollback-others': 'Disk {{volid}} is now used by {{guests}}. The rollback would discard its newer data too.',
   'safety.network-fault': 'Network afterwards: {{title}}. {{detail}}',
   'safety.hidden-dependents': 'Another guest depends on {{name}}',

@@ -16,6 +16,22 @@ export const snapshot = {
   'snapshot.step-expire': 'Delete the expired snapshot {{snapshot}}',
   'snapshot.step-take': 'Take snapshot',
   'snapshot.step-delete': 'Remove snapshot',
+  'zfs-snapshots.title': 'Delete other tools’ newer snapshots of {{name}}',
+  'done.zfs-snapshots.title': 'Other tools’ newer snapshots of {{name}} were deleted',
+  'zfs-snapshots.named_one': 'A snapshot of another tool is deleted from {{dataset}}: {{names}}',
+  'zfs-snapshots.named_other': '{{count}} snapshots of another tool are deleted from {{dataset}}: {{names}}',
+  'zfs-snapshots.step_one': 'Delete {{count}} ZFS snapshot of {{dataset}}',
+  'zfs-snapshots.step_other': 'Delete {{count}} ZFS snapshots of {{dataset}}',
+  'zfs-snapshots.says':
+    'Steward never deletes another tool’s snapshots by itself. A tool that replicates them may have to send the whole disk again.',
+  'zfs-snapshots.unlisted': 'The ZFS snapshots on {{node}} could not be listed. That needs SSH access.',
+  'zfs-snapshots.still-there': '{{snapshot}} still exists',
+  'zfs-snapshots.none': 'No other tool has a snapshot that is newer than {{snapshot}}',
+  'savepoint.newer-stay':
+    'Newer snapshots prevent the rollback of {{count}} guests, and are only deleted if you ask for it',
+  'savepoint.newer-stay_one':
+    'Newer snapshots prevent the rollback of {{count}} guest, and are only deleted if you ask for it',
+  'zfs-snapshots.unseen': 'Another tool has taken {{snapshot}} since the plan was made. Plan the rollback again.',
   'snapshot.no-datasets': 'The guest’s ZFS datasets are unknown, so other tools’ snapshots cannot be ruled out',
   'snapshot.step-check-zfs': 'Rule out newer ZFS snapshots of other tools',
   'snapshot.check-zfs':
@@ -36,7 +52,7 @@ export const snapshot = {
   'snapshot.delete-costs':
     'You can no longer roll back to this snapshot. On file storages, removing it can take a long time.',
   'snapshot.not-newest':
-    'Snapshot {{snapshot}} is newer. Storage {{storages}} can only roll back to the newest one: remove newer snapshots first.',
+    'Snapshot {{snapshot}} is newer, and storage {{storages}} can only roll back to the newest one',
   'snapshot.rollback-costs': 'All data written since the snapshot is lost',
   'snapshot.once-rollback': 'PVE does not show whether the rollback was done. Another one could discard newer data.',
   'snapshot.rollback-unfinished': 'Not at that snapshot according to PVE',
@@ -100,7 +116,7 @@ export const snapshot = {
   'savepoint.restarts': 'Running now: stopped for the rollback and started again',
   'savepoint.starts': 'Was running at the save point, and will be started',
   'savepoint.newer-removed':
-    'Later save points are removed, because the storage can only roll back to the newest: {{snapshots}}',
+    'Newer snapshots are deleted, because the storage can only roll back to the newest: {{snapshots}}',
   'savepoint.settings-return': 'Changed since then, and will be reverted: {{settings}}',
   'savepoint.return-costs':
     'Everything that these guests have written since {{moment}} is lost. Their notes stay as they are.',

@@ -47,6 +47,8 @@ export const hardware = translationOf<typeof english>()({
   'hardware.no-snapshots-after': '移到 {{storage}} 后，{{name}} 将无法创建快照',
   'hardware.source-stays': '源磁盘保留在 {{storage}} 上，删除之前仍占用空间',
   'hardware.copy-back': '移回 {{storage}}，并将 ZFS 卷保留为未使用的磁盘',
+  'hardware.relocate-step': '将 {{name}} 的 {{disk}} 移到 {{storage}}',
+  'hardware.relocate-undo': '已移动的磁盘会保留在新位置。可在客户机的“硬件”页将其移回。',
   'hardware.move-back': '移回 {{storage}}',
   'hardware.cd': '{{name}} 的光驱',
   'hardware.cd-title': '为 {{name}} 插入 ISO 镜像',

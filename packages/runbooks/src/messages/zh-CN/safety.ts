@@ -15,14 +15,17 @@ export const safety = translationOf<typeof english>()({
   'safety.metadata-low': '存储 {{storage}} 的精简池元数据仅剩 {{free}}% 可用',
   'safety.metadata-full':
     '存储 {{storage}} 的精简池元数据仅剩 {{free}}% 可用，写满后精简池会变为只读。至少需要 {{least}}%。',
-  'safety.reserved': '存储 {{storage}} 未启用精简置备：快照会立即占用 {{size}}，当前可用 {{free}}',
-  'safety.reserved-too-much': '存储 {{storage}} 未启用精简置备：快照需要立即占用 {{size}}，但仅有 {{free}} 可用',
+  'safety.reserved': '{{storage}} 上的磁盘不是精简置备：快照会立即占用 {{size}}，可用空间为 {{free}}',
+  'safety.reserved-too-much': '{{storage}} 上的磁盘不是精简置备：快照需要立即占用 {{size}}，但仅剩 {{free}}',
   'safety.qcow2-pauses':
     'QEMU 在 qcow2 文件（{{disks}}）中创建或删除快照时虚拟机会暂停：通常几秒，NFS 上的大磁盘可达数分钟',
   'safety.machine-too-old': '卷链快照要求机器类型版本不低于 10.0，该虚拟机为 {{version}}。请在 PVE 中提高版本。',
   'safety.fuse': '已启用 FUSE。为创建快照而冻结容器时，FUSE 挂载可能使容器卡死。',
   'safety.zfs-destroys_other': '其他工具的 {{count}} 个 ZFS 快照将随 {{volid}} 一起删除（从 {{oldest}} 到 {{newest}}）',
   'safety.zfs-may-destroy': '无法列出 {{storages}} 上其他工具的 ZFS 快照。如果这些磁盘有此类快照，它们也会被删除。',
+  'safety.zfs-held':
+    'ZFS 快照 {{snapshot}} 设有保留（hold），无法删除。复制工具可能仍需要它；否则请用“zfs release”解除。',
+  'safety.growth-too-much': '此磁盘不是精简置备：需要立即多占用 {{size}}，但 {{storage}} 仅剩 {{free}}',
   'safety.zfs-costs': '仅存在于被删除的 ZFS 快照中的文件将丢失',
   'safety.zfs-unlisted':
     'PVE 不会列出其他工具在 {{storages}} 上创建的 ZFS 快照。如果存在较新的此类快照，PVE 会拒绝回滚。',
@@ -76,7 +79,7 @@ export const safety = translationOf<typeof english>()({
   'ceph.noout-by-hand':
     'Steward 在此无法设置 Ceph 标志 noout：这需要 / 上的 Sys.Modify 权限和另一个 Ceph 节点的地址。请自行设置，并在之后清除。',
   'safety.zfs-newer_other':
-    '{{disk}} 上有 {{count}} 个其他工具创建的较新 ZFS 快照（最新为 {{snapshot}}），会阻止回滚。请先在节点上删除。',
+    '{{disk}} 上有 {{count}} 个由其他工具创建的较新 ZFS 快照（最新为 {{snapshot}}），导致无法回滚',
   'safety.rollback-others': '磁盘 {{volid}} 现在由 {{guests}} 使用，回滚会一并丢弃其较新的数据。',
   'safety.network-fault': '变更后的网络：{{title}}。{{detail}}',
   'safety.hidden-dependents': '另有客户机依赖 {{name}}',

@@ -1,3 +1,4 @@
+import { guestVolumeIn } from '@steward/pve-format'
 import {
   diskLayoutOf,
   physicalDisksOf,
@@ -9,6 +10,7 @@ import {
   type Pool,
 } from '@steward/verdicts/disks'
 import type { PveReader } from '../../pve-reader.ts'
+import { readDatasets } from '../zfs/datasets.ts'
 
 type Reader = Pick<PveReader, 'get'>
 
@@ -61,6 +63,27 @@ export async function readDiskSources(
     mountUnits: (await pve.get('/nodes/{node}/disks/directory', { node }).catch(orNull)) ?? [],
     storages: await pve.get('/storage'),
   }
+}
+
+/** The report is up to a day old, so SSH access lists the datasets again. */
+export async function withCurrentDatasets(pve: PveReader, sources: DiskSources): Promise<DiskSources> {
+  const { node, report, pools } = sources
+  if (!report) return sources
+  const datasets: DiskReport['datasets'] = []
+  for (const { name: of, health } of pools) {
+    // A command for a suspended pool would hang.
+    const now = /^(?:ONLINE|DEGRADED)$/.test(health)
+      ? await readDatasets(pve, { node, of, withSnapshots: false })
+      : null
+    const isComplete = now?.some(({ name, ownBytes }) => name === of && ownBytes !== null)
+    datasets.push(...(now && isComplete ? now : report.datasets.filter(({ name }) => name.split('/')[0] === of)))
+  }
+  const added = datasets.flatMap(({ name: source, mountPoint: path }) =>
+    path === null || guestVolumeIn(source) || report.mounts?.some((mount) => mount.path === path)
+      ? []
+      : [{ path, source, type: 'zfs', device: null }],
+  )
+  return { ...sources, report: { ...report, datasets, mounts: report.mounts && [...report.mounts, ...added] } }
 }
 
 export const readLayout = async (pve: PveReader, node: string): Promise<DiskLayout> =>

@@ -2,6 +2,7 @@ import { isAgentEnabled, isPveTrue, ownerOfVolume, type Disk } from '@steward/pv
 import { snapshotsContainingVolume } from '../../hardware/remove-disk.ts'
 import type { GuestNow, PveReader } from '../../pve-reader.ts'
 import { say, timeParameter } from '../../say.ts'
+import { savePointOf } from '../../shared/save-point-name.ts'
 import type { GuestOnStorage } from '../guests-on.ts'
 import type { Inventory } from '../inventory.ts'
 import { maxFilesInProposal, maxProposalsOfKind, sum, sumIfKnown } from '../limits.ts'
@@ -15,7 +16,10 @@ export const largestFirst = (guests: readonly GuestOnStorage[]): GuestOnStorage[
   )
 
 /** The current state of the largest of these guests, without those that PVE would not change now. */
-async function readChangeable(pve: PveReader, residents: readonly GuestOnStorage[]) {
+export async function readChangeable(
+  pve: PveReader,
+  residents: readonly GuestOnStorage[],
+): Promise<(GuestOnStorage & { guest: GuestNow })[]> {
   const found: (GuestOnStorage & { guest: GuestNow })[] = []
   for (const resident of largestFirst(residents.filter(({ state }) => state !== 'unknown')).slice(
     0,
@@ -65,15 +69,16 @@ export async function proposeSnapshots(pve: PveReader, { residents, datasets }: 
       .slice(0, maxFilesInProposal)
     for (const [isOld, snapshots] of Map.groupBy(complete, ({ takenAt }) => (takenAt ?? 0) < pve.now() - oldAfterSec)) {
       const names = snapshots.map(({ name }) => name)
+      const labels = listNames(snapshots.map((snapshot) => savePointOf(snapshot)?.label ?? snapshot.name))
       const day = timeParameter(snapshots.at(-1)?.takenAt ?? null)
       proposals.push(
         propose('snapshots', {
           gain: sumIfKnown(disks.map((disk) => heldBySnapshots(datasets, fileNameOf(disk.volume), names))),
           title: say(isOld ? 'space.old-snapshots' : 'space.new-snapshots', { count: names.length, name: guest.name }),
-          detail: say('space.names', { names: listNames(names) }),
+          detail: say('space.names', { names: labels }),
           loss: say('space.snapshot-loss', { count: names.length, day }),
           lossDetail: say('space.snapshot-stays'),
-          onlyCopyWarning: say('space.only-state', { name: guest.name, names: listNames(names) }),
+          onlyCopyWarning: say('space.only-state', { name: guest.name, names: labels }),
           actions: snapshots.map(({ name, takenAt }) => ({ kind: 'delete-snapshot', guest, name, takenAt })),
         }),
       )

@@ -1,7 +1,7 @@
 import type { RunCheck } from '@steward/contracts'
 import { isPveTrue, shortFingerprint } from '@steward/pve-format'
 import * as z from 'zod'
-import { block, listChecks, ok, warn } from '../../define-runbook.ts'
+import { block, listChecks, offering, ok, warn } from '../../define-runbook.ts'
 import { storage as storageField } from '../../form/fields.ts'
 import type { PveReader, StorageConfigNow } from '../../pve-reader.ts'
 import { PveUnreachable, ReadRefused } from '../../reader/errors.ts'
@@ -109,7 +109,10 @@ function checksOf(storage: string, readings: Readings): RunCheck[] {
         : warn(`dependent-${id}`, say('storage-remove.dependents', { storage, other: id })),
     ),
     guests.length > 0
-      ? warn('guests', say('storage-remove.guests', { storage, names: listNames(guests) }))
+      ? {
+          ...warn('guests', say('storage-remove.guests', { storage, names: listNames(guests) })),
+          ...offering('retire-storage'),
+        }
       : ok('guests', say('storage-remove.no-guests', { storage })),
     jobChecks(storage, readings),
     backupChecks(storage, readings),
@@ -120,7 +123,10 @@ function checksOf(storage: string, readings: Readings): RunCheck[] {
 function jobChecks(storage: string, { jobs, uncheckedJobs }: StorageUsers): RunCheck[] {
   if (jobs === null) return [warn('jobs', say('storage-remove.jobs-unread'))]
   const warnings = listChecks(
-    jobs.length > 0 && warn('jobs', say('storage-remove.jobs', { names: listNames(jobs) })),
+    jobs.length > 0 && {
+      ...warn('jobs', say('storage-remove.jobs', { names: listNames(jobs) })),
+      ...offering('retire-storage'),
+    },
     uncheckedJobChecks(uncheckedJobs),
   )
   return warnings.length > 0 ? warnings : [ok('jobs', say('storage-remove.no-jobs', { storage }))]

@@ -33,11 +33,11 @@ export async function readStorageUsers(storage: string, pve: PveReader): Promise
 export async function findJobsWritingTo(
   storagesOn: (node: string) => readonly string[],
   pve: PveReader,
-): Promise<Record<'writing' | 'unchecked', { name: string; enabled: boolean }[]>> {
+): Promise<Record<'writing' | 'unchecked', { id: string; name: string; enabled: boolean }[]>> {
   const nodes = (await pve.cluster.nodes()).filter(({ name }) => storagesOn(name).length > 0)
   const jobs = (nodes.length > 0 ? await pve.get('/cluster/backup') : []).flatMap(
     ({ id, comment, enabled, storage, node, dumpdir }) =>
-      dumpdir ? [] : [{ name: comment?.trim() || id, enabled: enabled !== 0, storage, node }],
+      dumpdir ? [] : [{ id, name: comment?.trim() || id, enabled: enabled !== 0, storage, node }],
   )
   const defaults = new Map<string, string | undefined>()
   if (jobs.some(({ storage }) => !storage))

@@ -5,6 +5,12 @@ measure_root() {
     du -sxB1 var/log/journal var/cache/apt/archives usr/lib/modules/* mnt/pve/* mnt/* media/* 2>/dev/null || :'
 }
 
+# list_datasets TYPES NAME: a tool such as sanoid keeps thousands of snapshots, so the list may be long.
+list_datasets() {
+  longest=4194304
+  run 25 zfs list -Hpr -t "$1" -s createtxg -o name,used,usedbysnapshots,usedbyrefreservation,usedbydataset,refreservation,written,userrefs,creation,mountpoint "$2"
+}
+
 # run_with_receipt SECONDS NAME COMMAND...: an empty unit notes the success in the journal, where PVE's API shows it.
 run_with_receipt() {
   limit=$1

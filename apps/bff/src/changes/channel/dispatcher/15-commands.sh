@@ -26,6 +26,9 @@ case $asked in
   'guest-config move '*) words 6 && kind "$3" && vmid "$4" && node "$5" && node "$6" && move_config "$3" "$4" "$5" "$6" ;;
   'zfs list -H -t snapshot -o name -s creation '*) words 10 && dataset "${10}" && run 20 zfs list -H -t snapshot -o name -s creation "${10}" ;;
   'zpool scrub '*) words 3 && zfs_pool "$3" && run 120 zpool scrub "$3" ;;
+  'zpool status -v '*) words 4 && zfs_pool "$4" && run 20 zpool status -v "$4" ;;
+  'datasets list '*) words 3 && zfs_name "$3" && list_datasets filesystem,volume "$3" ;;
+  'datasets with-snapshots '*) words 3 && zfs_name "$3" && list_datasets filesystem,volume,snapshot "$3" ;;
   'space thin') run 30 lvs --noheadings --units b --nosuffix -o lv_full_name,lv_size,data_percent ;;
   'space zfs') run 30 zfs list -Hp -t filesystem,volume,snapshot -o name,used,usedbysnapshots,usedbyrefreservation ;;
   'space root') measure_root ;;

@@ -50,6 +50,12 @@ export const forbiddenCommands: readonly string[] = [
   // freeing space: no paths, no options, and nothing that destroys data
   'space root /etc',
   'space zfs tank',
+  'zpool status -v -c',
+  'zpool status -v -c smart tank',
+  'datasets list -r',
+  'datasets list /etc',
+  'datasets with-snapshots tank rpool',
+  'datasets with-snapshots tank@monday',
   'zpool scrub -s',
   'zpool scrub -s tank',
   'zpool scrub tank rpool',

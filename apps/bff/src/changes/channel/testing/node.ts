@@ -280,6 +280,11 @@ export const sampleCommands: { [N in ShellCommand['name']]: readonly Extract<She
     { name: 'space-report', of: 'zfs' },
     { name: 'space-report', of: 'root' },
   ],
+  'zfs-datasets': [
+    { name: 'zfs-datasets', of: 'tank', withSnapshots: false },
+    { name: 'zfs-datasets', of: 'rpool/data/vm-101-disk-0', withSnapshots: true },
+  ],
+  'zfs-damage': [{ name: 'zfs-damage', pool: 'tank' }],
   'zfs-scrub': [{ name: 'zfs-scrub', pool: 'tank' }],
   'container-trim': [{ name: 'container-trim', vmid: 108 }],
   'thin-pool-grow': [

@@ -2,6 +2,7 @@ import { archivedConfigsRound, containerCreationsRound } from '../../backup-cata
 import { failedStartRound, taskLogRound } from '../../failures/rounds.ts'
 import type { PollingRound } from '../scheduler/round.ts'
 import { reservedSpaceRound } from '../sources/reserved-space.ts'
+import { zfsHealthRound } from '../sources/zfs.ts'
 import { doubtedStorageRound, quietStorageRound } from '../storages/rounds.ts'
 import { addressRound } from './address-round.ts'
 import { backupDefaultsRound, backupTasksRound } from './backup-tasks.ts'
@@ -28,6 +29,7 @@ export const pollingRounds: readonly PollingRound[] = [
   configRound,
   ...versionRounds,
   ...readingRounds.filter(({ last }) => !last),
+  zfsHealthRound,
   quietStorageRound,
   backupDefaultsRound,
   backupTasksRound,

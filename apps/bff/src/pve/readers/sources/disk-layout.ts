@@ -5,7 +5,7 @@ import { readDiskReport } from '../../saved-settings/disk-reports.ts'
 import type { PollTarget, RoundContext } from '../scheduler/round.ts'
 import { readableNodes } from './pvestatd.ts'
 
-/** A node is due when its settings were saved, and when it has other local storages or failed pool members. */
+/** A node is due when its settings were saved, and when it has other local storages or pool members. */
 export function diskLayoutTargets(context: RoundContext): PollTarget[] {
   const { clusterState, gathered, installations } = context
   const local = Map.groupBy(clusterState.storages.values(), ({ node, shared }) => (shared ? null : node))
@@ -17,7 +17,7 @@ export function diskLayoutTargets(context: RoundContext): PollTarget[] {
       due: [
         installations?.of(node)?.savedAt,
         ...storages,
-        ...members.flatMap(({ name, state }) => (state === 'ONLINE' ? [] : name)),
+        ...members.map(({ name, state }) => `${name} ${state}`),
       ].join(),
     }
   })

@@ -1,31 +1,46 @@
 import type { StorageRow } from '@steward/contracts'
 import type { StorageEvidence } from '@steward/cluster-state'
-import type { ThinPool } from '@steward/diagnostics'
-import { hasThinPoolFailed, usageRatio } from '@steward/pve-format'
+import type { ThinPool, ZfsPoolStatus } from '@steward/diagnostics'
+import { hasThinPoolFailed, parseZfsScan, usageRatio } from '@steward/pve-format'
+import { isStorageOn, zfsPoolOf } from '@steward/verdicts/disks'
 import { clusterWideKey } from '../reading-store.ts'
 import type { RoundResults } from '../round-results.ts'
 import type { PollTarget, RoundContext } from '../scheduler/round.ts'
 import { readableNodes } from '../sources/pvestatd.ts'
 
-const hasZfsFailed = ({ health }: { health: string }): boolean => ['FAULTED', 'UNAVAIL', 'SUSPENDED'].includes(health)
+const hasZfsFailed = ({ health }: { health: string | null }): boolean =>
+  ['FAULTED', 'UNAVAIL', 'SUSPENDED'].includes(health ?? '')
 const metadataRatio = ({ metadata_used: used = 0, metadata_size: size }: ThinPool): number => (size ? used / size : 0)
 
 export function storageEvidenceOf(row: StorageRow, gathered: RoundResults): StorageEvidence {
   const stalled = gathered.inputs.pvestatd.read.get(clusterWideKey)?.value ?? []
+  const zfsPool = zfsPoolOfRow(row, gathered)
   return {
+    zfsPool,
     error: gathered.storageChecks.errorOf(row.id),
     hangs: stalled.some(({ node, waitsFor }) => node === row.node && waitsFor.includes(row.storage)),
-    pool: poolFaultOf(row, gathered),
+    pool: zfsPool && hasZfsFailed(zfsPool) ? 'pool-failed' : thinPoolFaultOf(row, gathered),
   }
 }
 
-function poolFaultOf(row: StorageRow, { inputs, storageChecks }: RoundResults): StorageEvidence['pool'] {
-  const config = inputs.storageConfig.read.get(clusterWideKey)?.value.find(({ storage }) => storage === row.storage)
-  if (row.kind === 'zfspool') {
-    const pool = inputs.nodeZfs.read.get(row.node)?.value.find(({ name }) => name === config?.pool?.split('/')[0])
-    return pool && hasZfsFailed(pool) ? 'pool-failed' : undefined
-  }
+function zfsPoolOfRow(row: StorageRow, { inputs }: RoundResults): StorageEvidence['zfsPool'] {
+  if (row.kind !== 'zfspool' && row.kind !== 'dir') return null
+  const pools = inputs.nodeZfs.read.get(row.node)?.value
+  const storages = inputs.storageConfig.read.get(clusterWideKey)?.value.filter((other) => isStorageOn(other, row.node))
+  const config = storages?.find(({ storage }) => storage === row.storage)
+  if (!pools || !storages || !config) return undefined
+  const name = zfsPoolOf(config, {
+    pools: pools.map((pool) => pool.name),
+    storages,
+    mounts: inputs.nodeLayout.read.get(row.node)?.value.report?.mounts ?? null,
+    former: row.zfsPool?.name,
+  })
+  return name === null ? null : { name, health: pools.find((pool) => pool.name === name)?.health ?? null }
+}
+
+function thinPoolFaultOf(row: StorageRow, { inputs, storageChecks }: RoundResults): StorageEvidence['pool'] {
   if (row.kind !== 'lvmthin') return undefined
+  const config = inputs.storageConfig.read.get(clusterWideKey)?.value.find(({ storage }) => storage === row.storage)
   const pools = inputs.nodeThinPools.read.get(row.node)?.value
   const pool = pools?.find(({ vg, lv }) => vg === config?.vgname && lv === config.thinpool)
   if (pool && hasThinPoolFailed(pool)) return 'pool-failed'
@@ -65,6 +80,18 @@ export const thinPoolTargets = poolTargets('lvmthin', (node, { nodeThinPools }) 
     .get(node)
     ?.value.some((pool) => hasThinPoolFailed(pool) || metadataRatio(pool) >= criticalMetadataRatio),
 )
-export const zfsPoolTargets = poolTargets('zfspool', (node, { nodeZfs }) =>
-  nodeZfs.read.get(node)?.value.some(hasZfsFailed),
+
+function isScanning({ scan }: ZfsPoolStatus): boolean {
+  const parsed = parseZfsScan(scan)
+  return parsed !== 'never' && parsed?.state === 'running'
+}
+
+const zfsUsageTargets = poolTargets('zfspool', (node, { nodeZfs }) =>
+  nodeZfs.read.get(node)?.value.some((pool) => hasZfsFailed(pool) || isScanning(pool)),
 )
+
+export const zfsPoolTargets = (context: RoundContext): PollTarget[] =>
+  zfsUsageTargets(context).map(({ id, due }) => ({
+    id,
+    due: `${due} ${context.gathered.readingChanges.get(`zfsHealth/${id}`) ?? 0}`,
+  }))

@@ -57,7 +57,7 @@ async function openNode({ isPaused = false, kind = 'lvmthin' } = {}) {
       { id: 'lxc/102', type: 'lxc', node, vmid: 102, status: 'stopped' },
     ]
     record('storageConfig', '*', [
-      { storage: 'fast', vgname: 'fast', thinpool: 'fast', pool: 'tank/data' },
+      { storage: 'fast', type: kind, vgname: 'fast', thinpool: 'fast', pool: 'tank/data' },
       { storage: 'disabled' },
     ])
     record('nodeNetwork', node, { interfaces: [{ iface: 'vmbr0' }], changes: null })

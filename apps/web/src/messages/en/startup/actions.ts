@@ -73,6 +73,7 @@ export const actions = {
   'off-no-address-right': 'the address needs Sys.Audit on /',
   'storage-add': 'Add storage',
   'storage-edit': 'Edit options',
+  'storage-retire': 'Retire',
   'storage-remove': 'Remove',
   'guest-update': 'Update',
   keep: 'Keep',

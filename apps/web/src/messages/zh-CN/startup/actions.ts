@@ -74,6 +74,7 @@ export const actions = translationOf<typeof english>()({
   'off-no-address-right': '查看地址需要 / 上的 Sys.Audit 权限',
   'storage-add': '添加存储',
   'storage-edit': '编辑选项',
+  'storage-retire': '停用',
   'storage-remove': '删除',
   'guest-update': '更新',
   keep: '保留',

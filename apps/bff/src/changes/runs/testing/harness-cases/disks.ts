@@ -24,6 +24,25 @@ export const diskCases: readonly HarnessCase[] = [
     input: { node, type: 'lvm', source: 'old', storage: 'attic' },
     prepare: [plug({ group: 'old' })],
   },
+  {
+    ...zfsNode,
+    runbook: 'zfs-pool-import',
+    input: { node, pool: 'tank', force: true },
+    prepare: [{ type: 'zfs-pool-lose', node, pool: 'tank' }],
+    refusesTwice: 'zfs-import.present',
+  },
+  {
+    ...zfsNode,
+    runbook: 'storage-retire',
+    input: { storage: 'tank', target: 'local-zfs' },
+    prepare: [{ type: 'guest-set', vmid: 101, config: { scsi0: 'tank:vm-101-disk-0,size=8G' } }],
+  },
+  {
+    ...zfsNode,
+    runbook: 'guest-zfs-snapshots-delete',
+    input: { vmid: 100, newerThan: 'before-upgrade', names: ['autosnap_after_before-upgrade'] },
+    ssh: true,
+  },
   { ...zfsNode, runbook: 'zfs-scrub', input: { node, pool: 'tank' } },
   {
     ...zfsNode,

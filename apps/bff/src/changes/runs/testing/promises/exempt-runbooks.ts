@@ -44,6 +44,7 @@ export const exemptRunbooks: Readonly<Record<string, readonly RunbookId[]>> = {
     'node-time-sync',
     'reading-access',
     'thin-pool-repair',
+    'zfs-pool-import',
   ],
   'changes the membership or the addresses that a trial stays connected to': [
     'cluster-create',
@@ -102,7 +103,11 @@ export const exemptRunbooks: Readonly<Record<string, readonly RunbookId[]>> = {
     'replication-remove',
     'replication-run',
   ],
-  'hides a storage’s files without deleting them, which the property would count as a loss': ['storage-remove'],
+  'hides a storage’s files without deleting them, which the property would count as a loss': [
+    'storage-remove',
+    'storage-retire',
+  ],
+  'needs SSH access to list what it deletes, and a trial has none': ['guest-zfs-snapshots-delete'],
   'ends sessions of the server, and a trial has none': ['user-sign-out'],
   'writes only files inside guests, which no property compares': ['container-clone-keys', 'guests-ssh-key'],
   'writes only a guest’s notes': ['guest-notes', 'guest-web-page'],
