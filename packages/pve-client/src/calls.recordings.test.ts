@@ -91,6 +91,7 @@ function expectedKind(status: number, reason: string): string {
     400: 'bad-request',
     401: 'unauthorized',
     403: 'forbidden',
+    404: 'failed',
     424: 'failed',
     501: 'not-in-this-version',
   }

@@ -11,9 +11,18 @@ import {
   formatPveSize,
   type Guest,
 } from '../world/guest.ts'
+import {
+  accountNameOf,
+  isInNamespace,
+  isOwnedByOther,
+  namespaceOf,
+  pruningError,
+  writingError,
+} from '../world/backup-server.ts'
 import type { Node } from '../world/node.ts'
-import { addUsedBytes, isFileBased, pathOf, volumesOn, type Storage } from '../world/storage.ts'
+import { addUsedBytes, isFileBased, pathOf, volumesOn, type Storage, type Volume } from '../world/storage.ts'
 import type { World } from '../world/world.ts'
+import { hasTypeOf } from './backup-config.ts'
 import { isStorageFull, lockedErrorMessage, requireDisksExist } from './files.ts'
 import { isAgentResponsive, handleGuestExit } from './power.ts'
 import { backupLimitOf, backupsToPrune, type RetentionRules } from './retention.ts'
@@ -42,6 +51,10 @@ export interface BackupOptions {
 
 /** Only one vzdump runs per node; the next waits for this lock (pve-manager: PVE/VZDump.pm). */
 const nodeLocks = new WeakMap<Node, Flock>()
+
+/** The shares of a guest's disks that a first backup takes, and that change until the next. */
+const compressedShare = 0.2
+const changedShare = 0.01
 
 const stamp = (world: World): string => new Date(world.now()).toISOString().slice(0, 19).replace('T', ' ')
 
@@ -136,7 +149,7 @@ async function backupGuest(world: World, guest: Guest, worker: TaskWorker, optio
     if (options.limit !== undefined) worker.log(`INFO: bandwidth limit: ${options.limit} KiB/s`)
     worker.log('INFO: ionice priority: 7')
     if (guest.snapshots.length > 0) worker.log('INFO: snapshots found (not included into backup)')
-    await copy(world, guest, worker, options)
+    await (options.storage.type === 'pbs' ? sendToServer : writeArchive)(world, guest, worker, options)
     if (options.remove) removeOld(guest, worker, options)
   } finally {
     // A killed task does not get here, so its lock stays.
@@ -147,33 +160,103 @@ async function backupGuest(world: World, guest: Guest, worker: TaskWorker, optio
   worker.log(`INFO: Backup finished at ${stamp(world)}`)
 }
 
-const backupsOf = ({ vmid, type, node }: Guest, { storage }: BackupOptions) =>
-  volumesOn(storage, node).filter(
-    (volume) =>
-      volume.content === 'backup' && volume.vmid === vmid && volume.name.includes(type === 'lxc' ? 'lxc' : 'qemu'),
-  )
+const isBackupOf = (guest: Guest, volume: Volume): boolean =>
+  volume.content === 'backup' && volume.vmid === guest.vmid && hasTypeOf(guest, volume)
+
+const backupsOf = (guest: Guest, { storage }: BackupOptions) =>
+  volumesOn(storage, guest.node).filter((volume) => isBackupOf(guest, volume))
 
 function removeOld(guest: Guest, worker: TaskWorker, options: BackupOptions): void {
   const { storage, keep } = options
   const rules = Object.entries(keep).map(([rule, count]) => `${rule}=${count}`)
   worker.log(`INFO: prune older backups with retention: ${rules.toSorted().join(', ')}`)
+  const refusal = pruningError(storage)
+  if (refusal) {
+    worker.log(`ERROR: prune '${groupOf(guest)}': proxmox-backup-client failed: Error: ${refusal}`)
+    throw new Error('error pruning backups - check log')
+  }
   const gone = backupsToPrune(backupsOf(guest, options), keep)
   for (const { name } of gone) worker.log(`INFO: removing backup '${storage.id}:${name}'`)
   storage.volumes = storage.volumes.filter((volume) => !gone.includes(volume))
-  for (const { size } of gone) addUsedBytes(storage, guest.node, -size)
+  for (const { size } of storage.type === 'pbs' ? [] : gone) addUsedBytes(storage, guest.node, -size)
   worker.log(`INFO: pruned ${gone.length} backup(s)${gone.length > 0 ? ' not covered by keep-retention policy' : ''}`)
 }
 
-async function copy(world: World, guest: Guest, worker: TaskWorker, options: BackupOptions): Promise<void> {
+const groupOf = ({ type, vmid }: Guest): string => `${type === 'lxc' ? 'ct' : 'vm'}/${vmid}`
+
+async function writeArchive(world: World, guest: Guest, worker: TaskWorker, options: BackupOptions): Promise<void> {
   const { storage } = options
-  const started = new Date(world.now()).toISOString()
-  const name = `vzdump-${guest.type}-${guest.vmid}-${started.slice(0, 10).replaceAll('-', '_')}-${started.slice(11, 19).replaceAll(':', '_')}`
-  const packed = options.packed ?? '.zst'
-  const group = guest.type === 'lxc' ? 'ct' : 'vm'
-  const format = storage.type === 'pbs' ? `pbs-${group}` : `${guest.type === 'lxc' ? 'tar' : 'vma'}${packed}`
-  const file = storage.type === 'pbs' ? `${group}/${guest.vmid}/${started.slice(0, 19)}Z` : `${name}.${format}`
-  const key = storage.config['encryption-key']
+  const time = new Date(world.now()).toISOString().slice(0, 19).replaceAll(/[-:]/g, '_').replace('T', '-')
+  const format = `${guest.type === 'lxc' ? 'tar' : 'vma'}${options.packed ?? '.zst'}`
+  const file = `vzdump-${guest.type}-${guest.vmid}-${time}.${format}`
+  const volume = { name: `backup/${file}`, content: 'backup', format, vmid: guest.vmid, ctime: world.seconds() }
   worker.log(`INFO: creating vzdump archive '${isFileBased(storage) ? pathOf(storage) : storage.id}/dump/${file}'`)
+  const size = Math.floor((await copy(world, guest, worker, { ...options, file })) * compressedShare)
+  worker.log(`INFO: archive file size: ${(size / 1024 ** 3).toFixed(2)}GB`)
+  addUsedBytes(storage, guest.node, size)
+  storage.volumes.push({ ...volume, size, ...contentsOf(guest, options), ...(!storage.shared && { node: guest.node }) })
+}
+
+/** The backup is listed from its start, and with the size of the disks, although only new blocks take space. */
+async function sendToServer(world: World, guest: Guest, worker: TaskWorker, options: BackupOptions): Promise<void> {
+  const { storage } = options
+  const file = `${groupOf(guest)}/${new Date(world.now()).toISOString().slice(0, 19)}Z`
+  worker.log(`INFO: creating Proxmox Backup Server archive '${file}'`)
+  const earlier = storage.volumes.filter((volume) => isBackupOf(guest, volume) && isInNamespace(storage, volume))
+  const refusal = writingError(storage, earlier.find((volume) => isOwnedByOther(storage, volume))?.owner)
+  if (refusal) failInClient(worker, refusal)
+  const unfinished: Volume = {
+    name: `backup/${file}`,
+    content: 'backup',
+    format: `pbs-${file.slice(0, 2)}`,
+    size: 1,
+    vmid: guest.vmid,
+    ctime: world.seconds(),
+    owner: accountNameOf(storage),
+    namespace: namespaceOf(storage),
+  }
+  storage.volumes.push(unfinished)
+  const size = await copy(world, guest, worker, { ...options, file }).finally(() => {
+    // Only a server that has gone down cannot clean up.
+    if (!storage.offlineOn.has(guest.node))
+      storage.volumes = storage.volumes.filter(({ name }) => name !== unfinished.name)
+  })
+  const key = storage.config['encryption-key']
+  addUsedBytes(storage, guest.node, Math.floor(size * (earlier.length > 0 ? changedShare : compressedShare)))
+  storage.volumes.push({
+    ...unfinished,
+    size,
+    ...contentsOf(guest, options),
+    ...(key !== undefined && { encrypted: String(key) }),
+  })
+}
+
+function requireConnection({ node }: Guest, worker: TaskWorker, { type, offlineOn }: Storage): void {
+  if (type !== 'pbs' || !offlineOn.has(node)) return
+  worker.log('INFO: HTTP/2.0 connection failed')
+  failInClient(worker, 'connection reset')
+}
+
+function failInClient(worker: TaskWorker, reason: string): never {
+  worker.log(`INFO: Error: ${reason}`)
+  throw new Error("command '/usr/bin/proxmox-backup-client backup' failed: exit code 255")
+}
+
+const contentsOf = (guest: Guest, { isProtected, notes }: BackupOptions) => ({
+  archived: { ...guest.config },
+  system: guest.system,
+  ...(isProtected && { protected: true }),
+  ...(notes !== undefined && { notes: fillNotes(notes, guest) }),
+})
+
+/** Returns the bytes that were read. */
+async function copy(
+  world: World,
+  guest: Guest,
+  worker: TaskWorker,
+  options: BackupOptions & { file: string },
+): Promise<number> {
+  const { storage, file } = options
   const isOff = !isRunning(guest) || options.mode === 'stop'
   // Without a disk to save, PVE packs only the configuration.
   if (guest.type === 'qemu' && isOff && savedDisks(guest).length > 0) await startForBackup(world, guest, worker)
@@ -183,12 +266,12 @@ async function copy(world: World, guest: Guest, worker: TaskWorker, options: Bac
     worker.log(`INFO: started backup task '${seededUuid(hash(file))}'`)
     if (isRunning(guest)) worker.log('INFO: resuming VM again')
   }
-  const { system } = guest
   const size = Math.max(bootDiskBytes(guest), 64 * 1024 ** 2)
   const seconds = size / options.speed
   for (let second = 3; second < seconds; second += seconds > 180 ? seconds / 60 : 3) {
     await worker.sleep(seconds > 180 ? seconds / 60 : 3)
     worker.log(progress(size, second / seconds, second, options.speed))
+    requireConnection(guest, worker, storage)
     if (isStorageFull(storage, guest.node)) throw new Error('vma_queue_write: write error - No space left on device')
   }
   // The archive's name contains the time in seconds. Timers may fire slightly early, and two archives must not get the
@@ -196,26 +279,11 @@ async function copy(world: World, guest: Guest, worker: TaskWorker, options: Bac
   await worker.sleep(Math.max(1.1, Math.min(3, seconds)))
   worker.log(progress(size, isStorageFull(storage, guest.node) ? 0.9 : 1, Math.ceil(seconds), options.speed))
   if (isStorageFull(storage, guest.node)) throw new Error('vma_queue_write: write error - No space left on device')
+  requireConnection(guest, worker, storage)
   if (guest.type === 'qemu')
     worker.log(`INFO: backup is sparse: ${(size / 2 / 1024 ** 3).toFixed(2)} GiB (50%) total zero data`)
   worker.log(`INFO: transferred ${(size / 1024 ** 3).toFixed(2)} GiB in ${Math.ceil(seconds)} seconds`)
-  const archive = Math.floor(size * 0.2)
-  worker.log(`INFO: archive file size: ${(archive / 1024 ** 3).toFixed(2)}GB`)
-  addUsedBytes(storage, guest.node, archive)
-  storage.volumes.push({
-    name: `backup/${file}`,
-    content: 'backup',
-    format,
-    size: archive,
-    vmid: guest.vmid,
-    archived: { ...guest.config },
-    system,
-    ...(key !== undefined && { encrypted: String(key) }),
-    ctime: Math.floor(Date.parse(started) / 1e3),
-    ...(options.isProtected && { protected: true }),
-    ...(options.notes === undefined ? {} : { notes: fillNotes(options.notes, guest) }),
-    ...(storage.shared ? {} : { node: guest.node }),
-  })
+  return size
 }
 
 const fillNotes = (template: string, guest: Guest): string =>

@@ -39,7 +39,10 @@ const spans: readonly [string, (date: Date) => string][] = [
  */
 export function backupsToPrune(volumes: readonly Volume[], keep: RetentionRules): Volume[] {
   if (backupLimitOf(keep) === 0) return []
-  const open = volumes.filter((volume) => !volume.protected).toSorted((a, b) => b.ctime - a.ctime)
+  const all = volumes.filter((volume) => !volume.protected).toSorted((a, b) => b.ctime - a.ctime)
+  // A Backup Server counts no unfinished backup, and only keeps one that may still be running.
+  const open = all.filter(({ format, size }) => !(format.startsWith('pbs-') && size === 1))
+  const candidates = all.filter((volume, at) => at > 0 || open.includes(volume))
   const marks = new Map<Volume, 'keep' | 'remove'>()
   for (const [rule, spanOf] of spans) {
     const count = keep[rule] ?? 0
@@ -53,5 +56,5 @@ export function backupsToPrune(volumes: readonly Volume[], keep: RetentionRules)
       added.add(span(backup))
     }
   }
-  return open.filter((backup) => marks.get(backup) !== 'keep')
+  return candidates.filter((backup) => marks.get(backup) !== 'keep')
 }

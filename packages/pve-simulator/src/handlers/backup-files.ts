@@ -1,7 +1,9 @@
 import { backupsToPrune, parseRetentionRules } from '../guests/retention.ts'
 import type { ApiCall, Handlers } from '../protocol/context.ts'
 import { serverError } from '../protocol/errors.ts'
+import { pruningError } from '../world/backup-server.ts'
 import { volumesOn, type Volume } from '../world/storage.ts'
+import { offlineError } from './storage/activation.ts'
 import { requireStorage } from './storage.ts'
 
 const kindOf = ({ name }: Volume) => (/-lxc-|\/ct\//.test(name) ? 'lxc' : 'qemu')
@@ -16,11 +18,12 @@ async function previewPrune(call: ApiCall) {
   const backups = volumesOn(storage, call.node.name).filter(
     ({ content, vmid }) => content === 'backup' && (call.number('vmid') ?? vmid) === vmid,
   )
+  if (backups.length > 0 && pruningError(storage)) throw serverError('error pruning backups - check log')
   const groups = Map.groupBy(backups.filter(hasStandardName), (backup) => `${kindOf(backup)}/${backup.vmid}`)
   const removed = new Set([...groups.values()].flatMap((group) => backupsToPrune(group, keep)))
   return backups.map((backup) => ({
     volid: `${storage.id}:${backup.name}`,
-    vmid: backup.vmid,
+    vmid: storage.type === 'pbs' ? String(backup.vmid) : backup.vmid,
     ctime: backup.ctime,
     type: kindOf(backup),
     mark: backup.protected
@@ -45,6 +48,7 @@ async function updateAttributes(call: ApiCall): Promise<null> {
     call.need(`/vms/${volume?.vmid}`, 'VM.Backup')
   }
   await call.storageAnswers([storage.id])
+  if (storage.offlineOn.has(call.node.name)) throw serverError(offlineError(storage))
   if (!name.startsWith('backup/')) throw serverError('only backups can have notes')
   // PVE writes the attribute's file without looking for the backup.
   if (!volume) return null

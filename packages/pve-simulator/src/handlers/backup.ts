@@ -127,7 +127,7 @@ function extractConfig(call: ApiCall): string {
   if (!call.may(`/storage/${id}`, 'Datastore.Allocate')) call.need(`/storage/${id}`, 'Datastore.AllocateSpace')
   call.need(`/vms/${vmid}`, 'VM.Backup')
   const refusal = volume && whyUnopenable(storage, volume)
-  if (refusal) throw serverError(refusal)
+  if (refusal) throw serverError(`proxmox-backup-client failed: Error: ${refusal}`)
   const config = volume && configInBackup(call.world, volume)
   if (!config) throw serverError(`unable to extract configuration from '${volid}'`)
   return Object.entries(config)

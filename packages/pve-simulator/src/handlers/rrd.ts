@@ -6,6 +6,7 @@ import { bootFailureOf } from '../symptoms/boot.ts'
 import { backupCoresOf, nodeWaitingOf, pressureFields, strainOf } from '../symptoms/episodes.ts'
 import { isRunning, maxCpu, bootDiskBytes, maxMemory, type Guest } from '../world/guest.ts'
 import type { Node } from '../world/node.ts'
+import { hidesUsage } from '../world/backup-server.ts'
 import { totalBytesOn, usedBytesOn, volumesOn, type Storage } from '../world/storage.ts'
 
 type Row = Record<string, number>
@@ -139,6 +140,7 @@ function guestPoint(call: ApiCall, guest: Guest, time: number, running: boolean)
 }
 
 function storageSeries(call: ApiCall, storage: Storage): Row[] {
+  if (hidesUsage(storage)) return series(call, 0, () => ({ total: 0, used: 0 }))
   const used = usedBytesOn(storage, call.node.name)
   // Backups replace older ones, but an imported file adds to the usage from the moment it arrives.
   const imports = volumesOn(storage, call.node.name).filter(({ content }) => content === 'import')

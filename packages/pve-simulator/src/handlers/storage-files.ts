@@ -9,6 +9,7 @@ import { badParamsError, serverError } from '../protocol/errors.ts'
 import { takeUploadedFile, verifyImage } from '../protocol/upload-body.ts'
 import { downloadedChecksum, findVendorFile, vendorFaultAt } from '../vendors/files.ts'
 import { releaseBytes } from '../world/space.ts'
+import { pruningError } from '../world/backup-server.ts'
 import {
   addUsedBytes,
   isFileBased,
@@ -244,6 +245,8 @@ function removeVolume(call: ApiCall): string | null {
     },
     async (worker) => {
       await worker.sleep(0.5)
+      const refusal = pruningError(storage)
+      if (refusal) throw new Error(`proxmox-backup-client failed: Error: ${refusal}`)
       storage.volumes = storage.volumes.filter((candidate) => candidate !== volume)
       releaseBytes(storage, call.node, volume?.size ?? 0)
       worker.log(`Removed volume '${storage.id}:${name}'`)
@@ -272,7 +275,11 @@ async function volumeInfo(call: ApiCall): Promise<Row> {
   const volume = volumesOn(storage, call.node.name).find((candidate) => candidate.name === name)
   if (!volume) throw serverError(`volume_size_info on '${volid}' failed - no format\n`)
   return {
-    path: pathOfFile(storage, name),
+    path:
+      storage.type === 'pbs'
+        ? `pbs://${storage.config.server}:${storage.config.datastore}/${name.replace('backup/', '')}`
+        : pathOfFile(storage, name),
+    ...(storage.type === 'pbs' && { protected: volume.protected === true }),
     size: volume.content === 'import' || volume.name.endsWith('.img') ? virtualSize(volume) : volume.size,
     used: volume.size,
     format: volume.format,

@@ -3,9 +3,10 @@ import { storageDigestOf } from '../guests/digest.ts'
 import type { ApiCall, Handlers } from '../protocol/context.ts'
 import { badParamsError, serverError } from '../protocol/errors.ts'
 import { shuffled } from '../sim/random.ts'
+import { listingError } from '../world/backup-server.ts'
 import { allocatedDrives } from '../world/guest.ts'
-import { reportedUsedBytes, thinPoolOf } from '../world/space.ts'
-import { availableBytesOn, isFileBased, isOnNode, totalBytesOn, volumesOn, type Storage } from '../world/storage.ts'
+import { reportedTotalBytes, reportedUsedBytes, thinPoolOf } from '../world/space.ts'
+import { availableBytesOn, isFileBased, isOnNode, volumesOn, type Storage } from '../world/storage.ts'
 
 type Row = Record<string, unknown>
 
@@ -36,7 +37,7 @@ const index = (call: ApiCall): Row[] => {
 function figures(call: ApiCall, storage: Storage): Row {
   const active = !storage.offlineOn.has(call.node.name) && !storage.disabled
   const used = active ? reportedUsedBytes(storage, call.node) : 0
-  const total = active ? totalBytesOn(storage, call.node.name) : 0
+  const total = active ? reportedTotalBytes(storage, call.node) : 0
   return {
     type: storage.type,
     content: contentText(storage),
@@ -45,7 +46,8 @@ function figures(call: ApiCall, storage: Storage): Row {
     active: active ? 1 : 0,
     total,
     used,
-    avail: active && storage.type !== 'lvmthin' ? availableBytesOn(storage, call.node.name) : Math.max(0, total - used),
+    avail:
+      total > 0 && storage.type !== 'lvmthin' ? availableBytesOn(storage, call.node.name) : Math.max(0, total - used),
   }
 }
 
@@ -114,6 +116,9 @@ async function content(call: ApiCall): Promise<Row[]> {
   }
   if (storage.offlineOn.has(call.node.name)) throw serverError(offlineError(storage))
   const wanted = call.text('content')
+  const refusal =
+    storage.type === 'pbs' && (wanted ?? 'backup') === 'backup' && listingError(storage, call.number('vmid'))
+  if (refusal) throw serverError(refusal)
   const vmid = call.number('vmid')
   const disks = images(call, storage)
   const attached = new Set(disks.map(({ volid }) => volid))

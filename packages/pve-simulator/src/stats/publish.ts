@@ -20,8 +20,8 @@ import {
   type PublishedMetrics,
   type StorageMetrics,
 } from '../world/node.ts'
-import { reportedUsedBytes } from '../world/space.ts'
-import { isOnNode, totalBytesOn } from '../world/storage.ts'
+import { reportedTotalBytes, reportedUsedBytes } from '../world/space.ts'
+import { isOnNode } from '../world/storage.ts'
 import type { World } from '../world/world.ts'
 import { burstFactor, guestCpu, guestMemoryShare, nodeCpuBase } from './load.ts'
 
@@ -70,7 +70,7 @@ export function publishNodeMetrics(world: World, node: Node): void {
       storages.set(storage.id, {
         at: now,
         used: reportedUsedBytes(storage, node),
-        total: totalBytesOn(storage, node.name),
+        total: reportedTotalBytes(storage, node),
         active: !storage.offlineOn.has(node.name),
       })
   }

@@ -88,12 +88,31 @@ const Volume = z.strictObject({
       upid: z.string(),
     })
     .exactOptional(),
+  /** For Proxmox Backup Server: by default the account and the namespace that its storage has at the beginning. */
+  owner: z.string().exactOptional(),
+  namespace: z.string().exactOptional(),
   /** A backup that cannot be restored. */
   damaged: z.boolean().exactOptional(),
   /** The content of a snippet. */
   text: z.string().exactOptional(),
 })
 export type VolumeDescription = ReadonlyInferred<typeof Volume>
+
+const BackupServer = z.strictObject({
+  /** By the storage option `username`. An account that is not listed has all rights. */
+  accounts: z
+    .record(
+      z.string(),
+      z.strictObject({
+        role: z.enum(['DatastoreAdmin', 'DatastorePowerUser', 'DatastoreBackup']),
+        /** The account has its role only there. */
+        namespace: z.string().exactOptional(),
+      }),
+    )
+    .exactOptional(),
+  /** By default, every namespace exists unless its name contains `missing`. */
+  namespaces: z.array(z.string()).exactOptional(),
+})
 
 const Storage = z.strictObject({
   id: z.string(),
@@ -120,6 +139,8 @@ const Storage = z.strictObject({
   /** Seconds since the storage began to hang. */
   hangingFor: nonNegativeNumber.exactOptional(),
   offlineOn: z.array(z.string()).exactOptional(),
+  /** For the type `pbs`. A storage that is added later for the same server and datastore finds the same. */
+  backupServer: BackupServer.exactOptional(),
   volumes: z.array(Volume).exactOptional(),
 })
 export type StorageDescription = ReadonlyInferred<typeof Storage>

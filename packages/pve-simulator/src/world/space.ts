@@ -1,3 +1,4 @@
+import { hidesUsage } from './backup-server.ts'
 import { allocatedDrives, type Guest } from './guest.ts'
 import type { Node } from './node.ts'
 import type { ThinPool } from './node-space.ts'
@@ -21,10 +22,15 @@ export function setPoolFault(world: World, node: Node, pool: ThinPool, fault: Th
 
 /** PVE shows a failed thin pool as available and empty (docs/dev/pve-behaviour.md §8.6). */
 export const reportedUsedBytes = (storage: Storage, node: Node): number =>
-  thinPoolOf(storage, node)?.fault ? 0 : usedBytesOn(storage, node.name)
+  thinPoolOf(storage, node)?.fault || hidesUsage(storage) ? 0 : usedBytesOn(storage, node.name)
+
+export const reportedTotalBytes = (storage: Storage, node: Node): number =>
+  hidesUsage(storage) ? 0 : totalBytesOn(storage, node.name)
 
 /** Frees space on a storage, and in the thin pool or on the root disk below it. */
 export function releaseBytes(storage: Storage, node: Node, bytes: number): void {
+  // A Backup Server only frees space in its garbage collection, a day later.
+  if (storage.type === 'pbs') return
   addUsedBytes(storage, node.name, -bytes)
   const pool = thinPoolOf(storage, node)
   if (pool) pool.used = Math.max(0, pool.used - bytes)

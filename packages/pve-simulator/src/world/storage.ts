@@ -1,4 +1,5 @@
 import type { SystemState } from '../guest-system/state.ts'
+import { accountNameOf, isListedByServer, namespaceOf } from './backup-server.ts'
 import type { StorageDescription, StorageKind, VolumeDescription } from './description.ts'
 
 export interface Volume extends VolumeDescription {
@@ -26,6 +27,7 @@ export interface Storage {
   readonly used: Map<string, number>
   readonly offlineOn: Set<string>
   readonly foreignSnapshotsEvery: number | undefined
+  readonly backupServer?: StorageDescription['backupServer']
   volumes: Volume[]
 }
 
@@ -39,10 +41,12 @@ export function makeStorage(given: StorageDescription, now: number): Storage {
   const used = new Map<string, number>()
   used.set('', given.used ?? Math.floor(given.total * 0.4))
   for (const [node, bytes] of Object.entries(given.usedOn ?? {})) used.set(node, bytes)
+  const config = { ...(given.path === undefined ? {} : { path: given.path }), ...given.config }
+  const origin = given.type === 'pbs' && { owner: accountNameOf({ config }), namespace: namespaceOf({ config }) }
   return {
     id: given.id,
     type: given.type,
-    config: { ...(given.path === undefined ? {} : { path: given.path }), ...given.config },
+    config,
     content: given.content,
     shared: given.shared ?? alwaysShared.has(given.type),
     nodes: given.nodes,
@@ -52,9 +56,10 @@ export function makeStorage(given: StorageDescription, now: number): Storage {
     used,
     offlineOn: new Set(given.offlineOn),
     foreignSnapshotsEvery: given.foreignSnapshotsEvery,
+    backupServer: given.backupServer,
     volumes: (given.volumes ?? []).map((volume) => {
       const ctime = Math.floor(now / 1000) - (volume.age ?? 86400)
-      return { ...volume, name: withBackupTime(volume.name, ctime), ctime }
+      return { ...origin, ...volume, name: withBackupTime(volume.name, ctime), ctime }
     }),
   }
 }
@@ -91,7 +96,11 @@ export function addUsedBytes(storage: Storage, node: string, bytes: number): voi
 }
 
 export const volumesOn = (storage: Storage, node: string): Volume[] =>
-  storage.volumes.filter((volume) => storage.shared || volume.node === undefined || volume.node === node)
+  storage.volumes.filter((volume) =>
+    storage.type === 'pbs'
+      ? isListedByServer(storage, volume)
+      : storage.shared || volume.node === undefined || volume.node === node,
+  )
 
 /** Whether a storage is a directory with ordinary files. */
 export const isFileBased = (storage: Storage): boolean =>

@@ -6,7 +6,7 @@ import {
   requireGuestPrivileges,
   requireVolumeAccess,
 } from '../../access/guest-permissions.ts'
-import { configInBackup, pinBackupConfigs, whyUnopenable } from '../../guests/backup-config.ts'
+import { configInBackup, failedRestoreCommand, pinBackupConfigs, whyUnopenable } from '../../guests/backup-config.ts'
 import { sourceImageHasAgent, allocateDrives, checkDrives, driveKeyPattern } from '../../guests/drives.ts'
 import { requireUnlocked, requireWritableConfig, takeFlock } from '../../guests/files.ts'
 import { withGeneratedMacs, withNewIdentity } from '../../guests/macs.ts'
@@ -120,6 +120,13 @@ async function createBody(call: ApiCall, type: Guest['type'], config: Config, wo
   const { world, node, vmid } = call
   const kind = type === 'lxc' ? 'CT' : 'VM'
   const backup = backupOf(call)
+  const source = archiveStorageOf(call)
+  // PVE reads the configuration first, so a guest that is to be replaced survives this.
+  const refusal = backup && source && whyUnopenable(source, backup)
+  if (refusal) {
+    worker.log(`Error: ${refusal}`)
+    throw new Error(`unable to restore ${kind} ${vmid} - ${failedRestoreCommand(source, backup, 'pct.conf -')}`)
+  }
   // The backup may belong to the guest that is being replaced.
   const saved = backup && configInBackup(world, backup)
   const held = saved && allowedOf(call, { saved: type === 'qemu' ? withoutHostDisks(saved) : saved, config }, worker)
@@ -140,6 +147,11 @@ async function createBody(call: ApiCall, type: Guest['type'], config: Config, wo
   try {
     needMedia(call, config)
     await unpack(call, worker)
+    if (backup && source?.type === 'pbs' && source.offlineOn.has(node.name)) {
+      worker.log('HTTP/2.0 connection failed')
+      worker.log('Error: error extracting archive - failed to copy file contents: bytes remaining on stream')
+      throw new Error(failedRestoreCommand(source, backup, 'root.pxar'))
+    }
     if (backup?.damaged) failToUnpack(type, worker)
     const { lock: _lock, ...own } = guest.config
     const drives = { ...own, ...archivedConfig(call, type, { config, held }), ...withGeneratedMacs(config, vmid) }
@@ -220,11 +232,11 @@ function backupOf(call: ApiCall) {
   const archive = call.text('archive') ?? (call.flag('restore') ? call.text('ostemplate') : undefined)
   const [storage = '', name] = archive?.split(/:(.*)/) ?? []
   if (call.world.storages.get(storage)?.disabled) throw serverError(`storage '${storage}' is disabled`)
-  const backup = call.world.storages.get(storage)?.volumes.find((volume) => volume.name === name)
-  const refusal = backup && whyUnopenable(call.world.storage(storage), backup)
-  if (refusal) throw serverError(refusal)
-  return backup
+  return call.world.storages.get(storage)?.volumes.find((volume) => volume.name === name)
 }
+
+const archiveStorageOf = (call: ApiCall) =>
+  call.world.storages.get((call.text('archive') ?? call.text('ostemplate'))?.split(':')[0] ?? '')
 
 /**
  * On restore, PVE comments out disks that are host devices or files (qemu-server: src/PVE/QemuServer.pm,

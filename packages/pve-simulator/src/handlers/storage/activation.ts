@@ -26,7 +26,7 @@ export function activationError(call: ApiCall, storage: Storage, node: Node): st
   const server = setting('server')
   const offline = `storage '${id}' is not online`
   if (type === 'pbs') {
-    const isKnown = datastores.some(({ store }) => store === config.datastore)
+    const isKnown = storage.backupServer !== undefined || datastores.some(({ store }) => store === config.datastore)
     const missing = `Cannot find datastore '${setting('datastore')}', check permissions and existence!`
     const error = datastoreError(call, server) ?? (isKnown ? null : missing)
     return error && `${id}: ${error}`

@@ -73,6 +73,10 @@ async function add(call: ApiCall): Promise<Row> {
   if (call.world.storages.has(id)) throw serverError(`${verb}: storage ID '${id}' already defined`)
   const nodes = call.list('nodes')
   const isServer = type === 'nfs' || type === 'cifs' || type === 'pbs'
+  const { backupServer } =
+    [...call.world.storages.values()].find(
+      ({ config }) => config.server === call.text('server') && config.datastore === call.text('datastore'),
+    ) ?? {}
   const storage = makeStorage(
     {
       id,
@@ -82,6 +86,7 @@ async function add(call: ApiCall): Promise<Row> {
       used: 1024 ** 3,
       config: { ...((type === 'nfs' || type === 'cifs') && { path: `/mnt/pve/${id}` }), ...settingsIn(call) },
       disabled: call.flag('disable'),
+      ...(backupServer && { backupServer }),
       ...(nodes.length > 0 ? { nodes } : {}),
       ...(call.flag('shared') ? { shared: true } : {}),
     },

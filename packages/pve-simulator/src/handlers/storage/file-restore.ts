@@ -1,3 +1,4 @@
+import { whyUnopenable } from '../../guests/backup-config.ts'
 import { backupTree, isDirectory, zipOf, type BackupEntry } from '../../guests/backup-files.ts'
 import type { ApiCall, Handlers } from '../../protocol/context.ts'
 import { ApiError, badParamsError, serverError } from '../../protocol/errors.ts'
@@ -42,6 +43,8 @@ function entryAt(call: ApiCall, volume: Volume, segments: readonly string[]): Ba
 
 async function list(call: ApiCall) {
   const volume = findBackup(call)
+  const refusal = whyUnopenable(call.world.storage(call.needed('storage')), volume)
+  if (refusal) throw new ApiError(volume.size === 1 ? 404 : 500, refusal)
   const segments = segmentsOf(call)
   if (!isContainer(volume) && segments.length > 0 && !opened.has(volume)) {
     // PVE waits for 25 s, which would only slow down the demo.
@@ -65,7 +68,8 @@ async function list(call: ApiCall) {
 function download(call: ApiCall): StreamedBytes {
   const volume = findBackup(call)
   const segments = segmentsOf(call)
-  const entry = entryAt(call, volume, segments)
+  const refusal = whyUnopenable(call.world.storage(call.needed('storage')), volume)
+  const entry = refusal ? undefined : entryAt(call, volume, segments)
   const whole = typeof entry !== 'object' ? null : isDirectory(entry) ? zipOf(entry, segments.at(-1) ?? '') : entry
   const isDamaged = volume.verification?.state === 'failed'
   call.world.tasks.start(
@@ -73,7 +77,7 @@ function download(call: ApiCall): StreamedBytes {
     async (worker) => {
       worker.log(`Starting download of file: /${segments.join('/')}`)
       await worker.sleep(0.1)
-      if (!whole) throw new Error('error opening file')
+      if (!whole) throw new Error(refusal ?? 'error opening file')
       if (isDamaged) throw new Error('unable to load chunk - Data blob has wrong CRC checksum.')
     },
   )
