@@ -15,6 +15,12 @@ const storage = (name: string, status: string) => ({
   status,
 })
 
+test('a storage that reports a size of 0 is available, but neither empty nor full', () => {
+  const resources = [nodeResource('alder'), { ...storage('rented', 'available'), disk: 0, maxdisk: 0 }]
+  const row = buildTestState({ resources }).storages.get('alder/rented')
+  expect(row).toMatchObject({ state: 'available', unknown: null, used: null, max: null, free: null })
+})
+
 test('a new storage is not reported as dead before the statistics could include it', () => {
   const look = (status: string | null, now: number, before?: ClusterState) => {
     const added = status === null ? [] : [storage('keep', status)]

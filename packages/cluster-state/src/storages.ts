@@ -30,8 +30,10 @@ function toStorage(
   // PVE calls a lost node's storages "available" for five minutes, like its guests.
   const nodeLost = node === undefined || node.state === 'offline'
   const available = raw.status === 'available' && !nodeLost
-  const used = available ? stabilizeSignificantBytes(before?.used, raw.disk) : null
-  const max = raw.maxdisk ?? before?.max ?? null
+  // A Backup Server reports zeros to an account that is limited to a namespace, and so does iSCSI.
+  const hasNoSize = raw.maxdisk === 0
+  const used = available && !hasNoSize ? stabilizeSignificantBytes(before?.used, raw.disk) : null
+  const max = hasNoSize ? null : (raw.maxdisk ?? before?.max ?? null)
   const reserved = context.reserved?.get(identity.id) ?? reservedBefore(before)
   return {
     ...identity,

@@ -37,3 +37,5 @@ export function backupVerdict(backup: BackupFacts): BackupVerdict {
 }
 
 export const isRestorable = (backup: BackupFacts): boolean => backupVerdict(backup).fault === null
+
+export const isOnBackupServer = (volid: string): boolean => /^[^:]+:backup\/(?:vm|ct|host)\//.test(volid)

@@ -1,5 +1,5 @@
 export type { Verdict } from './verdict.ts'
-export { backupVerdict, isRestorable, type BackupFault } from './backup.ts'
+export { backupVerdict, isOnBackupServer, isRestorable, type BackupFault } from './backup.ts'
 export { jobVerdict, type JobResult, type JobTarget, type JobVerdict } from './job.ts'
 export {
   guestStartVerdict,
@@ -16,6 +16,7 @@ export {
   hasStorageFailed,
   isStorageActive,
   isStorageMeasured,
+  reportsNoSize,
   storageVerdict,
   type DependentStorage,
   type StorageFacts,

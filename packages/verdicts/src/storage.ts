@@ -31,6 +31,10 @@ export function hasStorageFailed(storage: StorageFacts): boolean {
 /** Whether PVE reports a storage's usage. It goes on doing so for one that hangs, so this does not say that it works. */
 export const isStorageMeasured = ({ state }: Pick<StorageFacts, 'state'>): boolean => state === 'available'
 
+/** Whether a storage responds without telling its size, as a Backup Server does to an account for one namespace. */
+export const reportsNoSize = (storage: Pick<StorageRow, 'state' | 'max'>): boolean =>
+  isStorageMeasured(storage) && storage.max === null
+
 /** Whether a storage can be read. It may be full. */
 export const isStorageActive = (storage: StorageFacts): boolean =>
   isStorageMeasured(storage) && !hasStorageFailed(storage)

@@ -99,7 +99,7 @@ export type SafetyReader = {
   /** The properties of each storage, including those that the user may not see. */
   storageTraits(options?: { isFresh: true }): Promise<ReadonlyMap<string, SnapshotProperties>>
   /** The current usage of a node's storages, for which PVE opens them one by one; null in a batch. */
-  usage(node: string): Promise<ReadonlyMap<string, { free: number; filled: number | null }> | null>
+  usage(node: string): Promise<ReadonlyMap<string, { free: number | null; filled: number | null }> | null>
   /** The used share of the metadata of a node's thin pools, 0 to 1, by the storages in them. */
   thinMetadata(node: string): Promise<ReadonlyMap<string, number> | null>
   /** PVE's reason why the node cannot open the storage now; null if it can, or was not asked. */

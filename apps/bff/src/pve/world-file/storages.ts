@@ -1,5 +1,6 @@
 import type { StorageRow } from '@steward/contracts'
 import type { StorageConfig } from '@steward/diagnostics'
+import { reportsNoSize } from '@steward/verdicts'
 import type { ReadingsSource } from '../readers/cluster-poller.ts'
 import type { Anonymizer } from './anonymizer.ts'
 import { withoutEmptyValues, type WorldEntry } from './guests.ts'
@@ -27,6 +28,8 @@ function writeStorage(config: StorageConfig, rows: readonly StorageRow[], contex
   const { storage, type, path, server } = config
   const shared = config.shared === 1 || rows.some((row) => row.shared)
   const known = rows.filter(({ max }) => max !== null)
+  // Only an account for one namespace learns no size from a Backup Server.
+  const isLimited = type === 'pbs' && rows.some(reportsNoSize)
   const perNode = (value: (row: StorageRow) => number | null) =>
     shared || known.length === 0
       ? null
@@ -48,7 +51,8 @@ function writeStorage(config: StorageConfig, rows: readonly StorageRow[], contex
     shared,
     nodes: config.nodes?.split(',').map((node) => names.name('node', node)),
     ...(config.disable === 1 && { disabled: true }),
-    total: known[0]?.max ?? 0,
+    total: known[0]?.max ?? (isLimited ? 1024 ** 4 : 0),
+    ...(isLimited && { backupServer: { accounts: { 'root@pam': { role: 'DatastoreAdmin', namespace: 'own' } } } }),
     used: known.find(({ used }) => used !== null)?.used ?? 0,
     totalOn: perNode(({ max }) => max),
     usedOn: perNode(({ used }) => used),
@@ -60,6 +64,7 @@ function writeStorage(config: StorageConfig, rows: readonly StorageRow[], contex
     ...(offlineOn.length > 0 && { offlineOn }),
     config: withoutEmptyValues({
       server: server === undefined ? null : (names.address(server) ?? names.name('domain', server)),
+      namespace: isLimited ? 'own' : null,
       'prune-backups': formatRetention(config['prune-backups']),
     }),
     volumes: brokenOf(storage, context),

@@ -1,3 +1,4 @@
+import { isOnBackupServer } from '@steward/verdicts'
 import { Link } from '@tanstack/react-router'
 import { useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
@@ -10,7 +11,7 @@ type Props = { backup: { node: string; volid: string }; variant: 'link' | 'butto
 export function SingleFilesLink({ backup: { node, volid }, variant }: Props) {
   const t = useT()
   const link = paths.backupFiles(useClusterId(), { node, volume: volid })
-  if (!/^[^:]+:backup\/(vm|ct|host)\//.test(volid)) return null
+  if (!isOnBackupServer(volid)) return null
   return variant === 'link' ? (
     <Link {...link} className="tap link-action">
       {t('backupFiles:title')}

@@ -1,5 +1,5 @@
 import type { GuestBackup, RemovedGuestBackups } from '@steward/contracts'
-import { isRestorable } from '@steward/verdicts'
+import { isOnBackupServer, isRestorable } from '@steward/verdicts'
 import { useState } from 'react'
 import { ClusterFrame, useClusterId } from '../../cluster/index.ts'
 import { formatClock, formatDay, sizeQuantity } from '../../format/index.ts'
@@ -25,6 +25,12 @@ const nameOf = ({ vmid, backups }: RemovedGuestBackups): string =>
 
 const newestGood = ({ backups }: RemovedGuestBackups): GuestBackup | undefined =>
   backups.find((backup) => isRestorable(backup))
+
+/** Backups on a Backup Server share their blocks, so their sizes do not add up. */
+const totalSizeOf = (backups: readonly GuestBackup[]) =>
+  backups.length > 1 && backups.some(({ volid }) => isOnBackupServer(volid))
+    ? null
+    : sizeQuantity(backups.reduce((sum, { bytes }) => sum + (bytes ?? 0), 0))
 
 /** Guests of which only backups are left. */
 export function RemovedGuests() {
@@ -100,9 +106,7 @@ function useColumns(open: number | null, onOpen: (vmid: number | null) => void):
       head: t('backups:totalSize'),
       onPhone: 'never',
       align: 'end',
-      cell: ({ backups }) => (
-        <QuantityText quantity={sizeQuantity(backups.reduce((sum, { bytes }) => sum + (bytes ?? 0), 0))} />
-      ),
+      cell: ({ backups }) => <QuantityText quantity={totalSizeOf(backups)} />,
     },
     {
       id: 'actions',

@@ -1,5 +1,6 @@
 import type { StorageRow } from '@steward/contracts'
 import { usableCapacityOf, usageRatio } from '@steward/pve-format'
+import { reportsNoSize } from '@steward/verdicts'
 import { Link, Navigate, useParams } from '@tanstack/react-router'
 import { useMemo } from 'react'
 import { StorageActions } from '../../actions/index.ts'
@@ -146,6 +147,7 @@ function Usage({ row }: { row: StorageRow }) {
   const t = useT()
   const { used, free } = row
   const max = usableCapacityOf(row)
+  if (reportsNoSize(row)) return <UnknownValue why={t('storage:noSize')} />
   if (used === null || max === null)
     return (
       <UnknownValue why={row.unknown === null ? unknownReasonLabel('not-read-yet', t) : storageStateLabel(row, t)} />

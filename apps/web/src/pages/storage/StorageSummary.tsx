@@ -1,6 +1,6 @@
 import type { StorageRow } from '@steward/contracts'
 import { usageRatio } from '@steward/pve-format'
-import { hasStorageFailed } from '@steward/verdicts'
+import { hasStorageFailed, reportsNoSize } from '@steward/verdicts'
 import { Link } from '@tanstack/react-router'
 import { useClusterId, useFindings, useFindingsBySubject, useNodes } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
@@ -36,7 +36,7 @@ export function StorageSummary({ row, views, tabs }: Props) {
   const rest = (
     <>
       <TabRows tabs={tabs} />
-      <StorageChart row={row} />
+      {!reportsNoSize(row) && <StorageChart row={row} />}
       <StorageStatusByNode row={row} views={views} />
     </>
   )
@@ -45,6 +45,14 @@ export function StorageSummary({ row, views, tabs }: Props) {
     return (
       <>
         <ObjectProblems rows={problems} />
+        {rest}
+      </>
+    )
+  if (reportsNoSize(row))
+    return (
+      <>
+        <ObjectProblems rows={problems} />
+        <p className="py-4 text-sm text-ink-2">{t(row.kind === 'pbs' ? 'storage:noSizeServer' : 'storage:noSize')}</p>
         {rest}
       </>
     )

@@ -15,7 +15,7 @@ import {
 } from '../../ui/index.ts'
 import { DisabledStorages } from './DisabledStorages.tsx'
 import { storageTypeLabel } from './labels.ts'
-import { type Grouping, groupOf, storageFilterStateOf, type StorageLine } from './lines.ts'
+import { type Grouping, groupOf, lacksOnlySize, storageFilterStateOf, type StorageLine } from './lines.ts'
 import { storageColumns } from './storage-columns.tsx'
 import { StorageFilters } from './StorageFilters.tsx'
 import { type StorageView, useStorageView } from './use-storage-view.ts'
@@ -82,7 +82,7 @@ function StorageTable({ view: { findings, rows, sort, setSort, grouping } }: { v
       keyOf={({ id }) => id}
       sort={sort}
       onSort={setSort}
-      isOld={({ unknown }) => unknown !== null}
+      isOld={({ unknown, views }) => unknown !== null && !lacksOnlySize(views)}
       {...grouped}
     />
   )

@@ -1,5 +1,5 @@
 import type { StorageRow } from '@steward/contracts'
-import { hasStorageFailed, storageVerdict } from '@steward/verdicts'
+import { hasStorageFailed, reportsNoSize, storageVerdict } from '@steward/verdicts'
 import { type DistinctStorage, mergeSharedStorages, type FindingsBySubject } from '../../cluster/index.ts'
 import { type Sort, sortRows, type SortValue } from '../../ui/index.ts'
 
@@ -31,13 +31,17 @@ export function toStorageLines(rows: readonly StorageRow[], findings: FindingsBy
 export const failedViewOf = (views: readonly StorageRow[]): StorageRow | undefined =>
   views.some((view) => storageVerdict(view).state === 'usable') ? undefined : views.find(hasStorageFailed)
 
+/** The storage works, and only its size is unknown. */
+export const lacksOnlySize = (views: readonly StorageRow[]): boolean =>
+  views.some((view) => view.unknown === null && reportsNoSize(view))
+
 export const storageFilters = ['unavailable', 'full', 'available', 'unknown'] as const
 export type StorageFilterState = (typeof storageFilters)[number]
 
 export const storageFilterStateOf = (line: StorageLine): StorageFilterState =>
   failedViewOf(line.views)
     ? 'unavailable'
-    : line.unknown !== null
+    : line.unknown !== null && !lacksOnlySize(line.views)
       ? 'unknown'
       : line.fill !== undefined
         ? 'full'

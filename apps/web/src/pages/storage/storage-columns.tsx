@@ -8,7 +8,7 @@ import { paths } from '../../routes/index.ts'
 import { type Column, sanitizeInlineName, MeterWithPercent, UntrustedText, UnknownValue } from '../../ui/index.ts'
 import { FindingMark } from '../findings/index.ts'
 import { contentTypeLabel, sortContentTypes, storageStateLabel, storageTypeLabel } from './labels.ts'
-import { failedViewOf, isSortable, type StorageLine } from './lines.ts'
+import { failedViewOf, lacksOnlySize, isSortable, type StorageLine } from './lines.ts'
 import { StorageState } from './StorageState.tsx'
 
 const sorted = () => null
@@ -98,6 +98,7 @@ function Used({ line: { used, max, reserved, isExact, unknown, views } }: { line
   const t = useT()
   const failed = failedViewOf(views)
   if (failed) return <StorageState row={failed} />
+  if (lacksOnlySize(views)) return <UnknownValue why={t('storage:noSize')} />
   if (unknown !== null && (used === null || max === null)) return <UnknownValue why={unknownReasonLabel(unknown, t)} />
   return (
     <>

@@ -1,5 +1,6 @@
 import type { SpaceReport } from '@steward/contracts'
 import { reportSpace, type ExternalClient, type SpacePlace } from '@steward/runbooks'
+import { reportsNoSize } from '@steward/verdicts'
 import type { HistoryStore } from '../../../data/store/tables/history.ts'
 import { AppError } from '../../../runtime/app-error.ts'
 import { readFileSystemGrowth } from '../../../pve/history/file-system-growth.ts'
@@ -35,6 +36,13 @@ export async function readSpaceReport(
     place,
     growthInside,
   ).catch(throwReadError)
-  if (!report) throw new AppError('not-found', 'This node has no active storage with this ID.')
-  return report
+  if (report) return report
+  const row = clusterView.poller.clusterState().storages.get(`${place.node}/${place.storage}`)
+  const hasNoSize = row && clusterView.view.access.row.storages(row) && reportsNoSize(row)
+  throw new AppError(
+    'not-found',
+    hasNoSize
+      ? 'This storage does not report its size. A Backup Server only does to an account with Datastore.Audit on the whole datastore.'
+      : 'This node has no active storage with this ID.',
+  )
 }

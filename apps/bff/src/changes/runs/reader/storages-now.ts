@@ -1,7 +1,7 @@
 import type { PveApi } from '@steward/pve-client'
 import { usageRatio } from '@steward/pve-format'
 import type { StorageWithUsage } from '@steward/runbooks'
-import { isStorageActive, isStorageMeasured, hasStorageFailed } from '@steward/verdicts'
+import { isStorageActive, isStorageMeasured, hasStorageFailed, reportsNoSize } from '@steward/verdicts'
 import type { StuckView } from '../../../pve/diagnosis/stuck.ts'
 import type { ClusterPoller } from '../../../pve/readers/cluster-poller.ts'
 
@@ -18,7 +18,9 @@ export async function readStoragesNow({ view, poller }: Sight, node: string, api
   )
   // In the first minutes after a start the usage is not known yet, but a plan must check the free space.
   const isNew = ({ unknown }: (typeof rows)[number]) => unknown === 'not-read-yet'
-  const isUnsure = rows.some((row) => isNew(row) || (isStorageMeasured(row) && !row.unknown && row.free === null))
+  const isUnsure = rows.some(
+    (row) => isNew(row) || (isStorageMeasured(row) && !row.unknown && row.free === null && !reportsNoSize(row)),
+  )
   const usage = isUnsure ? await readUsage(api, node) : new Map<string, Usage>()
   return rows.map((row) => ({
     storage: row.storage,
@@ -32,7 +34,7 @@ export async function readStoragesNow({ view, poller }: Sight, node: string, api
   }))
 }
 
-type Usage = { free: number; filled: number | null }
+type Usage = { free: number | null; filled: number | null }
 
 /** The usage of a node's storages right now; none if PVE does not answer in time. */
 export async function readUsage(api: PveApi, node: string): Promise<Map<string, Usage>> {
@@ -41,7 +43,9 @@ export async function readUsage(api: PveApi, node: string): Promise<Map<string, 
     .catch(() => null)
   return new Map(
     answer?.data.flatMap(({ storage, active, avail: free, used = null, total: max = null }) =>
-      active && free !== undefined ? [[storage, { free, filled: usageRatio({ used, max, free }) }] as const] : [],
+      active && free !== undefined
+        ? [[storage, { free: max === 0 ? null : free, filled: usageRatio({ used, max, free }) }] as const]
+        : [],
     ),
   )
 }

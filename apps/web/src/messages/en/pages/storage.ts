@@ -32,6 +32,9 @@ export const storage = {
   groupCount_other: '{{count}} storages',
   none: 'No storages',
   noneWhy: 'Or no permission to see them (Datastore.Audit)',
+  noSize: 'This storage does not report its size',
+  noSizeServer:
+    'Size and free space are not known. The Backup Server only reports them to an account with Datastore.Audit or Datastore.Backup on the whole datastore.',
   noneFits: 'No matches',
   clear: 'Clear filters',
   storage: 'Storage',

@@ -33,6 +33,9 @@ export const storage = translationOf<typeof english>()({
   groupCount_other: '{{count}} 个',
   none: '没有存储',
   noneWhy: '也可能是没有查看权限（Datastore.Audit）',
+  noSize: '此存储不报告其容量',
+  noSizeServer:
+    '容量和空闲空间未知。备份服务器只向在整个数据存储上拥有 Datastore.Audit 或 Datastore.Backup 权限的账户报告这些数据。',
   noneFits: '无匹配结果',
   clear: '清除全部筛选',
   storage: '存储',
