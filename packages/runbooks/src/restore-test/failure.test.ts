@@ -51,3 +51,19 @@ test('a disk that cannot be formatted does not blame the backup', () => {
   })
   expect(explain([error])).toBe('restore-test.not-restored')
 })
+
+const clientFailed =
+  "TASK ERROR: unable to restore CT 999000001 - command 'proxmox-backup-client restore' failed: exit code 255"
+const extracting = 'Error: error extracting archive - error at entry "data.bin": failed to copy file contents:'
+
+test.each([
+  [['HTTP/2.0 connection failed', `${extracting} bytes remaining on stream`], 'restore-test.not-restored'],
+  [['HTTP/2.0 connection failed', 'Error: unexpected eof while decoding pxar archive'], 'restore-test.not-restored'],
+  [[`${extracting} SSL routines:ssl3_read_n:unexpected eof while reading`], 'restore-test.not-restored'],
+  [[`${extracting} broken pipe`], 'restore-test.not-restored'],
+  [['Error: while reading snapshot \'BackupDir { store: "main" }\''], 'restore-test.not-restored'],
+  [[`${extracting} Failed to parse chunk 689d19 - Data blob has wrong CRC checksum.`], 'restore-test.damaged'],
+  [[`${extracting} Data blob has wrong CRC checksum.`, 'HTTP/2.0 connection failed'], 'restore-test.damaged'],
+])('from a Backup Server, %j is %s', (lines, key) => {
+  expect(explain([...lines, clientFailed])).toBe(key)
+})

@@ -4,6 +4,7 @@ import { pveshAct } from '../acts.ts'
 import { takesSpace } from '../effect.ts'
 import { polled } from '../guest-update/update-context.ts'
 import type { PveReader } from '../pve-reader.ts'
+import { ReadFailed } from '../reader/errors.ts'
 import { say } from '../say.ts'
 import { copyName, isTestCopy, testPool, testVmids } from '../shared/guest/test-copy.ts'
 import type { Step } from '../step.ts'
@@ -57,6 +58,12 @@ const retryWhileLocked: NonNullable<Step['retry']> = async ({ words }) =>
     ? { says: say('restore-test.locked'), afterSec: 30, times: 1440 }
     : null
 
+/** A Backup Server that went away during the test may only return for the next night's job. */
+const retryWhileStorageAway: NonNullable<Step['retry']> = async ({ words }) =>
+  /is not online|error fetching datastores|Can't connect|read timeout|Status read failed/.test(words)
+    ? { says: say('restore-test.waits-for-storage'), afterSec: 60, times: 1500 }
+    : null
+
 const unlessOurs = (test: Test) => async (pve: PveReader) =>
   (await test.findCopy(pve)) ? null : say('restore-test.not-ours', { vmid: test.known(copyVmid) })
 
@@ -85,10 +92,13 @@ function allocateStep({ original }: Test): Step {
 function protection({ original: { node }, backup: { volid } }: Test, isProtected: boolean) {
   const storage = parseVolume(volid)?.storage ?? ''
   const isDone = async (pve: PveReader) => {
-    const file = (await pve.storage.files({ node, storage, content: 'backup' })).find(
-      (candidate) => candidate.volid === volid,
-    )
-    return (file?.protected ?? false) === isProtected
+    try {
+      const files = await pve.storage.files({ node, storage, content: 'backup' })
+      return (files.find((file) => file.volid === volid)?.protected ?? false) === isProtected
+    } catch (error) {
+      if (error instanceof ReadFailed) return false
+      throw error
+    }
   }
   const parameters = { protected: isProtected ? '1' : '0' }
   return {
@@ -117,6 +127,7 @@ const unprotectStep = (test: Test): Step => ({
   ...protection(test, false),
   always: true,
   reverts: 'protect',
+  retry: retryWhileStorageAway,
 })
 
 function restoreStep(test: Test): Step {

@@ -23,4 +23,14 @@ test('damage outlasts tests of other archives, and ends when the same archive is
 
   await add('broken', 'proven', 'result-agent')
   expect(await damaged()).toEqual([])
+
+  // On a Backup Server, only named damage counts, and other failures do not clear it.
+  const onServer = 'pbs:backup/ct/101/2026-12-25T02:00:00Z'
+  await add(onServer, 'failed', 'unexplained')
+  expect(await damaged()).toEqual([])
+  await add(onServer, 'failed', 'no-key')
+  expect(await damaged()).toEqual([])
+  await add(onServer, 'failed', 'damaged')
+  await add(onServer, 'failed', 'unexplained')
+  expect(await damaged()).toEqual([onServer])
 })

@@ -29,6 +29,37 @@ export const backupServer: readonly CauseDefinition[] = [
     ],
   },
   {
+    id: 'pbs-connection-lost',
+    match: [
+      /HTTP\/2\.0 connection failed|unexpected eof while reading|bytes remaining on stream/,
+      /(?:restore|extracting archive).*: .*broken pipe|error reading a body from connection|(?:restore failed|file contents): timed out/,
+    ],
+    rank: 'symptom',
+    during: ['restore'],
+    requires: /pbs-restore|proxmox-backup-client/,
+    // The data ends early too.
+    overrides: ['restore-data-damaged', 'connection-lost'],
+    en: [
+      'the connection to the Backup Server was lost',
+      'The server has stopped, or the network has failed. This says nothing about the backup.',
+      'Check the server and the network, then retry.',
+    ],
+    zh: [
+      '与备份服务器的连接中断',
+      '服务器已停止，或网络出现故障。这与备份本身是否完好无关。',
+      '请检查服务器和网络，然后重试。',
+    ],
+    repairs: [retry],
+    examples: [
+      'HTTP/2.0 connection failed',
+      'restore failed: error:0A000126:SSL routines:ssl3_read_n:unexpected eof while reading',
+      'Error: error extracting archive - failed to copy file contents: bytes remaining on stream',
+      'restore failed: stream closed because of a broken pipe',
+      'restore failed: error reading a body from connection',
+      'restore failed: timed out',
+    ].map((line) => ({ type: 'qmrestore', log: `${line}\ncommand '/usr/bin/pbs-restore' failed: exit code 255` })),
+  },
+  {
     id: 'pbs-login-refused',
     match: [
       /error fetching datastores - 40[013]|no password input mechanism|backup connect failed: .*authentication failed/,
@@ -69,7 +100,7 @@ export const backupServer: readonly CauseDefinition[] = [
   },
   {
     id: 'pbs-namespace-missing',
-    match: /namespace not found/,
+    match: /namespace not found|error listing snapshots - 400/,
     en: [
       'the namespace does not exist on the Backup Server',
       'A backup does not create its namespace.',
@@ -77,7 +108,29 @@ export const backupServer: readonly CauseDefinition[] = [
     ],
     zh: ['备份服务器上不存在该命名空间', '备份不会自动创建命名空间。', '请在数据存储中创建，或更正存储设置。'],
     repairs: [editStorage],
-    examples: ['backup connect failed: command error: namespace not found'],
+    examples: [
+      'backup connect failed: command error: namespace not found',
+      'error listing snapshots - 400 Bad Request',
+    ],
+  },
+  {
+    id: 'pbs-namespace-forbidden',
+    match: /missing permissions 'Datastore\.Backup' on '\/datastore\/[\w.-]+\/|error listing snapshots - 403/,
+    en: [
+      'the account may not use this part of the datastore',
+      'The account has its permissions in another namespace, or may not make backups.',
+      'Give the storage the account’s namespace, or grant Datastore.Backup on the Backup Server.',
+    ],
+    zh: [
+      '账户无权使用数据存储的这一部分',
+      '该账户的权限位于其他命名空间，或无权创建备份。',
+      '请为存储设置该账户的命名空间，或在备份服务器上授予 Datastore.Backup 权限。',
+    ],
+    repairs: [editStorage],
+    examples: [
+      "Error: missing permissions 'Datastore.Backup' on '/datastore/main/secure'",
+      'error listing snapshots - 403 Forbidden',
+    ],
   },
   {
     id: 'pbs-owner-differs',
@@ -98,6 +151,8 @@ export const backupServer: readonly CauseDefinition[] = [
   {
     id: 'pbs-prune-forbidden',
     match: /missing (?:permissions ')?Datastore\.Modify\|Datastore\.Prune/,
+    during: ['backup'],
+    overrides: ['pbs-delete-forbidden'],
     en: [
       'the account may not remove old backups',
       'The backup was made, but pruning was refused.',
@@ -109,7 +164,30 @@ export const backupServer: readonly CauseDefinition[] = [
       '请在 PVE 中保留全部备份并在备份服务器上清理，或授予 Datastore.Prune 权限。',
     ],
     repairs: [showJobs],
-    examples: ['Error: permission check failed - missing Datastore.Modify|Datastore.Prune on /datastore/main'],
+    examples: [
+      {
+        type: 'vzdump',
+        log: "ERROR: prune 'ct/102': proxmox-backup-client failed: Error: permission check failed - missing Datastore.Modify|Datastore.Prune on /datastore/main",
+      },
+    ],
+  },
+  {
+    id: 'pbs-delete-forbidden',
+    match: /missing (?:permissions ')?Datastore\.Modify\|Datastore\.Prune/,
+    en: [
+      'the account may not delete backups',
+      'The Backup Server only allows that with Datastore.Prune.',
+      'Delete or prune them on the Backup Server, or grant Datastore.Prune.',
+    ],
+    zh: [
+      '账户无权删除备份',
+      '备份服务器只允许拥有 Datastore.Prune 权限的账户这样做。',
+      '请在备份服务器上删除或清理，或授予 Datastore.Prune 权限。',
+    ],
+    manual: 'remote',
+    examples: [
+      'proxmox-backup-client failed: Error: permission check failed - missing Datastore.Modify|Datastore.Prune on /datastore/main',
+    ],
   },
   {
     id: 'pbs-maintenance',
@@ -131,7 +209,7 @@ export const backupServer: readonly CauseDefinition[] = [
     id: 'pbs-group-busy',
     match: [
       /unable to acquire (?:shared )?lock on (?:backup group|snapshot)|another backup is already running|unable to acquire (?:backup group|snapshot) lock/,
-      /unable to acquire manifest lock|Start GC failed - \(already/,
+      /unable to acquire (?:manifest|shared snapshot) lock|while reading snapshot 'BackupDir|Start GC failed - \(already/,
     ],
     en: [
       'another task is using these backups',
@@ -145,6 +223,8 @@ export const backupServer: readonly CauseDefinition[] = [
       'unable to acquire backup group lock "/run/a/vm-210" while creating locked backup group "/a/vm/210"',
       'unable to acquire manifest lock "/run/a.index.json.lck" - Interrupted system call (os error 4)',
       'Start GC failed - (already running/locked)',
+      'unable to acquire shared snapshot lock "/run/a/ct-103"',
+      'Error: while reading snapshot \'BackupDir { store: "main" }\'',
     ],
   },
   {

@@ -36,6 +36,7 @@ export const restoreTest = {
   'restore-test.no-vmid': 'The VMIDs {{first}} to {{last}} are all in use',
   'restore-test.unprotected': 'The backup could not be protected from pruning',
   'restore-test.still-protected': 'The backup is still protected',
+  'restore-test.waits-for-storage': 'The backup’s storage does not respond, so the backup is still protected',
   'restore-test.locked': 'The copy is locked, probably by a backup job',
   'restore-test.not-ours': 'Guest {{vmid}} is missing, or is not the copy of this test',
   'restore-test.not-isolated': 'Restored, but not started: the copy still has {{names}}',

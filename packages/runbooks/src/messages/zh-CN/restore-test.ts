@@ -37,6 +37,7 @@ export const restoreTest = translationOf<typeof english>()({
   'restore-test.no-vmid': 'VMID {{first}} 至 {{last}} 均已被占用',
   'restore-test.unprotected': '无法保护该备份不被清理',
   'restore-test.still-protected': '该备份仍受保护',
+  'restore-test.waits-for-storage': '备份所在的存储无响应，因此该备份仍受保护',
   'restore-test.locked': '副本已锁定，可能是备份作业所致',
   'restore-test.not-ours': '客户机 {{vmid}} 不存在，或不是本次测试的副本',
   'restore-test.not-isolated': '已还原但未启动：副本仍带有 {{names}}',

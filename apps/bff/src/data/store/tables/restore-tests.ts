@@ -1,5 +1,5 @@
 import type { RestoreTestRow } from '@steward/contracts'
-import { decidingTest, isConclusive } from '@steward/verdicts'
+import { decidingTest, isConclusive, isOnBackupServer } from '@steward/verdicts'
 import type { Database } from '../database.ts'
 
 export type NewRestoreTest = Omit<RestoreTestRow, 'id' | 'hasScreenshot'> & { mark: string | null }
@@ -20,10 +20,18 @@ const keptPerGuest = 5
 /** The tests that could not restore an archive, by its volume ID. */
 export type DamagedBackups = ReadonlyMap<string, Pick<RestoreTestRow, 'id' | 'vmid' | 'backupAt'>>
 
+/**
+ * A Backup Server's client names damaged data. Its other failures, such as a connection that broke in a new way or a
+ * missing key, say nothing about the backup's data.
+ */
+const judgesData = (test: RestoreTestRow): boolean =>
+  isConclusive(test) &&
+  !(isOnBackupServer(test.volume ?? '') && ['restore-test.unexplained', 'restore-test.no-key'].includes(test.says.key))
+
 /** `tests` are newest first. Only a later verdict on the same archive clears its damage. */
 export const damagedBackupsIn = (tests: readonly RestoreTestRow[]): DamagedBackups =>
   new Map(
-    [...Map.groupBy(tests.filter(isConclusive), ({ volume }) => volume)].flatMap(([volume, [last]]) =>
+    [...Map.groupBy(tests.filter(judgesData), ({ volume }) => volume)].flatMap(([volume, [last]]) =>
       volume !== null && last?.result === 'failed' && last.says.key !== 'restore-test.does-not-boot'
         ? [[volume, last] as const]
         : [],
