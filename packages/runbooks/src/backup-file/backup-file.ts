@@ -52,6 +52,10 @@ export async function readBackup(place: BackupPlace, pve: PveReader): Promise<Ba
   }
 }
 
+/** Blocks a deletion that the Backup Server would refuse. */
+export const pruningRefusedCheck = (storage: string): RunCheck =>
+  block('prune-right', say('prune.refused', { storage }))
+
 export const backupTitleParams = (place: BackupPlace, { name, file }: Partial<BackupReadings>) => ({
   name: name ?? String(locate(place).vmid),
   time: timeParameter(file?.takenAt ?? null),

@@ -8,22 +8,30 @@ import {
   backupTitleParams,
   deleteBackupStep,
   locate,
+  pruningRefusedCheck,
   readBackup,
   type BackupReadings,
 } from './backup-file.ts'
 
+type Readings = BackupReadings & { isPruningRefused?: true }
+
 /** Deletes one backup, also of a guest that no longer exists. */
-export const backupDelete = defineRunbook<BackupPlace, BackupReadings>({
+export const backupDelete = defineRunbook<BackupPlace, Readings>({
   id: 'backup-delete',
   changes: ['backups'],
   input: BackupPlace,
   subject: backupSubject,
-  read: readBackup,
+  async read(input, pve) {
+    const readings = await readBackup(input, pve)
+    const isRefused = readings.file !== null && (await pve.backup.refusesPruning(locate(input)))
+    return { ...readings, ...(isRefused && { isPruningRefused: true }) }
+  },
   title: (input, readings) => say('backup-file.delete-title', backupTitleParams(input, readings)),
   checks(input, readings) {
     const { file, others: count } = readings
     const { storage } = locate(input)
     if (!file) return backupExistsChecks(input, readings)
+    if (readings.isPruningRefused) return [pruningRefusedCheck(storage)]
     return listChecks(
       file.protected && block('protected', say('backup-file.protected')),
       count === 0

@@ -11,7 +11,7 @@ import { fieldValueOf } from '../form/suggest.ts'
 import type { BackupFile, PveReader } from '../pve-reader.ts'
 import { say, timeParameter, type RunMessageKey } from '../say.ts'
 import type { Step } from '../step.ts'
-import { backupPermissions, deleteBackupStep } from './backup-file.ts'
+import { backupPermissions, deleteBackupStep, pruningRefusedCheck } from './backup-file.ts'
 
 /** Each backup is a step of its own. The oldest go first, and another run deletes the rest. */
 const maxDeleted = 200
@@ -73,7 +73,16 @@ export type Pruned = {
   /** All backups that stay are damaged, and a deleted one is not. */
   keepsOnlyDamaged: boolean
 }
-type Readings = { isUsable: boolean; guests: readonly Pruned[]; total: number; left: number; timeZone?: string | null }
+type Readings = {
+  isUsable: boolean
+  isPruningRefused?: true
+  /** A Backup Server stores each block once, so the sizes of its backups are not what deleting them frees. */
+  isDeduplicated?: true
+  guests: readonly Pruned[]
+  total: number
+  left: number
+  timeZone?: string | null
+}
 
 /**
  * Deletes the backups that retention rules do not keep. PVE's own prune decides again when it runs, so this one asks
@@ -104,7 +113,8 @@ async function read(input: Input, pve: PveReader): Promise<Readings> {
   if (!found?.active || !found.content.includes('backup')) return { isUsable: false, guests: [], total: 0, left: 0 }
   const spans = ['last', 'hourly', 'daily', 'weekly', 'monthly', 'yearly'] as const
   const rules = printRetention(Object.fromEntries(spans.map((span) => [`keep-${span}`, input[span]])))
-  const marked = new Set(await pve.backup.toPrune(place, rules))
+  const marked = await pve.backup.toPrune(place, rules)
+  if (marked === null) return { isUsable: true, isPruningRefused: true, guests: [], total: 0, left: 0 }
   // PVE's preview names all backups, but its list only those that the user may see.
   const listed = await pve.backup.files(place)
   // PVE would let the backups of a new guest push out those of a former one with its VMID.
@@ -112,7 +122,8 @@ async function read(input: Input, pve: PveReader): Promise<Readings> {
   const names = new Map((await pve.backup.guests()).map(({ vmid, name }) => [vmid, name]))
   return {
     isUsable: true,
-    ...groupPruned(files, marked, names),
+    ...(found.kind === 'pbs' && { isDeduplicated: true }),
+    ...groupPruned(files, new Set(marked), names),
     total: files.length,
     timeZone: pve.backup.timeZone(input.node),
   }
@@ -144,11 +155,15 @@ export function groupPruned(
 
 function checksOf({ storage: name }: Input, readings: Readings): RunCheck[] {
   if (!readings.isUsable) return [block('storage', say('backup.inactive', { storage: name }))]
+  if (readings.isPruningRefused) return [pruningRefusedCheck(name)]
   const deleted = readings.guests.flatMap((guest) => guest.deleted)
   if (deleted.length === 0) return [block('nothing', say('prune.nothing'))]
   const size = formatDisplaySize(deleted.reduce((sum, { bytes }) => sum + (bytes ?? 0), 0))
+  const counts = { count: deleted.length, kept: readings.total - deleted.length }
   return listChecks(
-    inform('sum', say('prune.sum', { count: deleted.length, size, kept: readings.total - deleted.length })),
+    readings.isDeduplicated
+      ? [inform('sum', say('prune.count', counts)), inform('space', say('space.note-pbs'))]
+      : inform('sum', say('prune.sum', { ...counts, size })),
     readings.left > 0 && warn('left', say('prune.left', { count: readings.left })),
     readings.guests
       .filter(({ keepsOnlyDamaged }) => keepsOnlyDamaged)

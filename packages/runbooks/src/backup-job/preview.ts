@@ -1,5 +1,11 @@
 import type { RunCheck } from '@steward/contracts'
-import { backupsToPrune, localBackupTime, parseRetentionRules, suggestCalendarEvent } from '@steward/pve-format'
+import {
+  backupLimit,
+  backupsToPrune,
+  localBackupTime,
+  parseRetentionRules,
+  suggestCalendarEvent,
+} from '@steward/pve-format'
 import { block, listChecks, inform, ok, warn } from '../define-runbook.ts'
 import type { BackupFile, ListedGuest, PveReader } from '../pve-reader.ts'
 import { ReadRefused } from '../reader/errors.ts'
@@ -14,7 +20,10 @@ export type GuestRetention = {
   deleted: string[]
   /** Those of the deleted backups that belong to a former guest with this VMID. */
   former?: string[]
+  /** The space that the last backup took; not known on a Backup Server. */
   lastBytes: number | null
+  /** The job has rules, but the Backup Server refuses to prune. */
+  isPruningRefused?: true
   timeZone?: string | null
 }
 
@@ -64,16 +73,17 @@ export async function previewRetention(
     const places = await listPlaces(pve, first.options, nodes)
     // A storage that is off now may be on when the job runs, and is then pruned.
     if (places.size < nodes.size) return null
+    const isRefused = await isPruningRefused(pve, jobs, places)
     return jobs.map(({ options, guests, at }) =>
       guests.map(({ vmid, name, node }) => {
         const place = places.get(node)
         const files = place?.files.get(vmid) ?? []
         const own = files.filter(({ former }) => !former)
-        const { 'prune-backups': keep, remove } = withDefaults(options, place?.defaults)
+        const rules = rulesOf(options, place)
         // PVE prunes a VM's backups apart from those of a container that had the same VMID.
-        const group = files.filter(({ former }) => former !== 'other-type')
+        const group = files.filter(({ former, fault }) => former !== 'other-type' && fault !== 'unfinished')
         const timeZone = pve.backup.timeZone(node)
-        const deleted = remove === '0' ? [] : backupsToPrune(parseRetentionRules(keep), group, at, timeZone)
+        const deleted = isRefused ? [] : backupsToPrune(rules, group, at, timeZone)
         const former = deleted.filter((id) => !own.some(({ volid }) => volid === id))
         return {
           vmid,
@@ -81,7 +91,8 @@ export async function previewRetention(
           kept: own.length - (deleted.length - former.length),
           deleted,
           ...(former.length > 0 && { former }),
-          lastBytes: own[0]?.bytes ?? null,
+          lastBytes: place?.isBackupServer ? null : (own[0]?.bytes ?? null),
+          ...(isRefused && backupLimit(rules) > 0 && { isPruningRefused: true as const }),
           timeZone,
         }
       }),
@@ -92,7 +103,26 @@ export async function previewRetention(
   }
 }
 
-type Place = { defaults: Options; files: ReadonlyMap<number, BackupFile[]> }
+type Place = { storage: string; isBackupServer: boolean; defaults: Options; files: ReadonlyMap<number, BackupFile[]> }
+
+function rulesOf(options: Options, place: Place | undefined) {
+  const { 'prune-backups': keep, remove } = withDefaults(options, place?.defaults)
+  return remove === '0' ? {} : parseRetentionRules(keep)
+}
+
+/** The right belongs to the storage's account, so any guest with a backup there shows it. */
+async function isPruningRefused(
+  pve: PveReader,
+  jobs: readonly { options: Options; guests: readonly ListedGuest[] }[],
+  places: ReadonlyMap<string, Place>,
+): Promise<boolean> {
+  const [node, place] = [...places].find(([, { isBackupServer }]) => isBackupServer) ?? []
+  if (node === undefined || !place || jobs.every(({ options }) => backupLimit(rulesOf(options, place)) === 0))
+    return false
+  const selected = jobs.flatMap(({ guests }) => guests.map(({ vmid }) => vmid))
+  const vmid = [...selected, ...place.files.keys()].find((other) => place.files.has(other))
+  return vmid !== undefined && pve.backup.refusesPruning({ node, storage: place.storage, vmid })
+}
 
 /** By node. A shared storage is listed once; nodes that are off or cannot use the storage are left out. */
 async function listPlaces(pve: PveReader, options: Options, nodes: ReadonlySet<string>): Promise<Map<string, Place>> {
@@ -106,7 +136,7 @@ async function listPlaces(pve: PveReader, options: Options, nodes: ReadonlySet<s
     const key = found.shared ? storage : `${node}/${storage}`
     const files = listings.get(key) ?? Map.groupBy(await pve.backup.files({ node, storage }), ({ vmid }) => vmid)
     listings.set(key, files)
-    places.set(node, { defaults, files })
+    places.set(node, { storage, isBackupServer: found.kind === 'pbs', defaults, files })
   }
   return places
 }
@@ -117,6 +147,7 @@ export const countDeleted = (guests: readonly GuestRetention[]): number =>
 /** `usual`: how many backups the next run would delete anyway. Only more than that is worth a warning. */
 export function retentionChecks(guests: readonly GuestRetention[] | null, usual = 0): RunCheck[] {
   if (guests === null) return [{ ...warn('retention', say('job.retention-unknown')), unchecked: true }]
+  if (guests.some((guest) => guest.isPruningRefused)) return [warn('retention', say('job.pruning-refused'))]
   const [count, kept] = [countDeleted(guests), guests.reduce((sum, guest) => sum + guest.kept, 0)]
   if (count === 0) return [ok('retention', say('job.retention-none'))]
   return [

@@ -49,6 +49,15 @@ export async function checkBackup(
   const files = await pve.storage.files({ node, storage, content: 'backup' })
   const { fault, missingKey } = files.find((file) => file.volid === volid) ?? {}
   const result = { storages: [storage], replaces: rules }
+  // The list of a Backup Server needs no key, so it does not show a key file that is lost or has no fingerprint.
+  if (!fault && replaces !== undefined && pve.storage.kind(node, storage) === 'pbs') {
+    const reason = await pve.backup.whyUnopenable({ node, volid })
+    const check =
+      reason === null
+        ? inform('restorable', say('restore.may-break-off'))
+        : block('restorable', say('restore.cannot-open', { reason }))
+    return { ...result, checks: [check] }
+  }
   if (!fault) return { ...result, checks: [] }
   if (fault !== 'damaged') {
     const says =

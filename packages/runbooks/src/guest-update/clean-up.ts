@@ -1,7 +1,7 @@
 import * as z from 'zod'
 import { attributeStep } from '../backup-file/attributes.ts'
 import { backupPermissions, deleteBackupStep, locate } from '../backup-file/backup-file.ts'
-import { block, defineRunbook, ok } from '../define-runbook.ts'
+import { block, defineRunbook, inform, listChecks, ok } from '../define-runbook.ts'
 import { Vmid } from '../form/fields.ts'
 import { guestTitleParams, requireGuest } from '../shared/guest/read-guest.ts'
 import { deleteSnapshotChecks, deleteStep, readSnapshots, type SnapshotReadings } from '../guest/snapshot/snapshot.ts'
@@ -20,6 +20,8 @@ type Input = z.infer<typeof Input>
 type Readings = SnapshotReadings & {
   hasSnapshot: boolean
   backup: { node: string; volid: string; takenAt: number | null } | null
+  /** The Backup Server refuses to delete the backup, so it only loses its protection, and the server prunes it. */
+  isPruningRefused?: true
   /** The update has left the guest broken or unchecked, so the way back stays until a user removes it. */
   isKept: boolean
 }
@@ -31,8 +33,10 @@ async function read({ vmid, label }: Input, pve: PveReader): Promise<Readings> {
   const made = guest ? report?.backup : null
   const isThere =
     made && (await findUpdateBackup({ vmid, node: made.node }, { storage: locate(made).storage, label }, pve))
+  const isRefused = made && isThere && (await pve.backup.refusesPruning(locate(made)))
   return {
     ...readings,
+    ...(isRefused && { isPruningRefused: true }),
     hasSnapshot: snapshots.some((snapshot) => isUpdateSnapshot(snapshot, label)),
     backup: made && isThere ? { ...made, takenAt: report?.savedAt ?? null } : null,
     isKept: report !== null && mayHaveDamaged(report),
@@ -46,16 +50,20 @@ export const guestUpdateCleanUp = defineRunbook<Input, Readings>({
   id: 'guest-update-clean-up',
   input: Input,
   read,
-  title: ({ vmid }, { guest, backup }) =>
+  title: ({ vmid }, { guest, backup, isPruningRefused }) =>
     say(
-      backup ? 'guest-update.title-clean-backup' : 'guest-update.title-clean-snapshot',
+      `guest-update.title-clean-${isPruningRefused ? 'protection' : backup ? 'backup' : 'snapshot'}`,
       guestTitleParams(vmid, guest),
     ),
   checks(input, readings) {
     if (isNeedless(input, readings))
       return [block('way-back', say(readings.isKept ? 'guest-update.kept' : 'guest-update.nothing-to-clean'))]
     return readings.backup
-      ? [ok('backup', say('guest-update.own-backup', { volid: readings.backup.volid }))]
+      ? listChecks(
+          ok('backup', say('guest-update.own-backup', { volid: readings.backup.volid })),
+          readings.isPruningRefused &&
+            inform('prune-right', say('guest-update.left-to-server', { storage: locate(readings.backup).storage })),
+        )
       : deleteSnapshotChecks({ name: snapshotNameOf(input.label), force: false }, readings)
   },
   steps({ label }, readings): Step[] {
@@ -70,7 +78,7 @@ export const guestUpdateCleanUp = defineRunbook<Input, Readings>({
         isAlreadyDone: async (pve) =>
           (await deletion.isAlreadyDone?.(pve)) === true || (await unprotect.isAlreadyDone?.(pve)) === true,
       },
-      { id: 'delete', ...deletion },
+      ...(readings.isPruningRefused ? [] : [{ id: 'delete', ...deletion }]),
     ]
   },
   impact: (_, { backup }) => ({ downtime: 'none', data: backup ? 'old-backups' : 'none', says: null }),

@@ -200,6 +200,11 @@ testCalls('guest-update-clean-up', { input: { vmid: 101, label } }, [
       `DELETE /nodes/alder/storage/nas/content/${archive}`,
     ],
   ],
+  [
+    'the Backup Server refuses to delete it',
+    { ...backedUp, 'backup.refusesPruning': true },
+    [`PUT /nodes/alder/storage/nas/content/${archive} protected=0`],
+  ],
 ])
 
 test('an update that an earlier release has scheduled starts with the steps added since', async () => {

@@ -30,6 +30,13 @@ export type BackupReader = {
   lastArchiveBytes(vmid: number): Promise<number | null>
   /** All lines of a backup's notes; a storage's list only has the first. */
   notes(place: Place & { volid: string }): Promise<string>
-  /** The backups that PVE itself would prune under these rules, such as `keep-last=3`. */
-  toPrune(place: Place, rules: string): Promise<readonly string[]>
+  /** The backups that PVE itself would prune under these rules, such as `keep-last=3`. null if a Backup Server refuses to prune. */
+  toPrune(place: Place, rules: string): Promise<readonly string[] | null>
+  /**
+   * Whether a Backup Server refuses to delete a guest's backups. False for other storages, and for a guest without
+   * backups there.
+   */
+  refusesPruning(place: Place & { vmid: number }): Promise<boolean>
+  /** PVE's reason if it cannot open a backup on a Backup Server now, or else null. */
+  whyUnopenable(place: { node: string; volid: string }): Promise<string | null>
 }

@@ -21,6 +21,8 @@ export type Inventory = StorageNow & {
   pool: ThinPoolNow | null
   /** By the name below the storage's own dataset; empty without SSH access. */
   datasets: ReadonlyMap<string, DatasetUsage>
+  /** A Backup Server that does not let this storage's account delete backups. */
+  isPruningRefused?: true
 }
 
 export const isGuestDisk = ({ content }: ListedVolume): boolean => content === 'images' || content === 'rootdir'
@@ -75,7 +77,20 @@ export async function readInventory(
   const volumes = listed
     .map((volume) => ({ ...volume, used: usedBy(volume) }))
     .toSorted((a, b) => (b.used ?? 0) - (a.used ?? 0) || a.volid.localeCompare(b.volid))
-  return { ...row, settings, volumes, guests, usesOf, residents: guestsOnStorage(guests, row), pool, datasets }
+  const vmid = kind === 'pbs' ? (listed[0]?.vmid ?? null) : null
+  const isRefused = vmid !== null && (await pve.backup.refusesPruning({ node, storage, vmid }).catch(nullIfUnreadable))
+  const residents = guestsOnStorage(guests, row)
+  return {
+    ...row,
+    settings,
+    volumes,
+    guests,
+    usesOf,
+    residents,
+    pool,
+    datasets,
+    ...(isRefused && { isPruningRefused: true }),
+  }
 }
 
 /** PVE reports a ZFS disk's own data, without snapshots and reservation, but only for one disk at a time. */

@@ -34,6 +34,7 @@ export function notesOf(inventory: Inventory, usage: SpaceUsage): TranslatableMe
     kind === 'zfspool' && say('space.note-zfs'),
     kind === 'btrfs' && residents.some(({ values }) => values?.['parent'] !== undefined) && say('space.note-btrfs'),
     kind === 'pbs' && say('space.note-pbs'),
+    inventory.isPruningRefused && say('prune.refused', { storage: inventory.storage }),
     takesTrim(inventory) &&
       untrimmed.length > 0 &&
       say('space.note-discard', { names: listNames(untrimmed.map(({ name }) => name)) }),

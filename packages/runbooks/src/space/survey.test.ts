@@ -114,6 +114,7 @@ test.each<[string, Situation, string[]]>([
     ['prune 2'],
   ],
   ['the storage deduplicates', { nas: { kind: 'pbs' } }, ['retention ?']],
+  ['a Backup Server refuses it', { nas: { kind: 'pbs' }, 'backup.refusesPruning': true }, []],
 ])('pruning, if %s', async (_, change, expected) => {
   expect(await proposed('nas', nightly, change)).toEqual(expected)
 })

@@ -302,6 +302,8 @@ function storageAnswers(situation: Situation): Answers {
     'backup.timeZone': () => null,
     'backup.newestOn': [],
     'backup.lastArchiveBytes': null,
+    'backup.refusesPruning': false,
+    'backup.whyUnopenable': null,
     'backup.defaults': {},
     'backup.nextRuns': [now + 3600],
     'GET /cluster/backup': Object.entries(situation.jobs ?? {}).map(([id, options]) => ({ id, ...options })),

@@ -13,7 +13,7 @@ import * as z from 'zod'
 import { pveAct, type PveAct } from '../../acts.ts'
 import { formerBackupChecks } from '../../backup-job/preview.ts'
 import { unmountableSnapshots } from '../../backup-job/subvolumes.ts'
-import { block, defineRunbook, listChecks, ok, warn } from '../../define-runbook.ts'
+import { block, defineRunbook, inform, listChecks, ok, warn } from '../../define-runbook.ts'
 import { takesSpace } from '../../effect.ts'
 import { choice, guest, storage } from '../../form/fields.ts'
 import { bestStorage } from '../../form/suggest.ts'
@@ -57,7 +57,13 @@ type Retention = {
   most: number
   count: number
   deletes: readonly string[]
+  /** The space that the last backup took; not known on a Backup Server. */
   lastBytes: number | null
+  /**
+   * PVE would have to prune, but the Backup Server refuses that, and the task would fail after the backup. `skipped`:
+   * the user may override the storage's rules for this backup.
+   */
+  refusedPruning?: 'skipped' | 'fails'
   timeZone?: string | null
 }
 type Readings = GuestReadings & {
@@ -152,7 +158,12 @@ export const guestBackup = defineRunbook<z.infer<typeof Input>, Readings>({
     const { kept } = readings
     // By default PVE deletes older backups by the storage's rules, even if there is space for another one.
     const isFull = kept !== null && isAtLimit(kept)
-    const keep = kept === null || isFull ? {} : { remove: '0' }
+    const keep =
+      kept?.refusedPruning === 'skipped'
+        ? { remove: '0', 'prune-backups': 'keep-all=1' }
+        : kept === null || isFull
+          ? {}
+          : { remove: '0' }
     return [
       {
         id: 'backup',
@@ -221,14 +232,18 @@ async function readKept({ vmid, node, kind }: GuestNow, storage: string, pve: Pv
   const finished = own.filter(({ fault }) => fault !== 'unfinished')
   const newest = finished.filter(({ former }) => !former).toSorted((a, b) => (b.takenAt ?? 0) - (a.takenAt ?? 0))[0]
   const timeZone = pve.backup.timeZone(node)
-  const deletes = isAtLimit({ most, count }) ? backupsToPrune(rules, finished, pve.now(), timeZone) : []
+  const isFull = isAtLimit({ most, count })
+  const isRefused = isFull && (await pve.backup.refusesPruning({ node, storage, vmid }))
+  const deletes = isFull && !isRefused ? backupsToPrune(rules, finished, pve.now(), timeZone) : []
   const former = deletes.filter((volid) => own.some((file) => file.volid === volid && file.former))
   return {
     timeZone,
     most,
     count,
-    lastBytes: newest?.bytes ?? (await pve.backup.lastArchiveBytes(vmid)),
+    lastBytes:
+      pve.storage.kind(node, storage) === 'pbs' ? null : (newest?.bytes ?? (await pve.backup.lastArchiveBytes(vmid))),
     deletes,
+    ...(isRefused && { refusedPruning: pve.may(`/storage/${storage}`, 'Datastore.Allocate') ? 'skipped' : 'fails' }),
     ...(former.length > 0 && { former }),
   }
 }
@@ -241,7 +256,9 @@ const dayOf = (volid: string, timeZone?: string | null): string =>
 
 function keptChecks(storage: string, { kept }: Readings): RunCheck[] {
   if (!kept || kept.most === 0) return []
-  const { most, count, deletes } = kept
+  const { most, count, deletes, refusedPruning } = kept
+  if (refusedPruning === 'skipped') return [inform('kept', say('backup.pruning-skipped', { storage }))]
+  if (refusedPruning === 'fails') return [warn('kept', say('backup.pruning-fails', { storage }))]
   if (!isAtLimit(kept)) return [ok('kept', say('backup.room', { storage, count, most }))]
   return deletes.length === 0
     ? [ok('kept', say('backup.none-deleted', { storage, most }))]

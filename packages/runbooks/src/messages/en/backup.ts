@@ -3,6 +3,9 @@ export const backup = {
   'check.backup': 'Last visible backup: {{day}} on {{storage}}',
   'check.no-backup': 'No backup of this guest was found',
   'restore.same-addresses': 'Both have {{addresses}}',
+  'restore.cannot-open': 'PVE cannot open this backup: {{reason}}',
+  'restore.may-break-off':
+    'PVE deletes the present disks first. If the connection to the Backup Server is lost or the data is damaged, the guest is gone until another restore succeeds.',
   'backup.title': 'Back up {{name}}',
   'backup.step': 'Create backup',
   'backup.not-there': 'No new backup on {{storage}}',
@@ -24,6 +27,11 @@ export const backup = {
   'backup.deletes_other': '{{storage}} keeps {{most}} per guest. PVE deletes {{count}} backups: {{days}}',
   'backup.limit-reached':
     '{{storage}} has reached its backup limit for this guest. Start again to see which one would be deleted.',
+  'backup.pruning-skipped': 'None is deleted: {{storage}} has retention rules, but its account may not prune',
+  'backup.pruning-fails':
+    'The backup will be made, but PVE will report it as failed: {{storage}} has retention rules, and its account may not prune',
+  'backup.other-owner':
+    'The backups on {{storage}} belong to its present account. Another account cannot add to them, and may not see them, until you change their owner on the Backup Server.',
   'backup.waits': 'A backup by {{user}} is running on this node. PVE runs one at a time, so this one is queued.',
   'backup.no-stop-ha': 'PVE refuses stop mode for HA guests, because HA would start them again',
   'backup.costs': 'The guest and its node are slower during the backup',
@@ -98,6 +106,8 @@ export const backup = {
   'job.next-runs': 'Next runs: {{first}}, {{second}}, {{third}} (your time zone)',
   'job.next-run': 'Next run: {{first}} (your time zone)',
   'job.retention-unknown': 'Could not check which backups the job deletes: its storage cannot be listed',
+  'job.pruning-refused':
+    'The Backup Server does not let this storage’s account prune. Each run makes its backups, deletes none, and is reported as failed. Let the job keep all backups, and prune on the server.',
   'job.retention-none': 'The next run deletes no backup',
   'job.retention_one': 'The next run deletes {{count}} existing backup, and keeps {{kept}} in addition to the new ones',
   'job.retention': 'The next run deletes {{count}} existing backups, and keeps {{kept}} in addition to the new ones',
@@ -157,6 +167,10 @@ export const backup = {
   'prune.nothing': 'These rules keep all backups',
   'prune.sum_one': '{{count}} backup is deleted ({{size}}). Kept: {{kept}}',
   'prune.sum': '{{count}} backups are deleted ({{size}}). Kept: {{kept}}',
+  'prune.count_one': '{{count}} backup is deleted. Kept: {{kept}}',
+  'prune.count': '{{count}} backups are deleted. Kept: {{kept}}',
+  'prune.refused':
+    'The Backup Server does not let the account of {{storage}} delete backups. Delete or prune them on the server, or grant the account Datastore.Prune there.',
   'prune.left_one': 'Only the oldest backups are deleted now. Prune again for {{count}} more backup.',
   'prune.left': 'Only the oldest backups are deleted now. Prune again for {{count}} more backups.',
   'former.offer': 'Protect the backups of the removed guest',

@@ -5,6 +5,7 @@ export const guestUpdate = {
   'guest-update.title-check_one': 'Check {{name}} for updates',
   'guest-update.title-check': 'Check {{count}} guests for updates',
   'guest-update.title-clean-snapshot': 'Delete the snapshot from before the update of {{name}}',
+  'guest-update.title-clean-protection': 'Unprotect the backup from before the update of {{name}}',
   'guest-update.title-clean-backup': 'Delete the backup from before the update of {{name}}',
   'guest-update.costs': 'Services restart while their packages are installed',
   'guest-update.off': 'Updates are turned off for this guest. Turn them on in its Updates tab.',
@@ -178,6 +179,8 @@ export const guestUpdate = {
   'guest-update.offer-restore': 'Restore the backup from before the update',
   'guest-update.kept': 'The snapshot or backup is kept, because the update may have left the guest broken',
   'guest-update.nothing-to-clean': 'The snapshot or backup is gone, or a user has edited it to keep it',
+  'guest-update.left-to-server':
+    'The account of {{storage}} may not delete backups, so this one stays until the Backup Server prunes it',
   'guest-update.own-backup': 'Steward made {{volid}} for the update',
   'guest-update.cancelled-unchecked':
     'Cancelled before the check had ended, so the guest may be broken. An installation that has begun continues.',

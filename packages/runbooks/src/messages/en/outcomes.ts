@@ -77,6 +77,7 @@ export const outcomes = {
   'done.guest-update.title-check_one': 'The update check of {{count}} guest has finished',
   'done.guest-update.title-check_other': 'The update check of {{count}} guests has finished',
   'done.guest-update.title-clean-snapshot': 'The snapshot from before the update of {{name}} was deleted',
+  'done.guest-update.title-clean-protection': 'The backup from before the update of {{name}} is no longer protected',
   'done.guest-update.title-clean-backup': 'The backup from before the update of {{name}} was deleted',
   'done.hardware.add-disk-title': '{{name}} has a new disk of {{gib}} GiB',
   'done.hardware.detach-title': '{{disk}} was detached from {{name}}',

@@ -5,6 +5,9 @@ export const backup = translationOf<typeof english>()({
   'check.backup': '可见的最近备份：{{day}}，位于 {{storage}}',
   'check.no-backup': 'Steward 未找到它的备份',
   'restore.same-addresses': '两者的地址都是 {{addresses}}',
+  'restore.cannot-open': 'PVE 无法打开此备份：{{reason}}',
+  'restore.may-break-off':
+    'PVE 会先删除现有磁盘。如果与备份服务器的连接中断或数据已损坏，在再次成功还原之前，该客户机将不复存在。',
   'backup.title': '备份 {{name}}',
   'backup.step': '创建备份',
   'backup.not-there': '{{storage}} 上没有新的备份',
@@ -21,6 +24,10 @@ export const backup = translationOf<typeof english>()({
   'backup.none-deleted': '{{storage}} 为每台客户机保留 {{most}} 个备份。不会删除任何备份。',
   'backup.deletes_other': '{{storage}} 为每台客户机保留 {{most}} 个备份。PVE 会删除 {{count}} 个：{{days}}',
   'backup.limit-reached': '{{storage}} 不再保留该客户机的更多备份。请重新开始，查看会删除哪个备份。',
+  'backup.pruning-skipped': '不会删除任何备份：{{storage}} 设有保留规则，但其账户无权清理',
+  'backup.pruning-fails': '备份会完成，但 PVE 会将其报告为失败：{{storage}} 设有保留规则，而其账户无权清理',
+  'backup.other-owner':
+    '{{storage}} 上的备份属于其当前账户。在备份服务器上更改其所有者之前，其他账户无法向其中添加备份，也可能看不到它们。',
   'backup.waits': '{{user}} 的备份正在该节点上运行。PVE 一次只执行一个，本次备份将排队等待。',
   'backup.no-stop-ha': 'HA 客户机不能使用停止模式备份，因为 HA 会重新启动它们',
   'backup.costs': '备份期间客户机和所在节点会变慢',
@@ -87,6 +94,8 @@ export const backup = translationOf<typeof english>()({
   'job.next-runs': '接下来的运行时间：{{first}}、{{second}}、{{third}}（本地时区）',
   'job.next-run': '下次运行：{{first}}（本地时区）',
   'job.retention-unknown': '无法检查作业会删除哪些备份：无法列出其存储的内容',
+  'job.pruning-refused':
+    '备份服务器不允许此存储的账户清理备份。每次运行都会完成备份，但不会删除任何备份，并被报告为失败。请让作业保留全部备份，并在服务器上清理。',
   'job.retention-none': '下次运行不会删除备份',
   'job.retention': '下次运行将删除 {{count}} 个现有备份，除新备份外另保留 {{kept}} 个',
   'job.replaces': '{{name}} 的新备份将取代 {{count}} 个旧备份：{{days}}',
@@ -139,6 +148,9 @@ export const backup = translationOf<typeof english>()({
   'prune.no-rule': '请至少保留一个备份',
   'prune.nothing': '这些规则会保留所有备份',
   'prune.sum': '将删除 {{count}} 个备份（{{size}}），保留 {{kept}} 个',
+  'prune.count': '将删除 {{count}} 个备份，保留 {{kept}} 个',
+  'prune.refused':
+    '备份服务器不允许 {{storage}} 的账户删除备份。请在服务器上删除或清理，或在那里授予该账户 Datastore.Prune 权限。',
   'prune.left': '本次只删除最早的备份。请再次清理以删除其余 {{count}} 个。',
   'former.offer': '保护已删除客户机的备份',
   'former.title': '保护已删除客户机 {{vmid}} 的备份',

@@ -6,6 +6,7 @@ export const guestUpdate = translationOf<typeof english>()({
   'guest-update.title-many': '更新 {{count}} 台客户机',
   'guest-update.title-check': '检查 {{count}} 台客户机的更新',
   'guest-update.title-clean-snapshot': '删除 {{name}} 更新前的快照',
+  'guest-update.title-clean-protection': '取消保护 {{name}} 更新前的备份',
   'guest-update.title-clean-backup': '删除 {{name}} 更新前的备份',
   'guest-update.costs': '安装软件包时，相应的服务会重启',
   'guest-update.off': '此客户机的更新未开启。请在其“更新”标签页中开启。',
@@ -150,6 +151,7 @@ export const guestUpdate = translationOf<typeof english>()({
   'guest-update.offer-restore': '还原更新前的备份',
   'guest-update.kept': '予以保留，因为更新可能损坏了客户机',
   'guest-update.nothing-to-clean': '快照或备份已不存在，或用户已编辑它以便保留',
+  'guest-update.left-to-server': '{{storage}} 的账户无权删除备份，因此该备份会保留到备份服务器将其清理为止',
   'guest-update.own-backup': '{{volid}} 是 Steward 为此次更新创建的',
   'guest-update.cancelled-unchecked': '在检查结束前已取消，因此客户机可能已损坏。已开始的安装会继续进行。',
 })

@@ -61,6 +61,7 @@ export const outcomes = translationOf<typeof english>()({
   'done.guest-update.title-many_other': '{{count}} 台客户机的更新已完成',
   'done.guest-update.title-check_other': '{{count}} 台客户机的更新检查已完成',
   'done.guest-update.title-clean-snapshot': '{{name}} 更新前的快照已删除',
+  'done.guest-update.title-clean-protection': '{{name}} 更新前的备份已取消保护',
   'done.guest-update.title-clean-backup': '{{name}} 更新前的备份已删除',
   'done.hardware.add-disk-title': '已为 {{name}} 添加 {{gib}} GiB 的磁盘',
   'done.hardware.detach-title': '{{disk}} 已从 {{name}} 分离',

@@ -92,7 +92,7 @@ async function readJobs(pve: PveReader, { storage }: Inventory, guests: readonly
 /** Fewer backups of each guest. Their job is changed too where possible, or the storage would fill up again. */
 export async function proposePruning(pve: PveReader, inventory: Inventory, usage: SpaceUsage): Promise<Proposal[]> {
   const { node, storage, shared } = inventory
-  if (!inventory.content.includes('backup')) return []
+  if (!inventory.content.includes('backup') || inventory.isPruningRefused) return []
   const guests = await pve.backup.guests()
   const jobs = await readJobs(pve, inventory, guests)
   const rest = new Set(guests.filter(({ vmid }) => pve.may(`/vms/${vmid}`, 'VM.Backup')))
@@ -137,6 +137,7 @@ export async function proposePruning(pve: PveReader, inventory: Inventory, usage
 /** The backups of guests that are gone, by VMID. Another guest may have that VMID now. */
 export async function proposeRemovedGuests(pve: PveReader, inventory: Inventory): Promise<Proposal[]> {
   const { storage, shared, guests } = inventory
+  if (inventory.isPruningRefused) return []
   const byVmid = new Map(guests.map((guest) => [guest.vmid, guest]))
   const left = backupsIn(inventory).filter((file) => {
     const successor = byVmid.get(file.vmid)

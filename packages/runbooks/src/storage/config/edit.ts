@@ -223,6 +223,7 @@ function checksOf(input: Input, readings: Readings): RunCheck[] {
     listed.length > 0 && nodeListChecks(nodes, listed),
     shorter !== null && warn('retention', say('storage-edit.keeps-less', { rules: shorter })),
     readings.replacedKey && warn('key', say('storage-remove.key', { storage, key: readings.replacedKey })),
+    type === 'pbs' && keys.includes('username') && warn('owner', say('backup.other-owner', { storage })),
     keys.includes('options') && warn('remount', say('storage-edit.remount')),
     uncheckedJobChecks(excluded?.uncheckedJobs),
     storageUserKinds.flatMap((users) =>

@@ -1,9 +1,9 @@
 import { PveError } from '@steward/pve-client'
-import type { BackupReader } from '@steward/runbooks'
+import { ReadFailed, type BackupReader } from '@steward/runbooks'
 import { withBackupFlags } from './backups.ts'
 import { nullIfCallFails, type ReaderContext } from './reader-context.ts'
 
-export const backupReader = ({ api, clusterView, fetchData }: ReaderContext): BackupReader => ({
+export const backupReader = ({ api, clusterView, clusterState, fetchData }: ReaderContext): BackupReader => ({
   guests: async () =>
     (await fetchData('clusterResources', { type: 'vm' }))
       .flatMap(({ vmid, name, node, pool = null, status }) =>
@@ -67,11 +67,33 @@ export const backupReader = ({ api, clusterView, fetchData }: ReaderContext): Ba
     return own.toSorted((a, b) => b.takenAt - a.takenAt)[0]?.bytes ?? null
   },
   notes: async ({ volid: volume, ...place }) => (await fetchData('storageVolume', { ...place, volume })).notes ?? '',
-  toPrune: async (place, rules) =>
-    (await fetchData('prunePreview', { ...place, 'prune-backups': rules })).flatMap(({ volid, mark }) =>
-      mark === 'remove' ? [volid] : [],
-    ),
+  async toPrune(place, rules) {
+    const rows = await fetchData('prunePreview', { ...place, 'prune-backups': rules }).catch(nullIfPruningRefused)
+    return rows && rows.flatMap(({ volid, mark }) => (mark === 'remove' ? [volid] : []))
+  },
+  async refusesPruning(place) {
+    if (clusterState().storages.get(`${place.node}/${place.storage}`)?.kind !== 'pbs') return false
+    const rows = await fetchData('prunePreview', { ...place, 'prune-backups': 'keep-all=1' }).catch(
+      nullIfPruningRefused,
+    )
+    return rows === null
+  },
+  async whyUnopenable({ node, volid: volume }) {
+    try {
+      await fetchData('backupConfig', { node, volume })
+      return null
+    } catch (error) {
+      if (error instanceof ReadFailed) return error.message
+      throw error
+    }
+  },
 })
+
+/** PVE does not show what the account on a Backup Server may do, but a preview needs the same right as a deletion. */
+function nullIfPruningRefused(error: unknown): null {
+  if (error instanceof ReadFailed && error.message.includes('error pruning backups')) return null
+  throw error
+}
 
 function textOf(value: unknown): string {
   if (Array.isArray(value)) return value.join('\n')

@@ -17,10 +17,11 @@ export const storageReader = (
   settings: async () => readStorageSettings(api()),
   async whyInactive(place) {
     try {
-      if ((await fetchData('storageStatus', place)).active) return null
-      // The status has no reason, but listing the content fails with it.
-      await fetchData('storageContent', place)
-      return 'inactive'
+      const { active, type } = await fetchData('storageStatus', place)
+      // The status has no reason, but listing the content fails with it. A Backup Server is also active with a
+      // namespace that does not exist, which only its whole list shows.
+      if (!active || type === 'pbs') await fetchData('storageContent', place)
+      return active ? null : 'inactive'
     } catch (error) {
       if (error instanceof ReadRefused) return error.message
       throw error
