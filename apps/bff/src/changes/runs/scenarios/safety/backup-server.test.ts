@@ -59,6 +59,19 @@ test('an account for one namespace has no known free space, and prunes its own b
   await eventually(async () => (await listed()).length === 1, 'the older backup to go')
 })
 
+test('a backup is as large as its disks, but takes only its new blocks, and deleting one frees nothing yet', async () => {
+  await open({})
+  const { used } = await readSpace()
+  await world.run('guest-backup', { vmid: 101, storage: 'pbs' })
+  await eventually(async () => (await listed()).length === 3, 'the new backup')
+  const after = (await readSpace()).used
+  expect(after).toBeGreaterThan(used)
+  expect(after - used).toBeLessThan(((await listed())[0]?.bytes ?? 0) / 50)
+
+  await world.run('backup-delete', oldest, { confirm: 'files' })
+  expect((await readSpace()).used).toBe(after)
+})
+
 test('a storage is not added as working with a namespace that does not exist', async () => {
   await open({})
   const input = { ...place, type: 'pbs', storage: 'typo', username: 'root@pam', password: 'secret', namespace: 'typo' }
