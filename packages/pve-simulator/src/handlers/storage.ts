@@ -1,4 +1,4 @@
-import { offlineError } from './storage/activation.ts'
+import { offlineError, poolError } from './storage/activation.ts'
 import { storageDigestOf } from '../guests/digest.ts'
 import type { ApiCall, Handlers } from '../protocol/context.ts'
 import { badParamsError, serverError } from '../protocol/errors.ts'
@@ -114,7 +114,7 @@ async function content(call: ApiCall): Promise<Row[]> {
       `activating LV '${pool}' failed:   Check of pool ${pool} failed (status:64). Manual repair required!`,
     )
   }
-  if (storage.offlineOn.has(call.node.name)) throw serverError(offlineError(storage))
+  if (storage.offlineOn.has(call.node.name)) throw serverError(poolError(storage, call.node) ?? offlineError(storage))
   const wanted = call.text('content')
   const refusal =
     storage.type === 'pbs' && (wanted ?? 'backup') === 'backup' && listingError(storage, call.number('vmid'))

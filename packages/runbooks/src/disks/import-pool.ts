@@ -39,8 +39,9 @@ async function read({ node, pool, force = false }: Input, pve: PveReader): Promi
   const uses = await readDiskUses(pve, node)
   const isPresent = uses.layout.pools.some(({ name }) => name === pool)
   const disks = candidateDisks(uses, pool)
-  const rows = (await pve.storage.on(node)).filter((row) =>
-    uses.layout.storages.some((other) => other.id === row.storage && other.pool === pool),
+  const rows = (await pve.storage.on(node)).filter(
+    (row) =>
+      row.zfsPool === pool || uses.layout.storages.some((other) => other.id === row.storage && other.pool === pool),
   )
   const { storage: ofPool } = rows.find(({ kind }) => kind === 'zfspool') ?? {}
   const error = isPresent || ofPool === undefined ? null : await pve.storage.whyInactive({ node, storage: ofPool })

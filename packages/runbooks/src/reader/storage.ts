@@ -18,6 +18,8 @@ export type StorageWithUsage = StorageNow & {
   filled: number | null
   /** The storage was seen to fail or hang. `active` is also false while its state is unknown. */
   hasFailed?: boolean
+  /** The ZFS pool that holds it, or should. */
+  zfsPool?: string
 }
 
 /** The cluster's settings of a storage. `place`: where its data is, to compare two storages; `nodes`: null for all. */

@@ -2,8 +2,7 @@ import type { SpaceReport } from '@steward/contracts'
 import { guestVolumeIn } from '@steward/pve-format'
 import type { ListedVolume } from '../pve-reader.ts'
 import { say } from '../say.ts'
-import { isGuestDisk } from './inventory.ts'
-import type { Inventory } from './with-pool.ts'
+import { isGuestDisk, type Inventory } from './inventory.ts'
 import { mebibyte, sum } from './limits.ts'
 import { fileNameOf } from './proposal.ts'
 
@@ -17,7 +16,8 @@ const kindOf = (volume: ListedVolume): Part['kind'] =>
 
 export const partsOf = ({ volumes, datasets }: Inventory): Part[] =>
   volumes.flatMap((volume): Part[] => {
-    const { snapshots = 0, reserved = 0 } = datasets.get(fileNameOf(volume.volid)) ?? {}
+    const dataset = datasets.get(fileNameOf(volume.volid))
+    const [snapshots, reserved] = [dataset?.snapshotBytes ?? 0, dataset?.reservedBytes ?? 0]
     return [
       { kind: kindOf(volume), bytes: (volume.used ?? 0) - snapshots - reserved },
       { kind: 'snapshots', bytes: snapshots },
@@ -82,11 +82,11 @@ export function growthOf(
 }
 
 /** What occupies the most, among the things whose real size is known. On ZFS, that includes the rest of the pool. */
-export function largestOf({ volumes, guests, zfs }: Inventory): SpaceReport['largest'] {
+export function largestOf({ volumes, guests, datasets, zfs }: Inventory): SpaceReport['largest'] {
   const ofGuests = volumes.filter(isGuestDisk).flatMap(({ volid, vmid, used }) => {
     const volume = fileNameOf(volid)
     const title = say('space.names', { names: guests.find((guest) => guest.vmid === vmid)?.name ?? `VMID ${vmid}` })
-    const held = zfs.find(({ name }) => name.endsWith(`/${volume}`))?.snapshotBytes ?? 0
+    const held = datasets.get(volume)?.snapshotBytes ?? 0
     return [
       { title, detail: say('space.names', { names: volume }), bytes: (used ?? 0) - held },
       { title, detail: say('space.held-by-snapshots', { volume }), bytes: held },

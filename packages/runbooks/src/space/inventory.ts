@@ -1,16 +1,25 @@
-import type { StoredSettings } from '@steward/pve-format'
-import type { ListedVolume, PolledGuest, PveReader, StorageConfigNow, StorageNow, ThinPoolNow } from '../pve-reader.ts'
+import type { StoredSettings, ZfsDataset } from '@steward/pve-format'
+import type {
+  ListedVolume,
+  PolledGuest,
+  PveReader,
+  StorageConfigNow,
+  StorageNow,
+  StorageWithUsage,
+  ThinPoolNow,
+} from '../pve-reader.ts'
 import { nullIfUnreadable } from '../reader/errors.ts'
+import { readDatasets } from '../shared/zfs/datasets.ts'
 import { readStorageConfigs } from '../storage/config/resource.ts'
 import { guestsOnStorage, type GuestOnStorage } from './guests-on.ts'
 import { maxProposalsOfKind } from './limits.ts'
-import { measureDatasets, measureThinVolumes, type DatasetUsage } from './measurements.ts'
+import { measureThinVolumes } from './measurements.ts'
 import { fileNameOf } from './proposal.ts'
 import { findThinPool, thinPoolNameOf } from './thin-pool.ts'
 import { indexVolumeUses, type VolumeUses } from './volume-uses.ts'
 
 /** What is on one storage, as far as the user may see it. */
-export type Inventory = StorageNow & {
+export type Inventory = StorageWithUsage & {
   settings: StoredSettings
   /** The largest first. */
   volumes: readonly ListedVolume[]
@@ -19,8 +28,10 @@ export type Inventory = StorageNow & {
   residents: readonly GuestOnStorage[]
   usesOf: VolumeUses
   pool: ThinPoolNow | null
-  /** By the name below the storage's own dataset; empty without SSH access. */
-  datasets: ReadonlyMap<string, DatasetUsage>
+  /** All datasets of its ZFS pool; none without SSH access. */
+  zfs: readonly ZfsDataset[]
+  /** Those of its volumes, by their names in the storage. */
+  datasets: ReadonlyMap<string, ZfsDataset>
   /** A Backup Server that does not let this storage's account delete backups. */
   isPruningRefused?: true
 }
@@ -42,7 +53,7 @@ export async function readConfigurations(pve: PveReader): Promise<Configurations
 /** The calls are sent one by one, because each keeps a worker of the node busy. */
 export async function readInventory(
   pve: PveReader,
-  row: StorageNow,
+  row: StorageWithUsage,
   { guests, storages, usesOf }: Configurations,
 ): Promise<Inventory> {
   const { node, storage, kind } = row
@@ -52,11 +63,11 @@ export async function readInventory(
   const pool =
     poolName && pve.may('/', 'Sys.Audit') ? await findThinPool(pve, node, poolName).catch(nullIfUnreadable) : null
   const thin = poolName === null ? null : await measureThinVolumes(pve, node)
+  const of = kind === 'zfspool' ? settings['pool']?.split('/')[0] : row.zfsPool
+  const zfs = (of && (await readDatasets(pve, { node, of, withSnapshots: true }))) || []
   const prefix = `${settings['pool']}/`
   const datasets = new Map(
-    [...(kind === 'zfspool' ? await measureDatasets(pve, node) : [])].flatMap(([name, usage]) =>
-      name.startsWith(prefix) ? [[name.slice(prefix.length), usage] as const] : [],
-    ),
+    zfs.flatMap((one) => (one.name.startsWith(prefix) ? [[one.name.slice(prefix.length), one] as const] : [])),
   )
 
   const selected = kind === 'zfspool' && datasets.size === 0 ? await askLargestDisks(pve, row, listed) : null
@@ -68,7 +79,7 @@ export async function readInventory(
     if (!isGuestDisk(volume) || kind === 'lvm') return volume.used ?? volume.bytes
     return (
       thin?.get(`${settings['vgname']}/${name}`) ??
-      datasets.get(name)?.used ??
+      datasets.get(name)?.usedBytes ??
       selected?.get(volume.volid) ??
       volume.used
     )
@@ -88,6 +99,7 @@ export async function readInventory(
     usesOf,
     residents,
     pool,
+    zfs,
     datasets,
     ...(isRefused && { isPruningRefused: true }),
   }

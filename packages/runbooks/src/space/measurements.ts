@@ -1,7 +1,7 @@
 import type { PveReader } from '../pve-reader.ts'
 
 /** The words of each line of a report over SSH; none without SSH access, or with a dispatcher that lacks the command. */
-async function readReport(pve: PveReader, node: string, of: 'thin' | 'zfs' | 'root'): Promise<string[][]> {
+async function readReport(pve: PveReader, node: string, of: 'thin' | 'root'): Promise<string[][]> {
   const report = await pve.node.runCommand({ name: 'space-report', of }, node)
   if (report?.status !== 0) return []
   return report.output.split('\n').map((line) => line.trim().split(of === 'thin' ? /\s+/ : '\t'))
@@ -16,18 +16,6 @@ export const measureThinVolumes = async (pve: PveReader, node: string): Promise<
     (await readReport(pve, node, 'thin')).flatMap(([name = '', size, percent]) =>
       areNumbers(size, percent) ? [[name, Math.round((Number(size) * Number(percent)) / 100)] as const] : [],
     ),
-  )
-
-/** `used` includes the other two. */
-export type DatasetUsage = { used: number; snapshots: number; reserved: number }
-
-/** The usage of ZFS datasets and snapshots, by their names. */
-export const measureDatasets = async (pve: PveReader, node: string): Promise<ReadonlyMap<string, DatasetUsage>> =>
-  new Map(
-    (await readReport(pve, node, 'zfs')).flatMap(([name = '', ...words]) => {
-      const [used = 0, snapshots = 0, reserved = 0] = words.map((word) => (areNumbers(word) ? Number(word) : 0))
-      return areNumbers(words[0]) ? [[name, { used, snapshots, reserved }] as const] : []
-    }),
   )
 
 /** The bytes in some directories of the root disk, by absolute path. For a mount point: those that the mount covers. */

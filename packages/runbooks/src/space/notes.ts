@@ -31,7 +31,7 @@ export function notesOf(inventory: Inventory, usage: SpaceUsage): TranslatableMe
         : kind === 'lvmthin' && disks.every(({ used }) => used === null)) &&
       say('space.note-unmeasured'),
     sum(volumes.map(({ used }) => used)) > usage.used * 1.05 && say('space.note-shared'),
-    kind === 'zfspool' && say('space.note-zfs'),
+    (kind === 'zfspool' || inventory.zfsPool !== undefined) && say('space.note-zfs'),
     kind === 'btrfs' && residents.some(({ values }) => values?.['parent'] !== undefined) && say('space.note-btrfs'),
     kind === 'pbs' && say('space.note-pbs'),
     inventory.isPruningRefused && say('prune.refused', { storage: inventory.storage }),

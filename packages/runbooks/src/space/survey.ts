@@ -7,8 +7,7 @@ import { permissionsOfAction } from './action-permissions.ts'
 import { largestNextBackup, type NextBackup } from './backup-room.ts'
 import { addUpParts, growthOf, largestOf, partsOf, restKindOf } from './breakdown.ts'
 import { readDiskGrowthLines, type GrowthInside } from './disk-growth.ts'
-import { readConfigurations, readInventory } from './inventory.ts'
-import { withPool, type Inventory } from './with-pool.ts'
+import { readConfigurations, readInventory, type Inventory } from './inventory.ts'
 import { mebibyte, sum, sumIfKnown } from './limits.ts'
 import { notesOf } from './notes.ts'
 import type { Proposal } from './proposal.ts'
@@ -74,7 +73,7 @@ export async function surveySpace(pve: PveReader, place: SpacePlace): Promise<Su
   const found: (Proposal[] | null)[] = [system?.proposals ?? []]
   const configurations = await readConfigurations(pve)
   for (const row of active.filter((other) => names.includes(other.storage))) {
-    const inventory = await withPool(pve, await readInventory(pve, row, configurations))
+    const inventory = await readInventory(pve, row, configurations)
     inventories.push(inventory)
     for (const proposer of proposers) found.push(await proposer(pve, inventory, usage).catch(nullIfUnreadable))
   }

@@ -39,9 +39,8 @@ export const isOnDegradedPool = ({ zfsPool }: Pick<StorageRow, 'zfsPool'>): bool
 export function storageStateLabel(row: StorageFacts & Pick<StorageRow, 'zfsPool'>, t: T): string {
   const { state, reason } = storageVerdict(row)
   const name = sanitizeInlineName(row.zfsPool?.name ?? '')
-  if (state === 'usable') return isOnDegradedPool(row) ? t('disks:poolDegraded', { name }) : t('storage:isAvailable')
-  if (reason === 'pool-missing') return t('disks:poolMissing', { name })
-  if (reason !== null && reason !== 'node-offline') return t(`storage:fault-${reason}`)
+  if (state === 'usable') return isOnDegradedPool(row) ? t('storage:poolDegraded', { name }) : t('storage:isAvailable')
+  if (reason !== null && reason !== 'node-offline') return t(`storage:fault-${reason}`, { name })
   return unknownReasonLabel(row.unknown ?? 'not-read-yet', t)
 }
 

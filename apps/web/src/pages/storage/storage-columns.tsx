@@ -7,7 +7,7 @@ import { type T, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { type Column, sanitizeInlineName, MeterWithPercent, UntrustedText, UnknownValue } from '../../ui/index.ts'
 import { FindingMark } from '../findings/index.ts'
-import { contentTypeLabel, sortContentTypes, storageStateLabel, storageTypeLabel } from './labels.ts'
+import { contentTypeLabel, isOnDegradedPool, sortContentTypes, storageStateLabel, storageTypeLabel } from './labels.ts'
 import { failedViewOf, lacksOnlySize, isSortable, type StorageLine } from './lines.ts'
 import { StorageState } from './StorageState.tsx'
 
@@ -98,6 +98,7 @@ function Used({ line: { used, max, reserved, isExact, unknown, views } }: { line
   const t = useT()
   const failed = failedViewOf(views)
   if (failed) return <StorageState row={failed} />
+  const degraded = views.find(isOnDegradedPool)
   if (lacksOnlySize(views)) return <UnknownValue why={t('storage:noSize')} />
   if (unknown !== null && (used === null || max === null)) return <UnknownValue why={unknownReasonLabel(unknown, t)} />
   return (
@@ -106,6 +107,11 @@ function Used({ line: { used, max, reserved, isExact, unknown, views } }: { line
       <span className="text-ink-3">
         {t(isExact ? 'of' : 'ofAtMost')} {max === null ? '?' : formatSize(max)}
       </span>
+      {degraded && (
+        <div>
+          <StorageState row={degraded} />
+        </div>
+      )}
       {/* More than the usual 5 % for root: without a word, the size would seem to contradict PVE's. */}
       {max !== null && reserved > max / 10 && (
         <small className="block text-xs leading-[1.35] text-ink-3">

@@ -1,5 +1,4 @@
 import { isMountPoint, poolOfStorage } from '../../disks/storages.ts'
-import { foreignPoolError } from '../../disks/pool-status.ts'
 import type { ApiCall } from '../../protocol/context.ts'
 import {
   acceptsPassword,
@@ -20,8 +19,8 @@ import { datastoreError } from './scan.ts'
  */
 export function activationError(call: ApiCall, storage: Storage, node: Node): string | null {
   const { id, type, config } = storage
-  const pool = poolOfStorage(node.hardware, storage)
-  if (pool?.state === 'foreign') return `could not activate storage '${id}', zfs error: ${foreignPoolError(pool)}`
+  const refusal = poolError(storage, node)
+  if (refusal) return refusal
   const setting = (key: string) => String(config[key] ?? '')
   const server = setting('server')
   const offline = `storage '${id}' is not online`
@@ -52,6 +51,12 @@ export function activationError(call: ApiCall, storage: Storage, node: Node): st
   const path = mountPointOf(config)
   return path === null || isMountPoint(node, path) ? null : offlineError({ id, config })
 }
+
+/** PVE passes on only the last line of what ZFS prints. */
+export const poolError = (storage: Storage, { hardware }: Node): string | null =>
+  poolOfStorage(hardware, storage)?.state === 'foreign'
+    ? `could not activate storage '${storage.id}', zfs error: The pool can be imported, use 'zpool import -f' to import the pool.`
+    : null
 
 function mountPointOf({ is_mountpoint: mount = '', path = '' }: Storage['config']): string | null {
   if (['', '0', 'no', 'false'].includes(String(mount))) return null

@@ -5,7 +5,7 @@ import { say, timeParameter } from '../../say.ts'
 import { savePointOf } from '../../shared/save-point-name.ts'
 import type { GuestOnStorage } from '../guests-on.ts'
 import type { Inventory } from '../inventory.ts'
-import { maxFilesInProposal, maxProposalsOfKind, sum, sumIfKnown } from '../limits.ts'
+import { maxFilesInProposal, maxProposalsOfKind, mebibyte, sum, sumIfKnown } from '../limits.ts'
 import { fileNameOf, listNames, propose, type Proposal } from '../proposal.ts'
 
 const oldAfterSec = 7 * 86_400
@@ -89,9 +89,11 @@ export async function proposeSnapshots(pve: PveReader, { residents, datasets }: 
 
 /** ZFS reports what one snapshot holds alone, and what all hold together, but nothing about a part of them. */
 function heldBySnapshots(datasets: Inventory['datasets'], disk: string, names: readonly string[]): number | null {
-  const all = [...datasets.keys()].filter((name) => name.startsWith(`${disk}@`))
-  if (all.every((name) => names.includes(name.slice(disk.length + 1)))) return datasets.get(disk)?.snapshots ?? null
-  return names.length === 1 ? (datasets.get(`${disk}@${names[0]}`)?.used ?? null) : null
+  const { snapshots = [], snapshotBytes = null } = datasets.get(disk) ?? {}
+  // If all together hold next to nothing, so does any part of them.
+  if (snapshots.every(({ name }) => names.includes(name)) || (snapshotBytes ?? mebibyte) < mebibyte)
+    return snapshotBytes
+  return names.length === 1 ? (snapshots.find(({ name }) => name === names[0])?.bytes ?? null) : null
 }
 
 export const hasDiscard = ({ options }: Disk): boolean => options['discard'] === 'on'

@@ -4,7 +4,7 @@ import { contentFor, needsRestart } from '../../hardware/relocate.ts'
 import type { GuestNow, PveReader, SpaceUsage, StorageWithUsage } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import { foreignSnapshotsOf } from '../../shared/zfs/datasets.ts'
-import type { Inventory } from '../with-pool.ts'
+import type { Inventory } from '../inventory.ts'
 import { formatSpace, percent, shareOf, sum, sumIfKnown, targetShare } from '../limits.ts'
 import { fileNameOf, listNames, propose, type Proposal } from '../proposal.ts'
 import { readChangeable } from './guests.ts'
@@ -36,7 +36,7 @@ function targetFor(
 /** Only for disks whose move deletes nothing: without snapshots, replicas or clones. */
 export async function proposeMoves(pve: PveReader, inventory: Inventory, usage: SpaceUsage): Promise<Proposal[]> {
   if (shareOf(usage) < targetShare) return []
-  const { storage, residents, volumes, usesOf, zfs, kind } = inventory
+  const { storage, residents, volumes, usesOf, zfs, datasets, kind } = inventory
   const able = residents.filter(
     ({ vmid, state, values, disks }) =>
       (state === 'running' || state === 'stopped') &&
@@ -49,9 +49,7 @@ export async function proposeMoves(pve: PveReader, inventory: Inventory, usage: 
   const proposals: Proposal[] = []
   for (const { guest, disks: all } of await readChangeable(pve, able)) {
     const disks = all.map(({ key, volume, size }) => ({ key, volume, size }))
-    const snapshots = zfs.flatMap((dataset) =>
-      disks.some(({ volume }) => dataset.name.endsWith(`/${fileNameOf(volume)}`)) ? dataset.snapshots : [],
-    )
+    const snapshots = disks.flatMap(({ volume }) => datasets.get(fileNameOf(volume))?.snapshots ?? [])
     const bytes = sum(disks.map(({ size }) => size))
     const target = targetFor(guest, bytes, await pve.storage.on(guest.node), storage)
     if (!target || guest.vmid === pve.self.vmid || foreignSnapshotsOf(snapshots, []).length > 0) continue

@@ -50,13 +50,10 @@ export async function proposePoolGrowth(_: PveReader, { pool }: Inventory): Prom
 }
 
 /** Without thin provisioning, ZFS sets aside the whole size of each disk. */
-export async function proposeUnreserving(
-  _: PveReader,
-  { datasets, settings, residents }: Inventory,
-): Promise<Proposal[]> {
+export async function proposeUnreserving(_: PveReader, { datasets, residents }: Inventory): Promise<Proposal[]> {
   const attached = new Set(residents.flatMap(({ disks }) => disks.map(({ volume }) => volume.split(':')[1])))
   const disks = [...datasets]
-    .map(([name, { reserved }]) => ({ name, reserved, dataset: `${settings['pool']}/${name}` }))
+    .map(([name, { reservedBytes, name: dataset }]) => ({ name, reserved: reservedBytes ?? 0, dataset }))
     .filter(({ name, reserved, dataset }) => attached.has(name) && reserved >= 16 * mebibyte && isDataset(dataset))
     .slice(0, maxProposalsOfKind)
   if (disks.length === 0) return []

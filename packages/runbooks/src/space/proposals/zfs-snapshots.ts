@@ -4,23 +4,20 @@ import type { PveReader } from '../../pve-reader.ts'
 import { say, timeParameter } from '../../say.ts'
 import { foreignSnapshotsOf } from '../../shared/zfs/datasets.ts'
 import { describeForeignSnapshots, maxDestroyedSnapshots } from '../../shared/zfs/destroy-snapshots.ts'
-import type { Inventory } from '../with-pool.ts'
+import type { Inventory } from '../inventory.ts'
 import { formatSpace, maxProposalsOfKind, mebibyte, sum } from '../limits.ts'
 import { propose, type Proposal } from '../proposal.ts'
 
 /** For each of the guests' volumes, the snapshots of tools such as sanoid, which PVE does not list. */
-export async function proposeForeignSnapshots(
-  pve: PveReader,
-  { zfs, residents, settings }: Inventory,
-): Promise<Proposal[]> {
-  const largest = zfs
+export async function proposeForeignSnapshots(pve: PveReader, { datasets, residents }: Inventory): Promise<Proposal[]> {
+  const largest = [...datasets.values()]
     .filter(({ name, snapshotBytes }) => (snapshotBytes ?? 0) >= mebibyte && isZfsName(name))
     .toSorted((a, b) => (b.snapshotBytes ?? 0) - (a.snapshotBytes ?? 0))
   const proposals: Proposal[] = []
   for (const { name: dataset, snapshots, snapshotBytes } of largest) {
-    const { vmid, volume } = guestVolumeIn(dataset) ?? {}
+    const vmid = guestVolumeIn(dataset)?.vmid
     const guest = residents.find((resident) => resident.vmid === vmid)
-    if (!guest || dataset !== `${settings['pool']}/${volume}`) continue
+    if (!guest) continue
     const foreign = foreignSnapshotsOf(snapshots, await pve.guest.snapshots(guest))
     // A replication tool such as syncoid needs its newest snapshot for the next transfer.
     const lastSent = foreign.findLast(({ name }) => /^(?:syncoid|zrepl|rep)_/.test(name))

@@ -95,7 +95,7 @@ export const backups = {
   'safety.other-key': [editStorage],
   'safety.rollback-others': [page('guests')],
   'safety.unfinished': [page('backups')],
-  'safety.zfs-newer': [manual],
+  'safety.zfs-newer': [deleteNewerSnapshots],
   'safety.zfs-uncheckable': [manual],
   'savepoint.foreign': [page('guest-snapshots')],
   'savepoint.is-kept': [page('guest-snapshots')],

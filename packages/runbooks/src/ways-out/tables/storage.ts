@@ -11,7 +11,7 @@ import {
   unsupported,
   type OfferTable,
 } from '../builders.ts'
-import { addStorage, deleteNewerSnapshots, otherStorage, setUpAgent } from '../offers.ts'
+import { addStorage, otherStorage, setUpAgent } from '../offers.ts'
 
 export const storage = {
   'add-existing.missing': [page('node-disks')],
@@ -80,7 +80,6 @@ export const storage = {
   'upload.name-vztmpl': [field('name')],
   'upload.there': [field('name')],
   'safety.growth-too-much': [field('gib'), freeUpSpace],
-  'safety.zfs-newer': [deleteNewerSnapshots],
   'safety.zfs-held': [manual],
   'zfs-import.no-disks': [page('node-disks')],
   'zfs-import.present': [needless],

@@ -31,6 +31,7 @@ export async function readStoragesNow({ view, poller }: Sight, node: string, api
     active: isStorageActive(row) || (isNew(row) && usage.has(row.storage)),
     kind: row.kind,
     ...(hasStorageFailed(row) && { hasFailed: true }),
+    ...(row.zfsPool && { zfsPool: row.zfsPool.name }),
   }))
 }
 

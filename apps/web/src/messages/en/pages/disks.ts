@@ -34,8 +34,6 @@ export const disks = {
   'scan-never': 'Never scrubbed',
   scanUnknown: 'Last scrub not known',
   noErrors: 'no errors',
-  poolMissing: 'pool {{name}} missing',
-  poolDegraded: 'pool {{name}} degraded',
   repaired: 'repaired {{size}}, no data lost',
   repairedOn: 'repaired {{size}} on {{names}}, no data lost',
   notImported: 'Not imported',

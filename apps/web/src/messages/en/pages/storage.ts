@@ -16,6 +16,8 @@ export const storage = {
   groupBy: 'Group by',
   'fault-inactive': 'unavailable',
   'fault-hangs': 'not responding',
+  'fault-pool-missing': 'ZFS pool {{name}} missing',
+  poolDegraded: 'ZFS pool {{name}} degraded',
   'fault-pool-inactive': 'thin pool not active',
   'fault-pool-failed': 'pool failed',
   'fault-data-full': 'thin pool full',

@@ -36,8 +36,6 @@ export const disks = translationOf<typeof english>()({
   'scan-never': '从未校验',
   scanUnknown: '上次校验未知',
   noErrors: '无错误',
-  poolMissing: '池 {{name}} 缺失',
-  poolDegraded: '池 {{name}} 已降级',
   repaired: '已修复 {{size}}，没有数据丢失',
   repairedOn: '已修复 {{names}} 上的 {{size}}，没有数据丢失',
   notImported: '未导入',

@@ -18,6 +18,8 @@ export const storage = translationOf<typeof english>()({
   groupBy: '分组',
   'fault-inactive': '不可用',
   'fault-hangs': '无响应',
+  'fault-pool-missing': 'ZFS 池 {{name}} 缺失',
+  poolDegraded: 'ZFS 池 {{name}} 已降级',
   'fault-pool-inactive': '精简池未激活',
   'fault-pool-failed': 'ZFS 池或精简池故障',
   'fault-data-full': '精简池已满',

@@ -27,7 +27,7 @@ export const diskCases: readonly HarnessCase[] = [
   {
     ...zfsNode,
     runbook: 'zfs-pool-import',
-    input: { node, pool: 'tank', force: true },
+    input: { node, pool: 'tank' },
     prepare: [{ type: 'zfs-pool-lose', node, pool: 'tank' }],
     refusesTwice: 'zfs-import.present',
   },
