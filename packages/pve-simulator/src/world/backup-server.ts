@@ -1,12 +1,15 @@
 /** What a Proxmox Backup Server lets the account of a storage see and do (docs/dev/pve-behaviour.md §20). */
-import type { Storage, Volume } from './storage.ts'
+import type { StorageDescription, VolumeDescription } from './description.ts'
 
-type ServerStorage = Pick<Storage, 'type' | 'config' | 'backupServer'>
+type ServerStorage = {
+  config: Readonly<Record<string, string | number>>
+  backupServer?: StorageDescription['backupServer']
+}
 
-export const accountNameOf = ({ config }: Pick<Storage, 'config'>): string => String(config.username ?? 'root@pam')
+export const accountNameOf = ({ config }: ServerStorage): string => String(config.username ?? 'root@pam')
 
 /** '' is the datastore's root. */
-export const namespaceOf = ({ config }: Pick<Storage, 'config'>): string => String(config.namespace ?? '')
+export const namespaceOf = ({ config }: ServerStorage): string => String(config.namespace ?? '')
 
 /** An account that the world does not describe has all rights. */
 const accountOf = (storage: ServerStorage) =>
@@ -48,12 +51,12 @@ export const pruningError = (storage: ServerStorage): string | null =>
     ? `permission check failed - missing Datastore.Modify|Datastore.Prune on ${aclPathOf(storage)}`
     : null
 
-export const isInNamespace = (storage: ServerStorage, { namespace }: Volume): boolean =>
+export const isInNamespace = (storage: ServerStorage, { namespace }: VolumeDescription): boolean =>
   namespace === undefined || namespace === namespaceOf(storage)
 
-export const isOwnedByOther = (storage: ServerStorage, { owner }: Volume): boolean =>
+export const isOwnedByOther = (storage: ServerStorage, { owner }: VolumeDescription): boolean =>
   owner !== undefined && owner !== accountNameOf(storage)
 
 /** Only an administrator sees the backups of other owners. */
-export const isListedByServer = (storage: ServerStorage, volume: Volume): boolean =>
+export const isListedByServer = (storage: ServerStorage, volume: VolumeDescription): boolean =>
   isInNamespace(storage, volume) && (accountOf(storage).role === 'DatastoreAdmin' || !isOwnedByOther(storage, volume))
