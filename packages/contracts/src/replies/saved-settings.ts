@@ -17,6 +17,10 @@ export const SaveFailure = z.object({
 })
 export type SaveFailure = z.infer<typeof SaveFailure>
 
+const WithoutReport = z
+  .object({ lastAt: z.number().nullable().describe('When the last report was read; null if never.') })
+  .describe('The node’s report did not arrive, so its mounts, disks and system files are as of `lastAt`.')
+
 export const SavedSettingsStatus = z.object({
   copy: SettingsCopy,
   sshAccess: ChannelState.describe('The node’s own files are only saved by SSH access.'),
@@ -24,6 +28,7 @@ export const SavedSettingsStatus = z.object({
   installation: z.string().nullable().describe("The node's current installation; null until it has been read."),
   savedAt: z.number().nullable().describe('When the settings of the current installation were last saved.'),
   failure: SaveFailure.nullable(),
+  withoutReport: WithoutReport.nullable(),
   copies: z.array(SavedCopy).describe('Newest first, including those of former installations.'),
 })
 export type SavedSettingsStatus = z.infer<typeof SavedSettingsStatus>
@@ -38,6 +43,7 @@ export const SavedNodeSettings = z
     outputs: z.record(z.string(), z.string()).describe('By command.'),
     replies: z.record(z.string(), z.unknown()).describe("PVE's replies, by path and arguments."),
     unread: z.array(z.string()).readonly().describe('What could not be read. An earlier value may be in its place.'),
+    withoutReport: WithoutReport.optional(),
     guests: z
       .array(
         z.object({

@@ -17,6 +17,11 @@ export type SavedSettings = {
   replies: Readonly<Record<string, unknown>>
   /** The files, commands and calls that could not be read. */
   unread: readonly string[]
+  /**
+   * Set if the report did not arrive. Guests' files and /etc/hosts then come from single calls; other files and all
+   * outputs are those of the last report, if there was one.
+   */
+  withoutReport?: { lastAt: number | null }
   guests: readonly SavedGuest[]
   /** The guest that Steward itself ran in. */
   ownVmid: number | null

@@ -15,6 +15,7 @@ export async function savedSettingsStatus(
     installation: known?.id ?? null,
     savedAt: copies.find(({ installation }) => installation === known?.id)?.savedAt ?? null,
     failure: known?.failure ?? null,
+    withoutReport: known?.withoutReport ?? null,
     copies,
   }
 }

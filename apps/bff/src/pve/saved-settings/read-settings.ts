@@ -13,7 +13,8 @@ import { backupVerdict } from '@steward/verdicts'
 import { findOwnLocation } from '../clusters/own-location.ts'
 import { hasPrivilegeAt } from '../permissions/visibility.ts'
 import type { ClusterPoller } from '../readers/cluster-poller.ts'
-import { recordReplies } from './record-replies.ts'
+import { guestReads, nodeReads, recordReplies, type Reads } from './record-replies.ts'
+import { isReportTooHeavy, readWithoutReport } from './without-report.ts'
 
 type Reader = Pick<PveReader, 'get'>
 type Poller = Pick<ClusterPoller, 'clusterState' | 'gathered' | 'readings'>
@@ -103,6 +104,11 @@ function ownFiles(output: string | null, earlier: SavedSettings | null): Pick<Sa
   return { files: { ...Object.fromEntries(carried), ...files }, unread: [...unread, 'SSH'] }
 }
 
+function refuseWhileHanging(poller: Poller, node: string): void {
+  const hanging = findHangingStorage(poller.clusterState(), node)
+  if (hanging !== null) throw new SaveRefused('storage-hangs', hanging)
+}
+
 type Sources = { nodeFiles: () => Promise<string | null>; pve: Reader; poller: Poller; earlier: SavedSettings | null }
 
 /** @throws SaveRefused rather than return settings that would displace better ones */
@@ -113,17 +119,21 @@ export async function readSettings(
   const permissions = await pve.get('/access/permissions')
   const may = (path: string, privilege: string) => hasPrivilegeAt(permissions, path, privilege)
   if (!may('/vms', 'VM.Audit')) throw new SaveRefused('forbidden', 'VM.Audit')
-  const hanging = findHangingStorage(poller.clusterState(), node)
-  if (hanging !== null) throw new SaveRefused('storage-hangs', hanging)
-  const report = await readReport(pve, node)
+  const record = (reads: Reads) => recordReplies({ ...pve, may }, reads, earlier?.replies ?? {})
+  refuseWhileHanging(poller, node)
+  // Before the report: once that has timed out, the node's disks are not asked for a while.
+  const ofNode = await record(nodeReads(node))
+  refuseWhileHanging(poller, node)
+  const whole = await readReport(pve, node).catch((error: unknown) => {
+    if (isReportTooHeavy(error)) return null
+    throw error
+  })
   const guests = guestsOf(poller, node)
-  const gaps = gapsIn(report, guests)
+  const gaps = whole ? gapsIn(whole, guests) : []
   if (gaps.length > 0) throw new SaveRefused('incomplete', gaps.slice(0, 3).join(', '))
-  const guestsWithFirewall = guests.filter(({ vmid }) => `/etc/pve/firewall/${vmid}.fw` in report.files)
-  const { replies, unread } = await recordReplies(
-    { ...pve, may },
-    { node, guestsWithFirewall, earlier: earlier?.replies ?? {} },
-  )
+  const report = whole ?? (await readWithoutReport(pve, { node, guests, earlier }))
+  const guestsWithFirewall = guests.filter(({ vmid }) => !whole || `/etc/pve/firewall/${vmid}.fw` in whole.files)
+  const ofGuests = await record(guestReads(node, guestsWithFirewall))
   const carried = Object.entries(earlier?.outputs ?? {}).filter(([command]) => report.failed.includes(command))
   const bySsh = ownFiles(await nodeFiles(), earlier)
   const own = findOwnLocation(poller)
@@ -131,10 +141,11 @@ export async function readSettings(
     node,
     version: (await pve.get('/nodes/{node}/version', { node })).version,
     clusterName: poller.readings().status?.find(({ type }) => type === 'cluster')?.name ?? null,
-    files: { ...bySsh.files, ...report.files },
+    files: whole ? { ...bySsh.files, ...whole.files } : { ...report.files, ...bySsh.files },
     outputs: { ...Object.fromEntries(carried), ...report.outputs },
-    replies,
-    unread: [...report.failed, ...unread, ...bySsh.unread],
+    replies: { ...ofNode.replies, ...ofGuests.replies },
+    unread: [...report.failed, ...ofNode.unread, ...ofGuests.unread, ...bySsh.unread],
+    ...(!whole && { withoutReport: earlier?.withoutReport ?? { lastAt: earlier?.savedAt ?? null } }),
     guests,
     ownVmid: own.node === node ? own.vmid : null,
   }

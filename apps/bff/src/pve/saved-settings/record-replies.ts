@@ -1,9 +1,10 @@
 import { PveError } from '@steward/pve-client'
 import { savedReplyKey, type SavedGuest, type SavedSettings } from '@steward/pve-format'
 import { findFirewallTarget, readAccess, readFirewallConfig, type PveReader } from '@steward/runbooks'
+import { CallPausedError } from '../readers/scheduler/hang-guard.ts'
 
 type Reader = Pick<PveReader, 'get'>
-type Subject = { node: string; guestsWithFirewall: readonly SavedGuest[]; earlier: SavedSettings['replies'] }
+export type Reads = (pve: Reader) => (() => Promise<unknown>)[]
 
 const clusterPaths = [
   '/storage',
@@ -42,27 +43,42 @@ const neededForWholeList: readonly (readonly [call: RegExp, path: string, privil
   [/\/network$/, '/sdn/zones/localnetwork', 'SDN.Audit'],
 ]
 
-/** The node has answered, so the other calls are still worth sending. */
-const isRefusal = (error: unknown): error is PveError =>
-  error instanceof PveError &&
-  ['forbidden', 'failed', 'not-in-this-version', 'bad-request', 'bad-reply'].includes(error.kind)
+/** The other calls are still worth sending: the node has answered, or only slow calls pause after one has timed out. */
+const isRefusal = (error: unknown): boolean =>
+  error instanceof CallPausedError ||
+  (error instanceof PveError &&
+    ['forbidden', 'failed', 'not-in-this-version', 'bad-request', 'bad-reply'].includes(error.kind))
 
 function ignoreRefusal(error: unknown): void {
   if (!isRefusal(error)) throw error
 }
 
-const isAbsent = ({ kind, reason }: PveError): boolean =>
-  kind === 'not-in-this-version' || reason.includes('not installed')
+const isAbsent = (error: unknown): boolean =>
+  error instanceof PveError && (error.kind === 'not-in-this-version' || error.reason.includes('not installed'))
 
-function readsOf(pve: Reader, { node, guestsWithFirewall: guests }: Subject): (() => Promise<unknown>)[] {
+function firewallReads(pve: Reader, node: string, scopes: readonly string[], guests: readonly SavedGuest[] = []) {
   const hosts = { nodes: [{ name: node }], guests: guests.map((guest) => ({ ...guest, node })) }
-  const scopes = ['datacenter', `node/${node}`, ...guests.map(({ vmid }) => `guest/${vmid}`)]
-  return [
+  return scopes
+    .flatMap((scope) => findFirewallTarget(scope, hosts) ?? [])
+    .map((target) => () => readFirewallConfig(pve, target))
+}
+
+export const guestReads =
+  (node: string, guests: readonly SavedGuest[]): Reads =>
+  (pve) =>
+    firewallReads(
+      pve,
+      node,
+      guests.map(({ vmid }) => `guest/${vmid}`),
+      guests,
+    )
+
+export const nodeReads =
+  (node: string): Reads =>
+  (pve) => [
     ...clusterPaths.map((path) => () => pve.get(path)),
     () => readAccess(pve),
-    ...scopes
-      .flatMap((scope) => findFirewallTarget(scope, hosts) ?? [])
-      .map((target) => () => readFirewallConfig(pve, target)),
+    ...firewallReads(pve, node, ['datacenter', `node/${node}`]),
     ...nodeParts.map((part) => () => pve.get(`/nodes/{node}/${part}`, { node })),
     () => pve.get('/nodes/{node}/disks/list', { node, 'include-partitions': true, skipsmart: true }),
     async () => {
@@ -70,19 +86,19 @@ function readsOf(pve: Reader, { node, guestsWithFirewall: guests }: Subject): ((
         await pve.get('/nodes/{node}/disks/zfs/{name}', { node, name }).catch(ignoreRefusal)
     },
   ]
-}
 
 /** Runs the readers that a rebuild uses, and keeps their replies. One that PVE refuses keeps its earlier value. */
 export async function recordReplies(
   pve: Pick<PveReader, 'get' | 'may'>,
-  subject: Subject,
+  reads: Reads,
+  earlierReplies: SavedSettings['replies'],
 ): Promise<Pick<SavedSettings, 'replies' | 'unread'>> {
   const replies: Record<string, unknown> = {}
   const unread = new Set<string>()
   const asked = new Map<string, Promise<unknown>>()
 
   async function record(key: string, path: string, send: () => Promise<unknown>): Promise<unknown> {
-    const earlier = subject.earlier[key]
+    const earlier = earlierReplies[key]
     const isPartial = neededForWholeList.some(([call, at, privilege]) => call.test(path) && !pve.may(at, privilege))
     try {
       if (isPartial) throw new PveError({ kind: 'forbidden', reason: 'partial list', call: key, path })
@@ -103,6 +119,6 @@ export async function recordReplies(
     // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the key holds the reply of this very call
     return reply as Promise<never>
   }
-  for (const read of readsOf({ get }, subject)) await read().catch(ignoreRefusal)
+  for (const read of reads({ get })) await read().catch(ignoreRefusal)
   return { replies, unread: [...unread] }
 }

@@ -59,6 +59,23 @@ test('a reply that cannot be read keeps its earlier value', async () => {
   expect(await content()).toMatchObject({ unread: [key], replies: { [key]: { search: 'home.arpa' } } })
 })
 
+test('without the report, guests are read one by one, and the rest of it keeps its earlier content', async () => {
+  const before = await content()
+  const args = { node: 'attic', vmid: 100, description: 'Größe: 50%', tags: 'new' }
+  await callAsRoot(world.simulator, { method: 'PUT', path: '/nodes/{node}/qemu/{vmid}/config', args })
+  await world.simulator.event('garbage', { kind: 'reset', path: '/nodes/attic/report' })
+  expect(await saveNow()).toMatchObject({ failure: null, withoutReport: { lastAt: before.savedAt } })
+  const saved = await content()
+  expect(saved.outputs).toEqual(before.outputs)
+  expect(saved.replies['/nodes/{node}/qemu/{vmid}/firewall/options?node=attic&vmid=100']).toMatchObject({ enable: 1 })
+
+  await world.simulator.event('garbage')
+  expect(await saveNow()).toMatchObject({ withoutReport: null })
+  const path = '/etc/pve/qemu-server/100.conf'
+  expect(saved.files[path]).toContain('tags: new\n')
+  expect(saved.files[path]?.split('\n').toSorted()).toEqual((await content()).files[path]?.split('\n').toSorted())
+})
+
 test('a report is incomplete without a guest or a file, but not without an output', () => {
   const report = {
     files: { '/etc/hosts': '', '/etc/network/interfaces': '' },

@@ -43,6 +43,8 @@ const startDelayMs = 60_000
 /** After a boot, or a change of the disks. */
 const settleMs = 2 * 60_000
 const identifyRetryMs = 60_000
+/** A report that times out costs a slow node half a minute of one of its three workers. */
+const reportRetryMs = 6 * hourMs
 /** Leaves most of the budget to polling and to users. */
 const neededRoom = 40
 
@@ -111,7 +113,8 @@ export function createSettingsSaver({ clock, log, clusters, nodeFiles }: Deps): 
       const savedAt = unixSeconds(clock)
       if (!clusters().includes(cluster)) return
       await installations.copies.add({ ...settings, installation, savedAt })
-      await installations.update(node, { savedAt, guests: settings.guests.map(({ vmid }) => vmid), failure: null })
+      const guests = settings.guests.map(({ vmid }) => vmid)
+      await installations.update(node, { savedAt, guests, withoutReport: settings.withoutReport, failure: null })
     } catch (error) {
       if (signal.aborted || !clusters().includes(cluster)) return
       work.retryAtMs.set(`save ${node}`, clock.monotonic() + hourMs)
@@ -124,7 +127,7 @@ export function createSettingsSaver({ clock, log, clusters, nodeFiles }: Deps): 
 
   function isSaveDue(known: NodeInstallation | null, poller: ClusterPoller): boolean {
     const age = ageMs(clock, (known?.savedAt ?? 0) * 1000)
-    if (!known || age >= dayMs) return true
+    if (!known || age >= (known.withoutReport ? reportRetryMs : dayMs)) return true
     // The report would hold up the user's next step, such as moving a disk to the new storage.
     if (known.outdatedAt !== undefined) return ageMs(clock, known.outdatedAt * 1000) >= settleMs
     if (age < hourMs) return false

@@ -20,8 +20,9 @@ export function SavedAt({ node }: { node: string }) {
   const status = useSavedSettings(node)
   if (!status) return '?'
   if (!status.isPossible) return t('reinstalled:needsToken')
-  const text = status.savedAt === null ? t('reinstalled:notYet') : formatDateTime(status.savedAt, locale)
-  return status.failure ? (
+  const never = t(status.failure ? 'reinstalled:notSaved' : 'reinstalled:notYet')
+  const text = status.savedAt === null ? never : formatDateTime(status.savedAt, locale)
+  return status.failure || status.withoutReport?.lastAt === null ? (
     <StatusLabel mark="warn" tone="warn">
       {text}
     </StatusLabel>
@@ -39,7 +40,7 @@ export function SavedSettingsSection({ node }: { node: string }) {
     await invalidate('listSavedSettings')
   })
   if (!status) return null
-  const { failure, copies, isPossible, sshAccess } = status
+  const { failure, copies, isPossible, sshAccess, withoutReport } = status
   const former = copies.find(({ installation }) => installation !== status.installation)
   return (
     <>
@@ -62,6 +63,13 @@ export function SavedSettingsSection({ node }: { node: string }) {
           {failure && (
             <Notice tone="warn">
               {t(`reinstalled:failure-${failure.reason}`, { detail: sanitizeInlineName(failure.detail, 200) })}
+            </Notice>
+          )}
+          {withoutReport && (
+            <Notice tone="warn">
+              {withoutReport.lastAt === null
+                ? t('reinstalled:noReport')
+                : t('reinstalled:oldReport', { time: formatDateTime(withoutReport.lastAt, locale) })}
             </Notice>
           )}
           {sshAccess !== 'proven' && (

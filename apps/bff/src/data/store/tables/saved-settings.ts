@@ -35,6 +35,8 @@ export type NodeInstallation = {
   /** When a run has changed its disks, if no save has begun since. */
   outdatedAt?: number | undefined
   savedAt: number | null
+  /** Of the last copy. */
+  withoutReport?: SavedSettings['withoutReport'] | undefined
   /** The VMIDs in the last copy. */
   guests: readonly number[]
   failure: SaveFailure | null

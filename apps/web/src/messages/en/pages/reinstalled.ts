@@ -48,6 +48,11 @@ export const reinstalled = {
   savedLead:
     'Each day Steward saves what this node needs after its boot disk has failed. The data of guests is not included.',
   notYet: 'Not yet',
+  notSaved: 'Could not be saved',
+  noReport:
+    'The node’s report timed out. Guests and settings are saved, but not its mounts, disks and system files. Save again when the node is less busy.',
+  oldReport:
+    'The node’s report timed out. Guests and settings are saved; its mounts, disks and system files are those of {{time}}.',
   needsToken: 'Needs an API token',
   former: 'Former installation',
   saveNow: 'Save now',
