@@ -57,7 +57,11 @@ export const RecoveryPlan = z.object({
       state: z
         .enum(['safe', 'backup', 'replica', 'lost', 'unknown'])
         .describe('What is left of it without the boot disks.'),
-      place: z.string().nullable().describe('The storage of its backup, or the node of its replica.'),
+      hasBackup: z.boolean().nullable().describe('Whether it has a good backup anywhere; null if that is not known.'),
+      place: z
+        .string()
+        .nullable()
+        .describe('The storage of its backup, or the node of its replica. With `unknown`, of its newest backup.'),
       takenAt: z.number().nullable().describe('The time of that copy, in Unix seconds.'),
       unsaved: z.array(z.string()).describe('Directories and disks that it may lose, and that are in no backup.'),
     }),

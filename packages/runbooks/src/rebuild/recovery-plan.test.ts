@@ -52,6 +52,13 @@ test.each([
   expect((await planOf(changes)).guests).toMatchObject([{ state }])
 })
 
+test.each([
+  [{}, { hasBackup: true, place: 'nas' }],
+  [{ backups: [] }, { hasBackup: false, place: null }],
+])('says what is known of the backups if the disks cannot be traced', async (guest, known) => {
+  expect((await planOf({ replies: {}, guest })).guests).toMatchObject([{ state: 'unknown', ...known }])
+})
+
 test('lists the secrets that only the owner has', async () => {
   const server = { storage: 'vault', type: 'pbs', server: 'pbs.lan', username: 'pve@pbs', 'encryption-key': 'ab:cd' }
   const files = { '/etc/fstab': '//nas/films /mnt/films cifs credentials=/root/smb 0 0\n' }

@@ -1,6 +1,13 @@
 import type { RecoveryPlan } from '@steward/contracts'
 import { decodeBytes, type SavedSettings } from '@steward/pve-format'
-import { disksOf, forecastLoss, savedDiskLayout, savedGuestData, type GuestData } from '@steward/verdicts/disks'
+import {
+  disksOf,
+  forecastLoss,
+  savedDiskLayout,
+  savedGuestData,
+  type GuestData,
+  type GuestLoss,
+} from '@steward/verdicts/disks'
 import type { StorageConfigNow } from '../pve-reader.ts'
 import { connectionInterfaces, findInterface } from '../shared/node/network.ts'
 import { readStorageConfigs } from '../storage/config/resource.ts'
@@ -48,8 +55,21 @@ function secretsToKeep({ files }: SavedSettings, storages: readonly StorageConfi
 }
 
 const locationOf = ({
-  settings: { type, server, export: directory, share, datastore, path },
-}: StorageConfigNow): string => [type, server, directory ?? share ?? datastore ?? path].filter(Boolean).join(' ')
+  settings: { type, server, export: directory, share, datastore, namespace, path },
+}: StorageConfigNow): string =>
+  [type, server, directory ?? share ?? datastore ?? path, namespace].filter(Boolean).join(' ')
+
+type Outlook = Pick<RecoveryPlan['guests'][number], 'state' | 'place' | 'takenAt' | 'hasBackup'>
+
+/** If the disks cannot be traced, the backups are all that can be said. */
+function outlookOf(loss: GuestLoss, data: GuestData | undefined): Outlook {
+  const [newest] = (data?.backups ?? []).toSorted((a, b) => b.takenAt - a.takenAt)
+  const hasBackup = newest ? true : !data?.backups || data.mayHaveOtherBackups ? null : false
+  const { state } = loss
+  if (loss.state === 'replica') return { state, hasBackup, place: loss.node, takenAt: loss.takenAt }
+  const backup = loss.state === 'backup' ? loss : state === 'unknown' ? newest : undefined
+  return { state, hasBackup, place: backup?.volid.replace(/:.*/, '') ?? null, takenAt: backup?.takenAt ?? null }
+}
 
 /** What the loss of all boot disks means for a node. `known` adds what is known about a guest now. */
 export async function describeRecovery(
@@ -94,9 +114,10 @@ export async function describeRecovery(
     guests: loss.guests.map((guest) => ({
       vmid: guest.vmid,
       name: guest.name,
-      state: isKnown ? guest.state : 'unknown',
-      place: 'volid' in guest ? guest.volid.replace(/:.*/, '') : 'node' in guest ? guest.node : null,
-      takenAt: 'takenAt' in guest ? guest.takenAt : null,
+      ...outlookOf(
+        isKnown ? guest : { ...guest, state: 'unknown' },
+        guests.find(({ vmid }) => vmid === guest.vmid),
+      ),
       unsaved: loss.files.flatMap(({ source, vmids }) => (vmids.includes(guest.vmid) ? decodeBytes(source) : [])),
     })),
     secrets: secretsToKeep(saved, storages),

@@ -3,14 +3,25 @@ import { useLocale } from '../../messages/index.ts'
 import { ResultColumn, sanitizeInlineName, type ResultLine } from '../../ui/index.ts'
 import { fullDate } from './full-date.ts'
 
-const marks = { lost: 'critical', unknown: 'unknown', backup: 'notice', replica: 'notice', safe: 'ok' } as const
+const marks = {
+  lost: 'critical',
+  'untraced-none': 'warn',
+  unknown: 'unknown',
+  'untraced-backup': 'unknown',
+  backup: 'notice',
+  replica: 'notice',
+  safe: 'ok',
+} as const
 const worstFirst = Object.keys(marks)
+
+const outlookOf = ({ state, hasBackup }: RecoveryPlan['guests'][number]): keyof typeof marks =>
+  state !== 'unknown' || hasBackup === null ? state : hasBackup ? 'untraced-backup' : 'untraced-none'
 
 export function RecoveryFacts({ plan }: { plan: RecoveryPlan }) {
   const { t, locale } = useLocale()
-  const sorted = plan.guests.toSorted(
-    (a, b) => worstFirst.indexOf(a.state) - worstFirst.indexOf(b.state) || a.vmid - b.vmid,
-  )
+  const sorted = plan.guests
+    .map((guest) => ({ ...guest, state: outlookOf(guest) }))
+    .toSorted((a, b) => worstFirst.indexOf(a.state) - worstFirst.indexOf(b.state) || a.vmid - b.vmid)
   // Guests with the same fate share a line, so that the plan fits one page.
   const groups = Map.groupBy(
     sorted,

@@ -55,6 +55,9 @@ export const recovery = {
   'guest-backup': 'Back from the newest backup on {{place}}, at present that of {{time}}',
   'guest-replica': 'Back from the replica on {{place}}, at present that of {{time}}',
   'guest-lost': 'Lost: on the boot disk, without a backup elsewhere',
+  'guest-untraced-backup':
+    'Steward could not tell what survives the boot disk. The newest backup is on {{place}}, at present that of {{time}}',
+  'guest-untraced-none': 'No backup. Lost if on the boot disk, which Steward could not tell',
   'guest-unknown': 'Not known: Steward could not trace the disks or list the backups',
   unsaved: 'Used by {{name}}, in no backup, and not known to be on another disk',
   backups: 'Where the backups are',

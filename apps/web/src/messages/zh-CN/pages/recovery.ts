@@ -55,6 +55,9 @@ export const recovery = translationOf<typeof english>()({
   'guest-backup': '从 {{place}} 上最新的备份恢复，目前为 {{time}} 的备份',
   'guest-replica': '从 {{place}} 上的副本恢复，目前为 {{time}} 的副本',
   'guest-lost': '会丢失：位于引导磁盘，且其他位置没有备份',
+  'guest-untraced-backup':
+    'Steward 无法判断启动盘故障后哪些数据还在。最新的备份在 {{place}} 上，目前是 {{time}} 的备份',
+  'guest-untraced-none': '没有备份。如果位于启动盘上就会丢失，而 Steward 无法判断这一点',
   'guest-unknown': '未知：Steward 无法确定磁盘位置或列出备份',
   unsaved: '由 {{name}} 使用，没有备份，且未确认位于其他磁盘',
   backups: '备份的位置',
