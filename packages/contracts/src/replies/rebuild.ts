@@ -49,6 +49,8 @@ export const RebuildGuest = z.object({
   backups: z.array(Backup).describe('The newest backups that could be chosen.'),
   starts: z.boolean().describe('Whether the rebuild starts it.'),
   isBack: z.boolean().describe('Whether this run has found it on the node, with its disks.'),
+  hasUnseenDisks: z.boolean().describe('Whether it needs disks on a storage that could not be looked into yet.'),
+  movesBack: z.boolean().describe('Whether HA moves it from the other node to this one at the end.'),
   obstacles: z.array(TranslatableMessage).describe('What has failed, or keeps it from being started.'),
   notes: z.array(TranslatableMessage).describe('What else has changed for it.'),
 })

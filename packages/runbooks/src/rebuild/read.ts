@@ -8,6 +8,7 @@ import { say } from '../say.ts'
 import { listNames } from '../shared/list-names.ts'
 import { nullIfRefused, savedReader, type Context, type StoredCheck } from './context.ts'
 import { readHaPlans, readNewerReplicas, type HaPlan, type Replica } from './guests/cluster.ts'
+import { readHaHolds, type HaHold } from './guests/ha-holds.ts'
 import { spaceChecks } from './guests/placement.ts'
 import { readGuestPlans, unusedArchives, type GuestPlan } from './guests/read.ts'
 import type { RebuildInput } from './input.ts'
@@ -31,6 +32,7 @@ export type Work = {
   guests: GuestPlan[]
   replicas: Replica[]
   ha: HaPlan[]
+  haHolds: HaHold[]
   access: AccessPlan
   jobs: JobPlan
   firewall: FirewallPlan
@@ -48,12 +50,17 @@ export type Readings = {
 }
 
 /** An open storage that lacks a volume can be declared lost too: it may be a new disk under the old name. */
-function toStoragePlan({ volumes: _volumes, ...storage }: SurveyedStorage, guests: readonly GuestPlan[]): StoragePlan {
+function toStoragePlan(
+  { volumes: _volumes, seen, ...storage }: SurveyedStorage,
+  guests: readonly GuestPlan[],
+): StoragePlan {
   const lacksVolumes = guests.some(
     ({ way, volumes }) =>
       way === 'waiting' && volumes.missing.some((volid) => parseVolume(volid)?.storage === storage.id),
   )
-  return storage.state === 'ready' && lacksVolumes ? { ...storage, state: 'incomplete' } : storage
+  return seen && ['ready', 'found'].includes(storage.state) && lacksVolumes
+    ? { ...storage, state: 'incomplete' }
+    : storage
 }
 
 async function readWork(context: Context): Promise<{ work: Work; checks: StoredCheck[] }> {
@@ -64,7 +71,8 @@ async function readWork(context: Context): Promise<{ work: Work; checks: StoredC
   const vnets = context.isMember ? [] : (saved.files['/etc/pve/sdn/vnets.cfg']?.match(/(?<=^vnet: )\S+/gm) ?? [])
   const missingVnets = vnets.filter((name) => !report.files['/etc/pve/sdn/vnets.cfg']?.includes(`vnet: ${name}\n`))
   const missingBridges = [...network.plan.missingBridges, ...missingVnets]
-  const found = await readGuestPlans(context, { storages: storages.plan, missingBridges, directories })
+  const around = { storages: storages.plan, missingBridges, directories }
+  const found = await readGuestPlans(context, around)
   const firewall = await readFirewallPlan(context, found, network.plan.cards)
   const guests = found.map((guest) =>
     firewall.plan.unprotected.includes(guest.vmid)
@@ -75,12 +83,13 @@ async function readWork(context: Context): Promise<{ work: Work; checks: StoredC
   const access = await readAccessPlan(context, guests, storages.plan)
   const jobs = await readJobPlan(context, guests, storages.plan)
   const ha = await readHaPlans(context, guests)
+  const holds = await readHaHolds(context, around)
   const sources = planMounts(
     context,
     storages.plan,
-    guests.flatMap((guest) => guest.sources),
+    [...guests, ...holds.plan].flatMap((needs) => needs.sources),
   )
-  const parts = [storages, network, firewall, access, jobs]
+  const parts = [storages, network, firewall, access, jobs, holds]
   const ignored = listNames(ha.flatMap(({ name, resume }) => (resume ? [] : name)))
   const todo = [
     ...parts.flatMap((part) => part.todo ?? []),
@@ -95,6 +104,7 @@ async function readWork(context: Context): Promise<{ work: Work; checks: StoredC
     guests,
     replicas: await readNewerReplicas(context, guests),
     ha,
+    haHolds: holds.plan,
     access: access.plan,
     jobs: jobs.plan,
     firewall: firewall.plan,
@@ -112,6 +122,15 @@ async function generalChecks(
   const days = Math.floor((installation.now() - saved.savedAt) / 86_400)
   const releaseOf = (text: string) => text.split('.').slice(0, 2).join('.')
   const lost = guests.flatMap(({ way, name }) => (way === 'lost' ? name : []))
+  const besideBackups = guests.flatMap(({ name, restore, volumes }) => {
+    const storage = restore?.storages.find((id) => restore.backup.volid.startsWith(`${id}:`))
+    const isNew =
+      storage &&
+      !Object.values(volumes)
+        .flat()
+        .some((volid) => volid.startsWith(`${storage}:`))
+    return isNew ? name : []
+  })
   return listChecks(
     unusedArchives(input.archives, guests).map((volid) =>
       block(`archive-${volid}`, say('rebuild.no-archive', { volid })),
@@ -122,10 +141,20 @@ async function generalChecks(
       guests.flatMap(({ restore }) => restore ?? []),
       storages,
     ),
+    besideBackups.length > 0 &&
+      warn('beside-backups', say('rebuild.beside-backups', { names: listNames(besideBackups) })),
     days > 2 && warn('age', say('rebuild.old', { count: days })),
     saved.unread.length > 0 && warn('unread', say('rebuild.unread', { names: listNames(saved.unread) })),
+    saved.withoutReport &&
+      warn('report', say(saved.withoutReport.lastAt === null ? 'rebuild.no-report' : 'rebuild.old-report')),
     lost.length > 0 && warn('lost', say('rebuild.lost', { names: listNames(lost) })),
   )
+}
+
+async function countFormerMembers(saved: SavedSettings): Promise<number> {
+  if (!saved.withoutReport) return saved.files['/etc/pve/corosync.conf']?.match(/^\s*node\s*\{/gm)?.length ?? 0
+  const status = await savedReader(saved).get('/cluster/status').catch(nullIfRefused)
+  return status?.filter(({ type }) => type === 'node').length ?? (saved.clusterName === null ? 0 : Infinity)
 }
 
 export async function readRebuild(input: RebuildInput, pve: PveReader): Promise<Readings> {
@@ -142,7 +171,7 @@ export async function readRebuild(input: RebuildInput, pve: PveReader): Promise<
     const name = await pve.cluster.ownName()
     if (name !== node) return refused(block('name', say('rebuild.other-name', { node, name: name ?? '?' })))
     // Its guests may be running on the other nodes, from the same shared disks.
-    if ((saved.files['/etc/pve/corosync.conf']?.match(/^\s*node\s*\{/gm)?.length ?? 0) > 1)
+    if ((await countFormerMembers(saved)) > 1)
       return refused(block('cluster', say('rebuild.was-member', { node, cluster: saved.clusterName ?? '?' })))
   } else if (!isJoining && !cluster.quorate) return refused(block('quorum', say('check.quorum-lost')))
   let installation = pve

@@ -4,15 +4,17 @@ import { joiningNodeTarget } from '../cluster/join-input.ts'
 import { defineRunbook, listChecks, noImpact } from '../define-runbook.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
+import type { WithOptional } from '../stored-readings.ts'
 import type { OutputLookup } from '../text.ts'
 import { pauseHaSteps, replicaCheck, resumeHaSteps } from './guests/cluster.ts'
 import { configSteps } from './guests/config-steps.ts'
+import { holdHaSteps, releaseHaSteps } from './guests/ha-holds.ts'
 import { returns } from './guests/read.ts'
 import { newerGuestsStep, restoreSteps, survivorSteps } from './guests/restore-steps.ts'
 import { holdSteps, startSteps } from './guests/start-steps.ts'
 import { RebuildInput } from './input.ts'
 import { networkSteps } from './network/steps.ts'
-import { readRebuild, type Readings } from './read.ts'
+import { readRebuild, type Readings, type Work } from './read.ts'
 import { joinInputOf, rejoinChecks, rejoinSteps } from './rejoin.ts'
 import { accessSteps } from './settings/access.ts'
 import { firewallSteps } from './settings/firewall-steps.ts'
@@ -29,6 +31,7 @@ function stepsOf(input: RebuildInput, { work, rejoin, saved }: Readings, known: 
     network: networkSteps(node, work.network, join && joiningNodeTarget(join)),
     cluster: [
       ...pauseHaSteps(node, work.ha),
+      ...holdHaSteps(work.haHolds),
       ...work.jobs.pauses.map((change) => listStep(change, 'rebuild.step-pause')),
       ...(join && rejoin ? [...rejoinSteps(node, join, rejoin, known), ...holdSteps(node, guests)] : []),
     ],
@@ -46,7 +49,7 @@ function stepsOf(input: RebuildInput, { work, rejoin, saved }: Readings, known: 
     users: accessSteps(work.access),
     jobs: work.jobs.added.map((change) => ({ ...listStep(change, 'rebuild.step-job'), branch: `job ${change.id}` })),
     firewall: firewallSteps(node, work.firewall),
-    start: [...startSteps(node, guests), ...resumeHaSteps(work.ha)],
+    start: [...startSteps(node, guests), ...resumeHaSteps(work.ha), ...releaseHaSteps(node, work.haHolds)],
   }
   // An undo would remove restored guests, and with them the surviving volumes that they have been given.
   const undo = { notPossible: say('rebuild.no-undo') }
@@ -69,8 +72,28 @@ function stepsOf(input: RebuildInput, { work, rejoin, saved }: Readings, known: 
 export const nodeRebuild = defineRunbook<RebuildInput, Readings>({
   id: 'node-rebuild',
   input: RebuildInput,
-  changes: ['storage', 'job', 'replication', 'user', 'group', 'role', 'permission', 'pool', 'firewall-rule', 'system'],
+  changes: [
+    'storage',
+    'job',
+    'replication',
+    'user',
+    'group',
+    'role',
+    'permission',
+    'pool',
+    'firewall-rule',
+    'system',
+    'ha',
+    'ha-group',
+  ],
   read: readRebuild,
+  stored: {
+    version: 2,
+    upgrade: ({ work, ...old }: Omit<Readings, 'work'> & { work: WithOptional<Work, 'haHolds'> | null }) => ({
+      ...old,
+      work: work && { haHolds: [], ...work },
+    }),
+  },
   title: ({ node }) => say('rebuild.title', { node }),
   checks: ({ node, join }, { checks, rejoin, work }) =>
     listChecks(

@@ -3,20 +3,20 @@ import type { LostDisks, SavedSettings } from '@steward/pve-format'
 import type { StepRecord } from '../engine/record.ts'
 import type { Json } from '../text.ts'
 import { hasName } from './guests/backups.ts'
-import type { HaPlan } from './guests/cluster.ts'
 import { withSavedConfigs } from './guests/config-file.ts'
 import { isReleased, type GuestPlan } from './guests/read.ts'
 import { linesOfDifference } from './leftovers.ts'
-import type { Readings } from './read.ts'
+import type { Readings, Work } from './read.ts'
 
 const maxBackupsOffered = 10
 
-function toGuest(guest: GuestPlan, ha: readonly HaPlan[], all: readonly StepRecord[]): RebuildGuest {
+function toGuest(guest: GuestPlan, { ha, haHolds }: Work, all: readonly StepRecord[]): RebuildGuest {
   const { formerVmid, vmid, kind, name, way, restore, obstacles } = guest
   const isStartedByHa = ha.some((plan) => plan.vmid === vmid && plan.resume?.to?.['state'] === 'started')
   const own = new RegExp(`^(?:guests|backups|start|firewall|cluster)-(?:[a-z]+|write-\\d+)-${vmid}$`)
   const steps = all.filter(({ id }) => own.test(id))
   const { volume, takenAt } = steps.find(({ id }) => id.includes('-choose-'))?.outputs ?? {}
+  const isBack = steps.some(({ id, proven }) => proven && id.includes('-check-'))
   return {
     formerVmid,
     vmid,
@@ -26,7 +26,9 @@ function toGuest(guest: GuestPlan, ha: readonly HaPlan[], all: readonly StepReco
     backup: volume && takenAt ? { volid: volume, takenAt } : (restore?.backup ?? null),
     backups: guest.backups.filter(hasName).slice(0, maxBackupsOffered),
     starts: isReleased(guest) && (guest.wasRunning || isStartedByHa),
-    isBack: steps.some(({ id, proven }) => proven && id.includes('-check-')),
+    isBack,
+    hasUnseenDisks: guest.hasUnseenDisks === true && !isBack,
+    movesBack: way === 'elsewhere' && haHolds.some(({ vmids }) => vmids.includes(vmid)),
     obstacles: [...steps.flatMap(({ state, problem }) => (state === 'failed' && problem) || []), ...obstacles],
     notes: [...guest.notes, ...steps.flatMap(({ state, problem }) => (state === 'done' && problem) || [])],
   }
@@ -71,7 +73,7 @@ export async function describeRebuild(
     targets: (work?.storages ?? []).flatMap(({ id, isUsable, content }) =>
       isUsable && content.some((type) => type === 'images' || type === 'rootdir') ? id : [],
     ),
-    guests: work?.guests.map((guest) => toGuest(guest, work.ha, steps)) ?? [],
+    guests: work?.guests.map((guest) => toGuest(guest, work, steps)) ?? [],
     todo: work?.todo ?? [],
     files: (work?.files ?? []).flatMap((file) =>
       saved ? { path: file.path, isCompared: file.isCompared, lines: linesOfDifference(file, saved) } : [],

@@ -93,6 +93,8 @@ const onlyKnownLate = {
   'node-rebuild rebuild.guest-changed': 'the guest can only be read once the run has brought it or its node back',
   'node-rebuild rebuild.hold-copy': 'a copy that was off at the plan may start during the restores',
   'node-rebuild rebuild.no-group': 'the run itself connects the iSCSI target',
+  'node-rebuild rebuild.no-room': 'the plan warns, and earlier restores take an unknown part of the room',
+  'node-rebuild restore.full': 'the run itself adds the storage, and its restores fill it',
   'node-rebuild rebuild.not-mounted': 'the run itself mounts it',
   'node-rebuild storage-config.inactive': 'the run itself adds the storage',
   'node-update node-power.came': 'the run itself moves the guests that run at its start',

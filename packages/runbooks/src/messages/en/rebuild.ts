@@ -21,6 +21,10 @@ export const rebuild = {
   'rebuild.release':
     'The new installation has PVE {{version}}, and the former one had {{former}}. Some settings may be refused.',
   'rebuild.unread': 'The saved settings lack: {{names}}',
+  'rebuild.no-report':
+    'The node’s mounts, disks and MAC addresses were never saved, because its report timed out. Mount its data disks yourself and refresh, and check the ports of its network.',
+  'rebuild.old-report':
+    'The node’s mounts, disks and MAC addresses are older than its other settings, because its last report timed out. Mount newer disks yourself and refresh.',
   'rebuild.lost': 'No disk and no good backup is known for {{names}}',
   'rebuild.no-archive': '{{volid}} is missing, damaged, or the backup of another guest',
   'rebuild.no-target': 'The storage {{storage}} will not be available on this node',
@@ -42,6 +46,22 @@ export const rebuild = {
   'rebuild.ha-error': 'HA still reports an error for {{id}}',
   'rebuild.step-ha-pause': 'Let HA ignore {{id}}',
   'rebuild.step-ha-resume': 'Return {{id}} to HA',
+  'rebuild.step-ha-hold': 'Keep HA from moving {{id}} back yet',
+  'rebuild.step-ha-release': 'Let HA move {{id}} back',
+  'rebuild.move-back-lxc':
+    '{{name}} stays on {{from}} during the rebuild. At the end, HA follows its rule and moves it to {{node}}, which restarts it.',
+  'rebuild.move-back-qemu':
+    '{{name}} stays on {{from}} during the rebuild. At the end, HA follows its rule and migrates it to {{node}}.',
+  'rebuild.todo-move-back':
+    'HA does not move {{names}} back, because {{node}} is not ready for them. Repair the following, then plan the rest again.',
+  'rebuild.rebalance':
+    'HA balances the load by itself, and may move guests to {{node}} before it is ready. Turn that off in the datacenter’s options until the rebuild has ended.',
+  'rebuild.no-room':
+    'The restore needs at least {{size}} on {{storage}}, which has {{free}} free. Free up space and retry, or plan the rest again with another storage.',
+  'rebuild.beside-backups':
+    'The disks of {{names}} go to the storage that holds their backups, so one failure would lose both. Choose another storage under Options.',
+  'rebuild.other-namespace':
+    '{{storage}} now reads {{now}} on the Backup Server, but the backups were made to {{former}}. Add the storage again with its former datastore and namespace.',
   'rebuild.step-pause': 'Disable the job {{id}}',
   'rebuild.step-hold': 'Keep {{name}} from starting at boot',
   'rebuild.step-zone': 'Restore the time zone',

@@ -17,6 +17,10 @@ export const rebuild = {
     '{{name}} 在 {{target}} 上的副本可能比备份更新。请先在该节点启动此客户机，或选择一个备份，或将其排除。',
   'rebuild.release': '新系统是 PVE {{version}}，原先是 {{former}}。部分设置可能被拒绝。',
   'rebuild.unread': '已保存的设置中缺少：{{names}}',
+  'rebuild.no-report':
+    '节点的报告超时，因此其挂载点、磁盘和 MAC 地址从未保存。请自行挂载数据盘后刷新，并检查网络端口。',
+  'rebuild.old-report':
+    '节点最近一次报告超时，因此其挂载点、磁盘和 MAC 地址比其他设置更旧。请自行挂载较新的磁盘后刷新。',
   'rebuild.lost': '未找到 {{names}} 的磁盘或可用备份',
   'rebuild.no-archive': '{{volid}} 不存在、已损坏或属于其他客户机',
   'rebuild.no-target': '存储 {{storage}} 在此节点上将不可用',
@@ -36,6 +40,20 @@ export const rebuild = {
   'rebuild.ha-error': 'HA 仍报告 {{id}} 处于错误状态',
   'rebuild.step-ha-pause': '让 HA 忽略 {{id}}',
   'rebuild.step-ha-resume': '将 {{id}} 交还给 HA',
+  'rebuild.step-ha-hold': '暂不让 HA 迁回 {{id}}',
+  'rebuild.step-ha-release': '允许 HA 迁回 {{id}}',
+  'rebuild.move-back-lxc': '重建期间 {{name}} 留在 {{from}}。结束时 HA 会按规则将其迁移到 {{node}}，迁移时它会重启。',
+  'rebuild.move-back-qemu': '重建期间 {{name}} 留在 {{from}}。结束时 HA 会按规则将其迁移到 {{node}}。',
+  'rebuild.todo-move-back':
+    '{{node}} 尚不能运行 {{names}}，因此“迁回首选节点”保持关闭。请解决以下问题，然后重新计划剩余部分。',
+  'rebuild.rebalance':
+    'HA 会自动均衡负载，可能在 {{node}} 就绪前将客户机迁移过去。请在数据中心选项中关闭该功能，直到重建结束。',
+  'rebuild.no-room':
+    '还原至少需要 {{storage}} 上的 {{size}}，但其可用空间只有 {{free}}。请释放空间后重试，或改用其他存储重新计划剩余部分。',
+  'rebuild.beside-backups':
+    '{{names}} 的磁盘将放到存有其备份的存储上，一次故障就会同时丢失两者。请在“选项”中选择其他存储。',
+  'rebuild.other-namespace':
+    '{{storage}} 现在读取备份服务器上的 {{now}}，但备份位于 {{former}}。请使用原来的数据存储和命名空间重新添加该存储。',
   'rebuild.step-pause': '禁用作业 {{id}}',
   'rebuild.step-hold': '禁止 {{name}} 开机自启动',
   'rebuild.step-zone': '恢复时区',

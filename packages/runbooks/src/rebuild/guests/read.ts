@@ -20,7 +20,7 @@ import { readCandidates, type Candidate } from './candidates.ts'
 import { idRangesOf } from './config-file.ts'
 import { cloudInitObstacles, isFileGone, needsOf, type Needs, type Surroundings } from './needs.ts'
 import { placeRestore, type Placement } from './placement.ts'
-import { dataVolumesOf, sortVolumes, type Volumes } from './volumes.ts'
+import { areAllSeen, dataVolumesOf, sortVolumes, type Volumes } from './volumes.ts'
 
 type Outcome = Pick<RebuildGuest, 'way'> & {
   notes: TranslatableMessage[]
@@ -44,6 +44,8 @@ export type GuestPlan = Outcome &
     lacksBackup: boolean
     configLength: number
     volumes: Record<keyof Volumes, string[]>
+    /** Some of its kept volumes are only expected. */
+    hasUnseenDisks?: boolean
     /** CD drives whose images are gone. */
     ejects: string[]
     idRanges: string[]
@@ -208,6 +210,7 @@ async function planGuest(context: Context, guest: Candidate, around: Surrounding
     lacksBackup: decided.way === 'lost' || (decided.way === 'disks' && !volumes.lost.every(isExcludedFromBackup(kind))),
     configLength: saved.files[guestConfigPath(guest)]?.length ?? 0,
     volumes: { kept: volidsOf(volumes.kept), lost: volidsOf(volumes.lost), missing: volidsOf(volumes.missing) },
+    hasUnseenDisks: returns(decided) && !areAllSeen(volumes.kept, around.storages),
     ejects: ejected.map(({ key }) => key),
     idRanges: returns(decided) && !(own?.isRunning && !context.isJoining) ? idRangesOf(values) : [],
     wasRunning,
@@ -223,7 +226,7 @@ const withoutUnproven = (around: Surroundings, { unproven }: Candidate): Surroun
         ...around,
         storages: around.storages.map((storage) => ({
           ...storage,
-          volumes: storage.volumes?.filter((volid) => !unproven.volumes.includes(volid)) ?? null,
+          seen: storage.seen?.filter((volid) => !unproven.volumes.includes(volid)) ?? null,
         })),
       }
     : around

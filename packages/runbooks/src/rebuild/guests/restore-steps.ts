@@ -6,10 +6,12 @@ import { listNames } from '../../shared/list-names.ts'
 import { readTargetState, type Step } from '../../step.ts'
 import { output, text } from '../../text.ts'
 import { nullIfRefused } from '../context.ts'
-import { listVolumes, type Place } from '../storages/read.ts'
+import type { Place } from '../storages/read.ts'
+import { listVolumes } from '../storages/volumes.ts'
 import { hasName, isBackupOf, readBackups, type Backup } from './backups.ts'
 import { editStep, ofGuest, readOwnConfig, stoppedGuest } from './guest-step.ts'
 import { backupStoragesIn, type GuestPlan } from './read.ts'
+import { whyFull, whyNoRoom } from './room.ts'
 import { dataVolumesOf } from './volumes.ts'
 import { guestTargetState } from '../../shared/guest/target-state.ts'
 
@@ -168,13 +170,15 @@ async function isRestored(pve: PveReader, place: Place, guest: GuestPlan): Promi
 }
 
 /** Removing the guest first would also delete its permissions, and the surviving volumes that it lists as unused. */
-const restoreAgainStep = (step: Step, guest: GuestPlan, planned: string): Step => ({
+const restoreAgainStep = (step: Step, { node }: Place, guest: GuestPlan, planned: string): Step => ({
   ...step,
   title: say('rebuild.step-restore-again', { name: guest.name }),
   deletes: [planned],
   async guard(pve) {
     const state = await readTargetState(guestTargetState(guest), pve)
-    return state === null || state === planned ? null : say('rebuild.guest-changed', { name: guest.name })
+    if (state !== null && state !== planned) return say('rebuild.guest-changed', { name: guest.name })
+    // The space that the overwritten disks give back is not known.
+    return whyFull(pve, node, guest.restore?.storages ?? [])
   },
 })
 
@@ -190,11 +194,14 @@ export function restoreSteps(place: Place, guest: GuestPlan): Step[] {
   return ofGuest(guest, [
     chooseStep(place, guest, restore),
     replacesUnproven
-      ? restoreAgainStep(step, guest, replacesUnproven)
+      ? restoreAgainStep(step, place, guest, replacesUnproven)
       : {
           ...step,
           title: say('rebuild.step-restore', { name }),
           isAlreadyDone: (pve) => isRestored(pve, place, guest),
+          guard: async (pve) =>
+            (await step.guard?.(pve)) ??
+            whyNoRoom(pve, { ...restore, node: place.node, vmid: guest.formerVmid, volid: restore.backup.volid }),
         },
     ...finishSteps(place, guest),
   ])

@@ -1,5 +1,6 @@
 import type { TranslatableMessage } from '@steward/contracts'
 import { isSameGuest } from '@steward/pve-format'
+import { storagesOfData } from '../../guest/backup/full-storage.ts'
 import { powerStep } from '../../guest/power/step.ts'
 import type { PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
@@ -8,21 +9,33 @@ import { accessCheckStep } from '../../storage/config/node-checks.ts'
 import { whyNotMounted } from '../storages/steps.ts'
 import { readListedGuests } from './candidates.ts'
 import { editStep, ofGuest, readOwnConfig, stoppedGuest } from './guest-step.ts'
+import type { Needs } from './needs.ts'
+import { whyFull } from './room.ts'
 import { isReleased, returns, type GuestPlan } from './read.ts'
 
 /** A bind mount whose disk is not mounted would put the guest's files on the boot disk. */
-async function findObstacle(pve: PveReader, node: string, guest: GuestPlan): Promise<TranslatableMessage | null> {
-  if (!(await readOwnConfig(pve, node, guest))) return say('rebuild.guest-changed', { name: guest.name })
-  for (const storage of guest.storages) {
+export async function whyNeedsUnmet(
+  pve: PveReader,
+  node: string,
+  { storages, sources }: Pick<Needs, 'storages' | 'sources'>,
+): Promise<TranslatableMessage | null> {
+  for (const storage of storages) {
     const reason = await accessCheckStep(storage, node).verify(pve, null)
     if (reason) return reason
   }
+  return whyNotMounted(pve, node, sources)
+}
+
+async function findObstacle(pve: PveReader, node: string, guest: GuestPlan): Promise<TranslatableMessage | null> {
+  const own = await readOwnConfig(pve, node, guest)
+  if (!own) return say('rebuild.guest-changed', { name: guest.name })
   for (const { vmid, values } of await readListedGuests(pve, [guest.name])) {
     // The list lags behind a start.
     const copy = vmid !== guest.vmid && values && isSameGuest(values, guest.identity) && (await pve.guest.find(vmid))
     if (copy && copy.status !== 'stopped') return say('rebuild.hold-copy', { vmid, node: copy.node })
   }
-  return whyNotMounted(pve, node, guest.sources)
+  // A later restore may have filled the storage, and a guest that starts there loses its writes.
+  return (await whyNeedsUnmet(pve, node, guest)) ?? whyFull(pve, node, storagesOfData(own))
 }
 
 function delayStep({ vmid, name, startup: { delaySec } }: GuestPlan): Step {

@@ -14,12 +14,15 @@ export const dataVolumesOf = (values: ConfigValues): Disk[] =>
 export function sortVolumes(values: ConfigValues, storages: readonly SurveyedStorage[], isListed: boolean): Volumes {
   function fateOf({ storage: id, volume }: Disk): keyof Volumes {
     const storage = storages.find((candidate) => candidate.id === id)
-    if (storage?.volumes?.includes(volume) && (isListed || storage.state !== 'boot')) return 'kept'
+    if (storage?.seen?.includes(volume) && (isListed || storage.state !== 'boot')) return 'kept'
     if (storage?.state === 'boot' || storage?.state === 'lost') return 'lost'
     // PVE takes a volume without a guest for a VM's, and hides it on a storage that is only for containers.
     const isHidden = !isListed && storage?.state === 'ready' && !storage.content.includes('images')
-    return storage?.state === 'found' || isHidden ? 'kept' : 'missing'
+    return (storage?.state === 'found' && !storage.seen) || isHidden ? 'kept' : 'missing'
   }
   const byFate = Map.groupBy(dataVolumesOf(values), fateOf)
   return { kept: byFate.get('kept') ?? [], lost: byFate.get('lost') ?? [], missing: byFate.get('missing') ?? [] }
 }
+
+export const areAllSeen = (disks: readonly Disk[], storages: readonly SurveyedStorage[]): boolean =>
+  disks.every(({ volume }) => storages.some(({ seen }) => seen?.includes(volume)))

@@ -147,7 +147,7 @@ async function readGuestScopes(context: Context, guests: readonly GuestPlan[], d
     const targetAt = (vmid: number) =>
       findFirewallTarget(`guest/${vmid}`, { nodes: [], guests: [{ ...guest, vmid, node }] })
     const [source, target] = [targetAt(guest.formerVmid), targetAt(guest.vmid)]
-    const hadFile = `/etc/pve/firewall/${guest.formerVmid}.fw` in saved.files
+    const hadFile = saved.withoutReport !== undefined || `/etc/pve/firewall/${guest.formerVmid}.fw` in saved.files
     if (!source || !target || !hadFile || (isMember && guest.isListed && !guest.restore)) continue
     const found = await readFirewallConfig(former, source).catch(nullIfRefused)
     const config = writablePart(target, found ?? {})

@@ -2,6 +2,7 @@ import { parseExcludedPaths } from '@steward/pve-format'
 import { groupList, roleList, userList } from '../../access/model/read.ts'
 import { permissionResource } from '../../access/permission.ts'
 import { jobResource } from '../../backup-job/resource.ts'
+import { haGroupResource } from '../../ha/groups.ts'
 import { haResource } from '../../ha/resource.ts'
 import { poolResource } from '../../lists/pool.ts'
 import type { PveReader } from '../../pve-reader.ts'
@@ -36,6 +37,7 @@ const lists = {
   job: jobResource,
   replication: replicationResource,
   ha: haResource,
+  'ha-group': haGroupResource,
 } satisfies Record<string, PveList>
 
 export type ListName = keyof typeof lists

@@ -94,7 +94,7 @@ function writeSteps({ node, passwords, keys }: RebuildInput, { id, write, needs 
     ...(password && needs.includes('password') && { password: text`${password}` }),
     ...(key && needs.includes('key') && { 'encryption-key': text`${key}` }),
   }
-  const compared = ['type', 'server', 'export', 'share', 'datastore', 'pool', 'vgname', 'thinpool']
+  const compared = ['type', 'server', 'export', 'share', 'datastore', 'namespace', 'pool', 'vgname', 'thinpool']
   const step = entryStep(storageResource, write, {
     title: say('storage-add.title', { storage: id }),
     parameters,

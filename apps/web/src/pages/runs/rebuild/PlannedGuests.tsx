@@ -17,7 +17,8 @@ export function PlannedGuests({ guests, ...props }: ChoiceProps & { guests: read
         {guest.backups.length > 0 && <BackupChoice guest={guest} {...props} />}
       </>
     ),
-    state: returns(guest) && t(guest.starts ? 'rebuild:starts' : 'rebuild:staysOff'),
+    state:
+      returns(guest) && t(`rebuild:${guest.starts ? (guest.hasUnseenDisks ? 'startsIfFound' : 'starts') : 'staysOff'}`),
     action: guest.way !== 'elsewhere' && (
       <CheckField
         label={

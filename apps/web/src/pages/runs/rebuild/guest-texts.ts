@@ -19,5 +19,8 @@ export const backupText = (takenAt: number, now: number, t: T, locale: Locale): 
     age: formatDuration(Math.max(0, now - takenAt), locale),
   })
 
-export const dataText = ({ way, backup }: RebuildGuest, now: number, t: T, locale: Locale): string =>
-  way === 'backup' ? backupText(backup?.takenAt ?? now, now, t, locale) : t(`rebuild:way-${way}`)
+export function dataText(guest: RebuildGuest, now: number, t: T, locale: Locale): string {
+  const { way, backup } = guest
+  if (way === 'backup') return backupText(backup?.takenAt ?? now, now, t, locale)
+  return t(`rebuild:way-${guest.movesBack ? 'movesBack' : guest.hasUnseenDisks ? 'unseen' : way}`)
+}
