@@ -183,7 +183,7 @@ export async function readRebuild(input: RebuildInput, pve: PveReader): Promise<
     if (joining?.name !== node || joining.member !== null || !quorate) return readings
     installation = await pve.at({ stranger: joiningNodeTarget(joinInputOf(input.join)) })
   }
-  const report = await installation.node.report(node)
+  const report = await installation.node.report(node, 'or-earlier')
   const context = {
     input,
     node,
@@ -199,7 +199,11 @@ export async function readRebuild(input: RebuildInput, pve: PveReader): Promise<
   return {
     ...readings,
     rejoin: readings.rejoin && withAddresses(readings.rejoin, interfacesAfter(work.network)),
-    checks: [...(await generalChecks(context, work)), ...checks],
+    checks: listChecks(
+      report.isEarlier && warn('earlier', say('rebuild.earlier-report', { node })),
+      await generalChecks(context, work),
+      checks,
+    ),
     work,
   }
 }

@@ -45,14 +45,15 @@ export async function readGuestFile(
   return { file: sections.join('\n'), lacksPassword: 'cipassword' in config }
 }
 
-const isGuestFile = (path: string): boolean => /^\/etc\/pve\/(?:lxc|qemu-server)\//.test(path)
+export const withoutGuestFiles = (files: NodeReport['files']): Record<string, string> =>
+  Object.fromEntries(Object.entries(files).filter(([path]) => !/^\/etc\/pve\/(?:lxc|qemu-server)\//.test(path)))
 
 /** What single calls can tell of the report's content. The rest keeps its earlier value. */
 export async function readWithoutReport(
   pve: Reader,
   { node, guests, earlier }: { node: string; guests: readonly SavedGuest[]; earlier: SavedSettings | null },
 ): Promise<NodeReport> {
-  const files = Object.fromEntries(Object.entries(earlier?.files ?? {}).filter(([path]) => !isGuestFile(path)))
+  const files = withoutGuestFiles(earlier?.files ?? {})
   const failed: string[] = []
   files['/etc/hosts'] = (await pve.get('/nodes/{node}/hosts', { node })).data
   for (const guest of guests) {

@@ -25,6 +25,8 @@ export const rebuild = {
     'The node’s mounts, disks and MAC addresses were never saved, because its report timed out. Mount its data disks yourself and refresh, and check the ports of its network.',
   'rebuild.old-report':
     'The node’s mounts, disks and MAC addresses are older than its other settings, because its last report timed out. Mount newer disks yourself and refresh.',
+  'rebuild.earlier-report':
+    'The report of {{node}} timed out, so its mounts and disks are as an earlier plan has seen them. Steward asks again ten minutes after the timeout.',
   'rebuild.lost': 'No disk and no good backup is known for {{names}}',
   'rebuild.no-archive': '{{volid}} is missing, damaged, or the backup of another guest',
   'rebuild.no-target': 'The storage {{storage}} will not be available on this node',

@@ -21,6 +21,8 @@ export const rebuild = {
     '节点的报告超时，因此其挂载点、磁盘和 MAC 地址从未保存。请自行挂载数据盘后刷新，并检查网络端口。',
   'rebuild.old-report':
     '节点最近一次报告超时，因此其挂载点、磁盘和 MAC 地址比其他设置更旧。请自行挂载较新的磁盘后刷新。',
+  'rebuild.earlier-report':
+    '{{node}} 的报告超时，因此其挂载点和磁盘沿用先前计划看到的状态。Steward 会在超时十分钟后重新读取。',
   'rebuild.lost': '未找到 {{names}} 的磁盘或可用备份',
   'rebuild.no-archive': '{{volid}} 不存在、已损坏或属于其他客户机',
   'rebuild.no-target': '存储 {{storage}} 在此节点上将不可用',

@@ -1,4 +1,4 @@
-import type { RunCheck, TranslatableMessage } from '@steward/contracts'
+import { propertiesOf, type RunCheck, type TranslatableMessage } from '@steward/contracts'
 import type { StoredSettings } from '@steward/pve-format'
 import { inform, warn } from '../../define-runbook.ts'
 import { withEntry, type HaCluster } from '../../ha/cluster.ts'
@@ -91,7 +91,7 @@ function moveBackCheck(node: string, { guest: { sid, kind, name, node: from } }:
 
 /** The balancer moves guests to the emptiest node, and does not look at `failback`. */
 async function rebalancesByLoad(pve: PveReader): Promise<boolean> {
-  const { crs } = Object(await pve.get('/cluster/options'))
+  const { crs } = propertiesOf(await pve.get('/cluster/options'))
   return /ha-auto-rebalance\W+1/.test(JSON.stringify(crs ?? ''))
 }
 

@@ -1,12 +1,14 @@
 import { readPath } from '@steward/pve-client'
-import { ReadRefused, type NodeReader } from '@steward/runbooks'
+import { ReadRefused, type NodeReader, type PveReader } from '@steward/runbooks'
 import type { NodeReport } from '@steward/pve-format'
 import { findHangingStorage, readReport } from '../../../pve/saved-settings/read-settings.ts'
+import { createReportMemory, type ReportMemory } from '../../../pve/saved-settings/report-memory.ts'
 import type { ReaderContext } from './reader-context.ts'
 import { isAdminOfAllGuests } from '../../../users/access/actor.ts'
 
 /** The last report that was read in each cluster for a caller that accepts an older one. */
 const recent = new WeakMap<object, { user: string; node: string; atMs: number; report: Promise<NodeReport> }>()
+const memories = new WeakMap<object, ReportMemory>()
 
 export const savedSettingsReads = ({
   api,
@@ -25,7 +27,7 @@ export const savedSettingsReads = ({
   async report(node, options) {
     const last = recent.get(cluster)
     if (
-      options &&
+      typeof options === 'object' &&
       last?.user === user &&
       last.node === node &&
       clock.monotonic() - last.atMs < options.maxAgeSec * 1000
@@ -33,7 +35,13 @@ export const savedSettingsReads = ({
       return last.report
     const hanging = findHangingStorage(clusterState(), node)
     if (hanging !== null) throw new ReadRefused(`the report of ${node} would wait for ${hanging}, which hangs`)
-    const report = readReport({ get: (path, ...[args]) => readPath(api(), path, args) }, node)
+    const pve: Pick<PveReader, 'get'> = { get: (path, ...[args]) => readPath(api(), path, args) }
+    if (options === 'or-earlier') {
+      const memory = memories.get(cluster) ?? createReportMemory(clock)
+      memories.set(cluster, memory)
+      return memory(pve, { node, installation: cluster.installations?.of(node)?.id })
+    }
+    const report = readReport(pve, node)
     if (options) recent.set(cluster, { user, node, atMs: clock.monotonic(), report })
     return report
   },
