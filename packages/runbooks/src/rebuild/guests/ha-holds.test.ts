@@ -13,11 +13,17 @@ function onBeech(config: Record<string, string>): Situation {
   const nodes = ['alder', 'beech', 'cedar'].map((name) => ({
     name,
     online: name !== 'alder',
+    maintenance: false,
+    cpus: null,
+    memoryFree: null,
+    isQuorateWithout: true,
     storages: [],
     interfaces: [],
   }))
-  const guests = [{ vmid: 102, kind: 'qemu', name: 'photos', node: 'beech', isRunning: true, config }]
-  return { 'safety.failover': { syncedJobs: [], failingJobs: [], nodes, guests } } as Situation
+  const guests = [
+    { vmid: 102, kind: 'qemu' as const, memory: 0, name: 'photos', node: 'beech', isRunning: true, config },
+  ]
+  return { 'safety.failover': { syncedJobs: [], failingJobs: [], nodes, guests } }
 }
 
 /** HA has recovered VM 102 on beech, and its rule prefers alder. */
