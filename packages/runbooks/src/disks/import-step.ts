@@ -1,5 +1,5 @@
 import type { RunCheck, TranslatableMessage } from '@steward/contracts'
-import { contentsOf, type PhysicalDisk } from '@steward/verdicts/disks'
+import { contentsOf, remoteDisksOf, type PhysicalDisk } from '@steward/verdicts/disks'
 import { onNodes } from '../channel/manual-step.ts'
 import { block, listChecks, warn } from '../define-runbook.ts'
 import type { PveReader } from '../pve-reader.ts'
@@ -39,10 +39,7 @@ export async function readSharing(
   { layout, histories }: DiskUses,
   disks: readonly PhysicalDisk[],
 ): Promise<DiskSharing> {
-  const remote = Object.entries(layout.links).flatMap(([link, { disk }]) =>
-    /^\/dev\/disk\/by-path\/(?:ip-|fc-|.*-(?:fc|iscsi)-)/.test(link) ? disk : [],
-  )
-  const serials = new Set(remote)
+  const serials = new Set(remoteDisksOf(layout.links))
   let unchecked: string | null = null
   for (const { name, online } of (await pve.cluster.nodes()).filter((other) => other.name !== node)) {
     const listed = online ? await readDisks(pve, name).catch(nullIfUnreadable) : []

@@ -10,7 +10,15 @@ export {
 } from './layout.ts'
 export { carrierOfSource, dataSourcesOf, forecastLoss, type GuestData, type GuestLoss, type Loss } from './loss.ts'
 export { carrierOfPath } from './paths.ts'
-export { hasFullCopy, membersOfPool, poolOf, type Pool, type PoolMember } from './pools.ts'
+export {
+  hasFullCopy,
+  isOnRemoteDisks,
+  membersOfPool,
+  poolOf,
+  remoteDisksOf,
+  type Pool,
+  type PoolMember,
+} from './pools.ts'
 export { zfsPoolOf } from './pool-of-storage.ts'
 export { diskReportOf, type DiskReport } from './report.ts'
 export { savedDiskLayout, savedDiskReport, savedGuestData } from './saved.ts'

@@ -1,6 +1,6 @@
 import { parseZfsVdevs, type ZfsMember, type ZfsPool, type ZfsPoolDetails, type ZfsVdev } from '@steward/pve-format'
 import type { Carrier } from './carrier.ts'
-import type { Device } from './devices.ts'
+import type { Device, DeviceLinks } from './devices.ts'
 
 /** `device` is null for a disk that is missing or could not be traced. */
 export type PoolMember = ZfsMember & { device: Device | null }
@@ -39,3 +39,14 @@ export function poolOf({ children, ...pool }: ZfsPool & ZfsPoolDetails, find: (p
   }))
   return { ...pool, vdevs, carrier: { sets, isUnknown: sets.length === 0 || sets.length < working.length } }
 }
+
+const remotePath = /^\/dev\/(?:disk\/by-path\/(?:ip-|fc-|.*-(?:fc|iscsi)-)|mapper\/mpath|disk\/by-id\/dm-uuid-mpath-)/
+
+/** The disks that come over iSCSI or Fibre Channel, where other systems can reach them too. */
+export const remoteDisksOf = (links: DeviceLinks): string[] =>
+  Object.entries(links).flatMap(([link, { disk }]) => (remotePath.test(link) ? disk : []))
+
+export const isOnRemoteDisks = (pool: Pick<Pool, 'vdevs'>, links: DeviceLinks): boolean =>
+  membersOfPool(pool).some(
+    ({ path, device }) => remotePath.test(path) || remoteDisksOf(links).includes(device?.disk ?? ''),
+  )

@@ -1,10 +1,10 @@
-import { disksOf, savedDiskLayout, type DiskLayout } from '@steward/verdicts/disks'
+import { disksOf, isOnRemoteDisks, savedDiskLayout, type DiskLayout } from '@steward/verdicts/disks'
 import type { Context } from '../context.ts'
 import type { StoragePlan } from './read.ts'
 import { nameOfSource, poolsIn, type Source } from './sources.ts'
 
-/** `isOptional`: no storage or guest needs it. */
-export type MountPlan = Source & { isOptional?: boolean; hasLostLog?: boolean }
+/** `isOptional`: no storage or guest needs it. `isShared`: another system may have imported the pool. */
+export type MountPlan = Source & { isOptional?: boolean; hasLostLog?: boolean; isShared?: true }
 
 /** A log on another disk may only be unplugged, and still hold the last writes. */
 export function hadLogOnBootDisk({ pools, root }: DiskLayout, pool: string): boolean {
@@ -19,6 +19,8 @@ export function planMounts(
   ofGuests: readonly Source[],
 ): MountPlan[] {
   const layout = savedDiskLayout(saved)
+  const isShared = (name: string) =>
+    layout.pools.some((pool) => pool.name === name && isOnRemoteDisks(pool, layout.links))
   const all: MountPlan[] = [
     // A pool without a storage may hold the node's own files, and no former file would remind the user of it.
     ...poolsIn(saved)
@@ -29,7 +31,13 @@ export function planMounts(
   ]
   return [...new Map(all.map((source) => [`${source.kind} ${nameOfSource(source)}`, source])).values()]
     .map((source) =>
-      source.kind === 'pool' ? { ...source, hasLostLog: hadLogOnBootDisk(layout, source.name) } : source,
+      source.kind === 'pool'
+        ? {
+            ...source,
+            hasLostLog: hadLogOnBootDisk(layout, source.name),
+            ...(isShared(source.name) && { isShared: true as const }),
+          }
+        : source,
     )
     .toSorted((a, b) => (nameOfSource(a) < nameOfSource(b) ? -1 : 1))
 }

@@ -33,9 +33,15 @@ function mountCommands(source: MountSource): string[] {
   ]
 }
 
-/** ZFS refuses a pool that another installation has used last. */
-function importCommand(name: string, { hasLostLog, isOptional }: MountPlan): string {
-  const command = shellLineOfBytes(['zpool', 'import', '-f', ...(hasLostLog ? ['-m'] : []), name])
+/** ZFS refuses a pool that another installation has used last. On shared disks, that may be the only warning. */
+function importCommand(name: string, { hasLostLog, isOptional, isShared }: MountPlan): string {
+  const command = shellLineOfBytes([
+    'zpool',
+    'import',
+    ...(isShared ? [] : ['-f']),
+    ...(hasLostLog ? ['-m'] : []),
+    name,
+  ])
   return unless(['zpool', 'list', name], isOptional ? `${command} || true` : command)
 }
 
