@@ -10,6 +10,8 @@ const uefi: Situation = { input: { vmid: 101 }, config: { bios: 'ovmf', efidisk0
 testChecks('guest-secure-boot-certificates', uefi, [
   ['it has them', { config: enrolled }, 'secure-boot.nothing'],
   ['PVE is too old', { alder: { version: '9.1.6' } }, 'secure-boot.old-pve'],
+  ['PVE 8 is too old', { alder: { version: '8.4.17' } }, 'secure-boot.old-pve'],
+  ['PVE 8 is new enough', { alder: { version: '8.4.21' } }, null],
   ['PVE is new enough', { alder: { version: '9.1.10' } }, null],
 ])
 testWarnings('guest-secure-boot-certificates', uefi, [

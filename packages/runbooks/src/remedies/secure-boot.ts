@@ -35,7 +35,7 @@ export const guestSecureBootCertificates = defineRunbook<z.infer<typeof Input>, 
     const { guest, wanted, version, mayBeEncrypted } = readings
     if (guest && !wanted['efidisk0']) return [block('disk', say('secure-boot.nothing'))]
     if (version !== null && !enrollsCertificates(version))
-      return [block('version', say('secure-boot.old-pve', { version: enrollsCertificatesSince }))]
+      return [block('version', say('secure-boot.old-pve', { version: enrollsCertificatesSince(version) }))]
     return listChecks(
       configChecks(readings).filter(({ id }) => id !== 'same'),
       notTemplateChecks(readings),

@@ -74,7 +74,7 @@ export const guidesSettings = {
     'If the image already has the agent, enable the option:\n$ qm set {{guest}} --agent 1\nOtherwise let cloud-init install it: in the cloud-init settings of the template, edit Custom data.\nExisting clones stay as they are.',
   'enroll-certificates.title': 'Enroll the certificates of 2023',
   'enroll-certificates.steps':
-    'Update the node to PVE 9.1.7 or later.\nIf the VM uses BitLocker, suspend it on each drive, or it asks for its recovery key.\nIn PVE, select the VM’s EFI disk under Hardware, and enroll the certificates under Disk Action.\nShut down the VM, and start it again.',
+    'Update the node to at least PVE 9.1.7, or 8.4.18 on PVE 8.\nIf the VM uses BitLocker, suspend it on each drive, or it asks for its recovery key.\nIn PVE, select the VM’s EFI disk under Hardware, and enroll the certificates under Disk Action.\nShut down the VM, and start it again.',
   'delay-guest-starts.title': 'Let the node wait for its storage',
   'delay-guest-starts.steps':
     'In PVE, under System, Options of {{node}}, set the start delay to the time that the NAS needs to boot.\nIf the NAS is itself a guest, give it the first start order and a delay instead.\nStart the guests.',

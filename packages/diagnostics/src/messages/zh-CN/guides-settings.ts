@@ -75,7 +75,7 @@ export const guidesSettings = translationOf<typeof english>()({
     '如果镜像已带有 Guest Agent，请启用该选项：\n$ qm set {{guest}} --agent 1\n否则可让 Cloud-Init 安装：在模板的 Cloud-Init 设置中编辑“自定义数据”。\n现有克隆保持不变。',
   'enroll-certificates.title': '注册 2023 版证书',
   'enroll-certificates.steps':
-    '将节点更新到 PVE 9.1.7 或更高版本。\n如果虚拟机使用 BitLocker，请在每个驱动器上暂停它，否则会要求输入恢复密钥。\n在 PVE 的“硬件”中选择虚拟机的 EFI 磁盘，并通过“磁盘操作”注册证书。\n关闭虚拟机后再启动。',
+    '将节点更新到 PVE 9.1.7 或更高版本（PVE 8 为 8.4.18 或更高版本）。\n如果虚拟机使用 BitLocker，请在每个驱动器上暂停它，否则会要求输入恢复密钥。\n在 PVE 的“硬件”中选择虚拟机的 EFI 磁盘，并通过“磁盘操作”注册证书。\n关闭虚拟机后再启动。',
   'delay-guest-starts.title': '让节点等待存储就绪',
   'delay-guest-starts.steps':
     '在 PVE 中 {{node}} 的“系统 → 选项”里，将启动延迟设为 NAS 开机所需的时间。\n如果 NAS 本身是客户机，请改为让它最先启动并为其设置延迟。\n启动这些客户机。',
