@@ -37,7 +37,14 @@ export type Decider = { scope: string } & (
 )
 
 /** One line of a chain. `action` is null where the outcome is not known. */
-export type ChainItem = { by: Decider; match: Match; action: string | null; condition?: Condition | 'off' | 'invalid' }
+export type ChainItem = {
+  by: Decider
+  match: Match
+  action: string | null
+  condition?: Condition | 'off' | 'invalid'
+  /** With nftables, this invalid rule keeps all rules from being loaded. */
+  stopsLoading?: true
+}
 
 const item = (
   kind: Exclude<Decider['kind'], 'rule'>,
@@ -60,7 +67,11 @@ function ruleItems(
     if (rule.type !== direction && rule.type !== 'group') return []
     const own = { by: { kind: 'rule', scope, position }, action: rule.action ?? null } as const
     if (!isRuleOn(rule)) return [{ ...own, match: false, condition: 'off' }]
-    if (faultOf(rule, context)) return [{ ...own, match: false, condition: 'invalid' }]
+    const fault = faultOf(rule, context)
+    if (fault) {
+      const isSkipped = context.skipsBrokenRules && 'missing' in fault && rule.type !== 'group'
+      return [{ ...own, match: false, condition: 'invalid', ...(!isSkipped && { stopsLoading: true }) }]
+    }
     const result = matchRule(rule, context)
     if (rule.type !== 'group' || result.match === false) return [{ ...own, ...result }]
     if (!context.datacenter) return [item('unread', 'datacenter', null, null)]
@@ -81,6 +92,7 @@ function contextOn(model: FirewallModel, node: string, connection: Connection): 
     nameAddresses = [],
     interfaces = [],
     hasOldNftables = false,
+    skipsBrokenRules = false,
   } = findNode(model, `node/${node}`) ?? {}
   const alias = entriesOf(datacenter, 'aliases').find(({ name }) => name?.toLowerCase() === 'local_network')
   const detected = interfaces.find(({ cidr }) => rangeContains(cidr, address ?? ''))
@@ -96,6 +108,7 @@ function contextOn(model: FirewallModel, node: string, connection: Connection): 
     datacenter,
     connection,
     isNftables,
+    skipsBrokenRules,
     localNetwork: (alias ?? detected)?.cidr ?? null,
     addedToManagement: isOld === null ? [old, current] : [isOld ? old : current],
     iface: null,
@@ -117,11 +130,9 @@ const blacklistItems = (direction: Direction, context: MatchContext): ChainItem[
       ]
     : []
 
-/** The nftables service applies nothing while one rule is invalid, so an earlier state may still be in effect. */
+/** The nftables service may apply nothing while one rule is invalid, so an earlier state may still be in effect. */
 const unappliedItems = (node: string, rules: readonly ChainItem[], { isNftables }: MatchContext): ChainItem[] =>
-  isNftables && rules.some(({ condition }) => condition === 'invalid')
-    ? [item('not-applied', `node/${node}`, null)]
-    : []
+  isNftables && rules.some(({ stopsLoading }) => stopsLoading) ? [item('not-applied', `node/${node}`, null)] : []
 
 /** PVE allows a link whatever its name resolves to. */
 const isLinkAddress = (link: string | null | undefined, address: string | null): boolean =>

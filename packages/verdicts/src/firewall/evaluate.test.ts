@@ -67,6 +67,17 @@ const table = (question: string, rows: [string, Files, string][]) =>
     test.each(rows)('%s', (_, files, expected) => expect(ask(question, files).text).toBe(expected)))
 const rules = (...lines: string[]) => ({ rules: lines.join('\n') })
 const nft = { nftables: '1' }
+
+test.each([
+  ['IN DROP -source gone', 'yes'],
+  ['GROUP gone', 'unknown'],
+])('with a current proxmox-firewall, the answer for a rule after “%s” is %s', (invalid, answer) => {
+  const old = modelOf({ node: nft, web: rules(invalid, 'IN ACCEPT') })
+  const model = { ...old, nodes: old.nodes.map((node) => ({ ...node, skipsBrokenRules: true })) }
+  const [from, to] = [endpointAt(model, '10.0.0.102'), endpointAt(model, '10.0.0.101')]
+  expect(evaluateConnection(model, { from, to, protocol: 'tcp', port: 80 }).answer).toBe(answer)
+})
+
 const nested = { 'ipset.lab': '[lab]\n10.0.0.0/16\n!10.0.0.0/24\n10.0.0.102' }
 
 table('10.0.0.102 10.0.0.101 tcp 80', [

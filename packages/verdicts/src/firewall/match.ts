@@ -13,6 +13,7 @@ export const allOf = (matches: readonly Match[]): Match => !matches.includes(fal
 export type MatchContext = Namespaces & {
   connection: Connection
   isNftables: boolean
+  skipsBrokenRules: boolean
   /** null if it is not known. */
   localNetwork: string | null
   /** What PVE adds to the IP set `management`: one list for each version that the node may have. */

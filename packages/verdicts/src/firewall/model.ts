@@ -23,6 +23,8 @@ export type FirewallNode = {
    * `local_network` is ignored. null: the version could not be read. Only read for nodes that use nftables.
    */
   hasOldNftables?: boolean | null
+  /** Its proxmox-firewall is 1.2.3 or newer, and skips just the rule whose alias or IP set is missing. */
+  skipsBrokenRules?: boolean
 }
 
 /** `addresses`: the static ones of a container, or those from a VM's cloud-init settings. */

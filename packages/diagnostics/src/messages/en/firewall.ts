@@ -7,7 +7,7 @@ export const firewall = {
   'firewall-rule-invalid.detail':
     '{{count}} entries are skipped, such as “{{line}}”. Likely cause: an alias, IP set or security group was removed.',
   'firewall-rule-invalid.cost':
-    'Later rules or the policy decide instead, and a node with nftables loads no new rules at all',
+    'Later rules or the policy decide instead. With nftables, a proxmox-firewall before 1.2.3 loads no new rules at all.',
   'firewall-rules-inactive.title': 'Firewall rules without effect',
   'firewall-rules-inactive.says': '{{name}} has firewall rules, but its firewall is off',
   'firewall-rules-inactive.says_datacenter': 'Firewall rules exist, but the datacenter firewall is off',

@@ -30,7 +30,7 @@ export async function readScopes(
   return { nodes: await readNftablesVersions(pve, known.nodes, [{ configs }]), guests, configs }
 }
 
-/** Sets `hasOldNftables` for the nodes that use nftables in one of these states. */
+/** Sets `hasOldNftables` and `skipsBrokenRules` for the nodes that use nftables in one of these states. */
 export const readNftablesVersions = (
   pve: PveReader,
   nodes: FirewallHosts['nodes'],
@@ -45,6 +45,11 @@ export const readNftablesVersions = (
         : null
       // `Version` is the newest one that is available.
       const installed = rows?.find(({ Package }) => Package === 'proxmox-firewall')?.OldVersion
-      return { ...node, hasOldNftables: typeof installed === 'string' ? !isVersionAtLeast(installed, '1.2') : null }
+      if (typeof installed !== 'string') return { ...node, hasOldNftables: null }
+      return {
+        ...node,
+        hasOldNftables: !isVersionAtLeast(installed, '1.2'),
+        skipsBrokenRules: installed.localeCompare('1.2.3', 'en', { numeric: true }) >= 0,
+      }
     }),
   )
