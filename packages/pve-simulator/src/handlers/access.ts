@@ -150,7 +150,8 @@ async function setToken(call: ApiCall): Promise<Row> {
   await requireWritableUserConfig(call, 'updating token info failed')
   if (call.params.privsep !== undefined) token.privsep = call.flag('privsep')
   token.expire = call.number('expire') ?? token.expire
-  token.comment = call.text('comment') ?? token.comment
+  // PVE 8.4 ignores an empty comment.
+  if (call.world.pve !== '8.4' || call.text('comment')) token.comment = call.text('comment') ?? token.comment
   if (call.flag('regenerate')) token.value = seededUuid(hash(`${call.world.now()} ${Math.random()}`))
   call.world.access.changed()
   return { ...tokenRow(token), ...(call.flag('regenerate') ? { value: token.value } : {}) }

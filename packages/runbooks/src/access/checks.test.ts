@@ -56,6 +56,17 @@ test.each([
 testChecks('api-token-regenerate', office({ id: 'mia@pve!app' }), [
   ['PVE is too old', { 'GET /version': { release: '8.4' } }, 'access.cannot-regenerate'],
 ])
+testChecks(
+  'api-token-edit',
+  {
+    ...office({ id: 'mia@pve!app', comment: null }),
+    ...withUsers({ [mia]: { tokens: [{ tokenid: 'app', comment: 'old' }] } }),
+  },
+  [
+    ['PVE would keep the comment', { 'GET /version': { release: '8.4' } }, 'access.comment-stays'],
+    ['the comment is replaced', { 'GET /version': { release: '8.4' }, input: { comment: 'new' } }, null],
+  ],
+)
 testChecks('role-edit', { ...office({ roleid: 'Spare', privs: ['VM.Audit'] }), ...withRoles({ Spare: '' }) }, [
   ['this version lacks a privilege', { input: { privs: ['VM.Monitor'] } }, 'access.unknown'],
   ['the role is built in', { input: { roleid: 'NoAccess' } }, 'access.built-in'],

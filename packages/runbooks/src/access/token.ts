@@ -26,6 +26,7 @@ import { tokenList, userList } from './model/read.ts'
 import { modifyPermission } from './user.ts'
 
 const { entryPath } = tokenList
+const isBeforePve91 = (release: string): boolean => /^(8\.|9\.0)/.test(release)
 const pathOf = (id: string) => ({ userid: userOf(id), tokenid: id.slice(userOf(id).length + 1) })
 
 export const tokenResource = defineResource({
@@ -40,7 +41,18 @@ export const tokenResource = defineResource({
       : pveshAct(`DELETE ${entryPath}`, { path: pathOf(id) }),
   // All users may manage their own tokens.
   privilege: { privilege: 'User.Modify', or: 'VM.Audit' },
-  read: async (id, pve) => ({ actor: pve.user, user: await readEntry(userList, userOf(id), pve) }),
+  read: async (id, pve) => ({
+    actor: pve.user,
+    user: await readEntry(userList, userOf(id), pve),
+    release: (await pve.get('/version')).release,
+  }),
+  // PVE accepts an empty comment, but ignores it before pve-access-control 9.0.4.
+  checks: ({ from, to }, { release }) =>
+    listChecks(
+      Boolean(from?.['comment'] && to && !to['comment']) &&
+        isBeforePve91(release) &&
+        block('comment', say('access.comment-stays')),
+    ),
   permissions: ({ id }, { actor, user }) => (actor === userOf(id) ? [] : [modifyPermission(user)]),
   noEffects: 'changes only who has access',
   // Tokens get no versions, because a removed one cannot be put back with its secret.
@@ -125,14 +137,13 @@ export const tokenRegenerate = defineOperation(tokenResource, 'edit', {
   id: 'api-token-regenerate',
   input: Named.describe('Give an API token a new secret, and keep its permissions'),
   read: async ({ id }, pve) => ({
-    release: (await pve.get('/version')).release,
     dependents: (await pve.access.dependents()).filter(({ holder }) => holder === id),
   }),
   title: ({ id }) => say('access.regenerate-title', { id }),
   checks: ({ id }, { actor, release, dependents }) =>
     listChecks(
       actor === id && block('own', say('access.own-account', { id })),
-      /^(8\.|9\.0)/.test(release) && block('release', say('access.cannot-regenerate')),
+      isBeforePve91(release) && block('release', say('access.cannot-regenerate')),
       dependents.map(stopCheck),
     ),
   steps: (_, __, write) => [

@@ -65,6 +65,7 @@ export const access = {
   'done.access.unlock-title': 'The second factor of {{id}} is unlocked',
   'access.token-title': 'Add token {{id}}',
   'done.access.token-title': 'The token {{id}} was added',
+  'access.comment-stays': 'Before version 9.1, PVE cannot remove the comment of a token. Enter another text instead.',
   'access.regenerate-title': 'Regenerate the secret of {{id}}',
   'done.access.regenerate-title': '{{id}} has a new secret',
   'access.members-title': 'Set the members of {{id}}',

@@ -68,6 +68,7 @@ export const access = translationOf<typeof english>()({
   'done.access.unlock-title': '{{id}} 的两步验证已解锁',
   'access.token-title': '添加令牌 {{id}}',
   'done.access.token-title': '令牌 {{id}} 已添加',
+  'access.comment-stays': '9.1 之前的 PVE 无法删除令牌的备注。请改为输入其他文字。',
   'access.regenerate-title': '重新生成 {{id}} 的密钥',
   'done.access.regenerate-title': '{{id}} 的密钥已更新',
   'access.members-title': '设置 {{id}} 的成员',

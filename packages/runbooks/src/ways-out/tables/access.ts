@@ -18,6 +18,7 @@ export const access = {
   'access.cannot-delegate': [field('role', 'level'), forbidden],
   'access.cannot-propagate': [field('propagate'), forbidden],
   'access.cannot-regenerate': [page('users')],
+  'access.comment-stays': [field('comment')],
   'access.foreign-password': [manual],
   'access.last-administrator': [page('users')],
   'access.needs-full-view': [forbidden],
