@@ -1,5 +1,5 @@
 import type { TranslatableMessage } from '@steward/contracts'
-import type { Document } from 'yaml'
+import type { Document, Scalar, ScalarTag } from 'yaml'
 import { say } from '../say.ts'
 import { findPasteError } from '../shared/pasted-yaml.ts'
 
@@ -22,17 +22,33 @@ const otherKeys = words(`
 const pveKeys = words('hostname fqdn manage_etc_hosts user users password ssh_authorized_keys package_upgrade')
 const loginKeys = words('users user password chpasswd ssh_authorized_keys ssh_import_id')
 
+/** A value that is written back as it was typed. Our parser reads `.`, `08` and `1e3` as numbers; cloud-init does not. */
+class Verbatim {
+  readonly text: string
+  constructor(text: string) {
+    this.text = text
+  }
+}
+const verbatimTag: ScalarTag = {
+  tag: '!verbatim',
+  default: true,
+  identify: (value) => value instanceof Verbatim,
+  resolve: (text) => new Verbatim(text),
+  stringify: ({ value }: Scalar) => (value instanceof Verbatim ? value.text : String(value)),
+}
+
 export type CheckedYaml = { problem: TranslatableMessage } | { document: Document; warnings: TranslatableMessage[] }
 
 /** Parses a user's cloud-config. Cloud-init skips a file that it cannot parse, and only says so inside the guest. */
 export async function checkOwnYaml(text: string, part: 'vendor' | 'user'): Promise<CheckedYaml> {
   // Browsers load every runbook for its form, but never need the parser.
-  const { parseDocument, isMap, isSeq } = await import('yaml')
+  const { parseDocument, isMap, isSeq, visit } = await import('yaml')
   if (/^(?:#!|## *template:|#include|#cloud-(?!config\s)|Content-Type:)/.test(`${text.trim()}\n`))
     return { problem: say('snippet.not-config') }
   // Cloud-init reads YAML 1.1, in which `no` is false.
   const document: Document = parseDocument(text.replaceAll('\r\n', '\n').replace(/^#cloud-config[ \t]*$/m, ''), {
     version: '1.1',
+    customTags: [verbatimTag],
   })
   const [error] = [...document.errors, ...document.warnings]
   const pasted = (error || !isMap(document.contents)) && findPasteError(text)
@@ -57,6 +73,13 @@ export async function checkOwnYaml(text: string, part: 'vendor' | 'user'): Promi
     return isSeq(commands) && commands.items.some(isMap)
   })
   if (unquoted !== undefined) return { problem: say('snippet.needs-quotes', { key: unquoted }) }
+  visit(document, {
+    Scalar(_, scalar) {
+      const { value, source, tag } = scalar
+      if (source !== undefined && tag === undefined && (typeof value === 'number' || value instanceof Date))
+        scalar.value = new Verbatim(source)
+    },
+  })
   return { document, warnings: warningsAbout(keys, part) }
 }
 

@@ -18,6 +18,15 @@ test('the lists of the fields, the agent and the YAML are joined in one file', a
   })
 })
 
+test.each(['.', '08', '0644', '1e3', '1.10', '1_000', '12:30', '2026-1-2', '12345678901234567890'])(
+  'the value %s is written as it was typed',
+  async (value) => {
+    const { file } = await build({ agent: true, yaml: `runcmd:\n  - [cp, /a, ${value}]\ngroups:\n  - ${value}` })
+    expect(file?.content).toContain(`[ cp, /a, ${value} ]`)
+    expect(file?.content).toContain(`groups:\n  - ${value}\n`)
+  },
+)
+
 test('a file starts with the header, and other content gets another name', async () => {
   const [first, same, other] = await Promise.all(['git', ' git ', 'vim'].map((packages) => build({ packages })))
   expect(first?.file?.content).toBe('#cloud-config\npackages:\n  - git\n')
