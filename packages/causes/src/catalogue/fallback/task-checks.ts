@@ -18,7 +18,7 @@ export const taskChecks: readonly CauseDefinition[] = [
     match: [
       /mirroring error|block job \(mirror\) error|copy failed: command/,
       /command '\S*qemu-img (?:dd|convert) .*failed: exit code/,
-      /mirroring has been cancelled|Failed to completed? storage migration|qemu-img: error while (?:reading|writing)|block job \(\S+\) timed out/,
+      /(?:mirroring|'mirror') has been cancelled|Failed to completed? storage migration|qemu-img: error while (?:reading|writing)|block job \(\S+\) timed out/,
     ],
     rank: 'inconclusive',
     en: [
@@ -31,6 +31,7 @@ export const taskChecks: readonly CauseDefinition[] = [
     examples: [
       "storage migration failed: block job (mirror) error: drive-scsi0: 'mirror' has been cancelled",
       'mirroring error: drive-scsi0: mirroring has been cancelled',
+      "drive-scsi0: 'mirror' has been cancelled",
       "copy failed: command '/usr/bin/qemu-img convert /a.raw /b.raw' failed: exit code 1",
       "Failed to complete storage migration: block job ('mirror') timed out",
       'qemu-img: error while writing at byte 4096: Invalid argument',

@@ -104,10 +104,14 @@ export const zfs: readonly CauseDefinition[] = [
     match: /cannot mount '[^']+': directory is not empty|cannot open directory \S+subvol-\d+-disk-\d+: No such file/,
     en: [
       'the ZFS dataset is not mounted',
-      'Often files were created at its mount point before the pool was imported.',
-      'Move those files away, then mount the datasets.',
+      'The pool may have been imported late, or the dataset is still encrypted.',
+      'Check that the pool is imported and unlocked, then mount the datasets. If ZFS says that the directory is not empty, move those files away first.',
     ],
-    zh: ['ZFS 数据集未挂载', '通常是因为导入池之前，其挂载点下已创建了文件。', '请移走这些文件，然后挂载数据集。'],
+    zh: [
+      'ZFS 数据集未挂载',
+      '可能是池导入得太晚，或数据集尚未解锁。',
+      '请确认池已导入并解锁，然后挂载数据集。如果 ZFS 提示目录非空，请先移走其中的文件。',
+    ],
     commands: ['zfs mount -a'],
     manual: 'shell',
     examples: [
