@@ -6,7 +6,12 @@ import { combine, type Situation } from '../testing/situation.ts'
 import { testWarnings } from '../testing/step-tables.ts'
 import { planIn, testChecks } from '../testing/tables.ts'
 
-const living: Situation = { input: { node: 'alder' }, guest: null, local: { content: ['backup'] } }
+const living: Situation = {
+  input: { node: 'alder' },
+  guest: null,
+  local: { content: ['backup'] },
+  'cluster.qdevice': null,
+}
 const dead = combine(living, {
   alder: { online: false },
   local: { content: [] },
@@ -50,6 +55,7 @@ function refuse(): never {
 
 testWarnings('node-retire', combine(living, backups({ 'beech/nas': backup(19) })), [
   ['the other backup is older', backups({ 'beech/nas': backup(18) }), 'retire.newest-backups'],
+  ['there is a QDevice', { 'cluster.qdevice': { host: '192.0.2.9', state: 'Connected' } }, 'retire.qdevice'],
   ['its storage is inactive', { local: { active: false } }, 'retire.unread-backups'],
   ['its storage cannot be listed', { 'backup.files': refuse }, 'retire.unread-backups'],
 ])
@@ -65,14 +71,18 @@ test.each([
   [
     'node-retire',
     living,
-    'systemctl stop ceph-osd@3 && pveceph osd destroy 3 && pveceph mgr destroy a && pveceph mon destroy a',
+    'ceph osd safe-to-destroy 3 && systemctl stop ceph-osd@3 && pveceph osd destroy 3 && pveceph mgr destroy a && pveceph mon destroy a',
   ],
-  ['node-remove', dead, 'ceph osd purge 3 --yes-i-really-mean-it && ceph auth del mgr.a && ceph mon remove a'],
+  [
+    'node-remove',
+    dead,
+    'ceph auth del mgr.a && ceph mon remove a && ceph osd safe-to-destroy 3 && ceph osd purge 3 --yes-i-really-mean-it',
+  ],
 ] as const)('%s lists the commands that take the node out of Ceph', async (id, situation, removal) => {
   const { plan } = await planIn(id, { ...situation, ...daemons('alder', 'osd', 'mgr', 'mon') })
   expect(plan.blocked).toBe(situation === living)
   expect(plan.checks.flatMap(({ command }) => command ?? [])).toEqual([
     'ceph osd out 3',
-    `ceph osd safe-to-destroy 3 && ${removal} && ceph osd crush remove alder`,
+    `${removal} && ceph osd crush remove alder`,
   ])
 })

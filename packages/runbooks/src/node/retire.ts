@@ -1,7 +1,7 @@
 import { jsonPropertiesOf } from '../text.ts'
 import type { RunCheck } from '@steward/contracts'
 import type * as z from 'zod'
-import { block, defineRunbook, listChecks, ok } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, ok, warn } from '../define-runbook.ts'
 import { withOverrides } from '../effects/check.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
@@ -80,8 +80,11 @@ export const nodeRetire = defineRunbook<z.infer<typeof DrainInput>, Readings>({
 async function checkLosses(node: string, pve: PveReader): Promise<RunCheck[]> {
   // A join through Steward locks the node; this finds one that was started in PVE.
   const isJoining = (await pve.node.activeTasks(node)).some(({ type }) => type === 'clusterjoin')
+  // Two nodes need the QDevice's vote to keep quorum without one of them.
+  const hasSpareQdevice = (await pve.cluster.qdevice()) !== null && (await pve.cluster.nodes()).length > 2
   return listChecks(
     isJoining && block('join', say('retire.joining', { node })),
+    hasSpareQdevice && { ...warn('qdevice', say('retire.qdevice', { node })), command: 'pvecm qdevice remove' },
     cephRetirementChecks(node, await pve.safety.cephDaemons()),
     await checkLeavingBackups(node, pve),
   ).map((check): RunCheck => (check.level === 'warning' ? { ...check, advisory: true } : check))

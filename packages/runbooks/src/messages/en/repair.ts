@@ -231,6 +231,8 @@ export const repair = {
   'retire.title': 'Shut down {{node}} for good',
   'retire.stay': 'Move, back up or remove these guests first: {{names}}',
   'retire.joining': '{{node}} is still joining the cluster. Wait until that has ended.',
+  'retire.qdevice':
+    'Remove the QDevice first, which needs all nodes online. Once {{node}} is removed, add it again if the number of nodes is even.',
   'retire.ceph': '{{node}} is still part of Ceph: {{names}}. Replace these on other nodes, and remove them here first.',
   'retire.ceph-unknown': 'Could not check whether {{node}} is part of Ceph',
   'retire.ceph-out':

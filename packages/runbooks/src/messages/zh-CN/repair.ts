@@ -191,6 +191,7 @@ export const repair = translationOf<typeof english>()({
   'retire.title': '永久关闭 {{node}}',
   'retire.stay': '请先移走、备份或删除这些客户机：{{names}}',
   'retire.joining': '{{node}} 仍在加入集群。请等待加入结束。',
+  'retire.qdevice': '请先删除 QDevice，此操作需要所有节点在线。删除 {{node}} 后，如果节点数为偶数，再重新添加。',
   'retire.ceph': '{{node}} 仍是 Ceph 的一部分：{{names}}。请先在其他节点上创建替代服务，再将其从此节点删除。',
   'retire.ceph-unknown': '无法检查 {{node}} 是否属于 Ceph',
   'retire.ceph-out':

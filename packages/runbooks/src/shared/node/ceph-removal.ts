@@ -24,7 +24,9 @@ function removalSteps(node: string, own: readonly CephDaemon[], how: 'destroy' |
   // The names come from PVE, and end up in root's shell.
   const plain = own.filter(({ id }) => /^\w[\w.-]*$/.test(id))
   const osds = plain.flatMap(({ kind, id }) => (kind === 'osd' ? [id] : []))
-  const commands = plain.map(how === 'destroy' ? destroyCommand : forgetCommand)
+  // Ceph does not release a dead node's OSDs until their data has been copied elsewhere, which may need a new node first.
+  const osdsLast = plain.toSorted((a, b) => Number(a.kind === 'osd') - Number(b.kind === 'osd'))
+  const commands = how === 'destroy' ? plain.map(destroyCommand) : osdsLast.map(forgetCommand)
   if (osds.length > 0) commands.push(`ceph osd crush remove ${node}`)
   return listChecks(
     osds.length > 0 && { ...warn('ceph-out', say('retire.ceph-out')), command: `ceph osd out ${osds.join(' ')}` },
