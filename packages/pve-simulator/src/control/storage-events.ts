@@ -25,6 +25,11 @@ function recoverStorage(world: World, body: JsonFields): void {
   }
 }
 
+function stoppedCephDaemons({ cephCluster }: World): Set<string> {
+  if (!cephCluster) throw new UsageError('This world has no Ceph.')
+  return cephCluster.stopped
+}
+
 /** `data` and `metadata` are percentages, and `groupFree` is in bytes. */
 function setThinPool(world: World, body: JsonFields): void {
   const node = world.nodes.get(stringField(body, 'node') ?? '')
@@ -135,6 +140,8 @@ export const storageEvents: Readonly<Record<string, WorldEvent>> = {
   },
   // Ceph with six OSDs: a `status` such as HEALTH_WARN, `check` and `message` of a failing check, and `up`, the number
   // of running OSDs.
+  'ceph-daemon-stop': (world, body) => void stoppedCephDaemons(world).add(stringField(body, 'daemon') ?? ''),
+  'ceph-daemon-start': (world, body) => void stoppedCephDaemons(world).delete(stringField(body, 'daemon') ?? ''),
   'ceph-set': (world, body) => {
     const check = stringField(body, 'check')
     const health =

@@ -18,12 +18,25 @@ function connect({ world, node }: ApiCall): [Ceph, CephView] {
   return [ceph, view]
 }
 
-function checksOf(ceph: Ceph, { down, quorum, degradedHosts }: CephView): Map<string, [string, string]> {
+/** A command that the manager serves waits in vain without one. */
+function askManager({ managers: running }: CephView, command: string): void {
+  if (running.length === 0) throw serverError(`error with '${command}': got timeout`)
+}
+
+function checksOf(
+  ceph: Ceph,
+  { down, quorum, degradedHosts, managers: running }: CephView,
+): Map<string, [string, string]> {
   const checks = new Map<string, [severity: string, message: string]>()
   const warn = (name: string, message: string) => checks.set(name, ['HEALTH_WARN', message])
   const missing = ceph.monitors.length - quorum.length
   if (missing > 0) warn('MON_DOWN', `${missing}/${ceph.monitors.length} mons down, quorum ${quorum.join(',')}`)
+  if (running.length === 0) warn('MGR_DOWN', 'no active mgr')
   if (down.length > 0) warn('OSD_DOWN', `${down.length} osds down`)
+  const hostsDown = [...Map.groupBy(ceph.osds, ({ node }) => node).values()].filter((osds) =>
+    osds.every((osd) => down.includes(osd)),
+  )
+  if (hostsDown.length > 0) warn('OSD_HOST_DOWN', `${hostsDown.length} host (${hostsDown.flat().length} osds) down`)
   if (degradedHosts.size > 0) warn('PG_DEGRADED', `Degraded data redundancy: ${placementGroups} pgs degraded`)
   if (isInactive(down)) warn('PG_AVAILABILITY', `Reduced data availability: ${placementGroups} pgs inactive`)
   if (ceph.flags.size > 0) warn('OSDMAP_FLAGS', `${[...ceph.flags].join(',')} flag(s) set`)
@@ -60,6 +73,7 @@ function status(call: ApiCall): Row {
       ),
       mutes: [...ceph.muted].map((code) => ({ code, sticky: false })),
     },
+    mgrmap: { available: view.managers.length > 0 },
     quorum_names: view.quorum,
     monmap: { mons: ceph.monitors.map((name, rank) => ({ name, rank })) },
     osdmap: { num_osds: osds, num_up_osds: osds - view.down.length, num_in_osds: osds },
@@ -69,7 +83,8 @@ function status(call: ApiCall): Row {
 
 /** The CRUSH tree. A bucket has a negative id (pve-manager: PVE/API2/Ceph/OSD.pm, index). */
 function osdTree(call: ApiCall): Row {
-  const [ceph, { down }] = connect(call)
+  const [ceph, view] = connect(call)
+  askManager(view, 'osd df')
   const hosts = [...Map.groupBy(ceph.osds, ({ node }) => node)].map(([host, osds], index) => ({
     id: String(-3 - 2 * index),
     name: host,
@@ -80,7 +95,7 @@ function osdTree(call: ApiCall): Row {
       name: `osd.${osd.id}`,
       type: 'osd',
       host,
-      status: down.includes(osd) ? 'down' : 'up',
+      status: view.down.includes(osd) ? 'down' : 'up',
       in: 1,
       leaf: 1,
     })),
@@ -98,8 +113,8 @@ function monitors(call: ApiCall): Row[] {
     host: name,
     rank,
     addr: `${call.world.nodes.get(name)?.ip ?? ''}:6789/0`,
-    service: 1,
-    direxists: 1,
+    service: true,
+    direxists: true,
     ...(quorum.includes(name) ? { quorum: 1, state: 'running' } : { state: 'stopped' }),
   }))
 }
@@ -113,11 +128,47 @@ function metadataServers(call: ApiCall): Row[] {
   return ceph.metadataServers.map((name) => ({ name, host: name, state: stateOf(name) }))
 }
 
-/** Each monitor's node also has a manager. */
 function managers(call: ApiCall): Row[] {
-  const [ceph, { quorum }] = connect(call)
-  const stateOf = (name: string) => (name === quorum[0] ? 'active' : quorum.includes(name) ? 'standby' : 'stopped')
-  return ceph.monitors.map((name) => ({ name, host: name, state: stateOf(name) }))
+  const [ceph, { managers: running }] = connect(call)
+  const stateOf = (name: string) => (name === running[0] ? 'active' : running.includes(name) ? 'standby' : 'stopped')
+  return ceph.managers.map((name) => ({ name, host: name, state: stateOf(name) }))
+}
+
+/** The buckets and the rule of the CRUSH map, as `crushtool` prints them. */
+function crushMap(call: ApiCall): string {
+  const [ceph] = connect(call)
+  const block = (head: string, lines: readonly string[]) =>
+    `${head} {\n${lines.map((line) => `\t${line}\n`).join('')}}\n`
+  const hosts = [...Map.groupBy(ceph.osds, ({ node }) => node)]
+  const choice = ceph.failureDomain === 'host' ? 'chooseleaf firstn 0 type host' : 'choose firstn 0 type osd'
+  return [
+    ...hosts.map(([host, osds]) =>
+      block(
+        `host ${host}`,
+        osds.map(({ id }) => `item osd.${id} weight 1.00000`),
+      ),
+    ),
+    block(
+      'root default',
+      hosts.map(([host, osds]) => `item ${host} weight ${osds.length}.00000`),
+    ),
+    block('rule replicated_rule', ['id 0', 'type replicated', 'step take default', `step ${choice}`, 'step emit']),
+  ].join('')
+}
+
+function pools(call: ApiCall): Row[] {
+  connect(call)
+  return [
+    {
+      pool: 1,
+      pool_name: 'vm',
+      type: 'replicated',
+      size: 3,
+      min_size: 2,
+      crush_rule: 0,
+      crush_rule_name: 'replicated_rule',
+    },
+  ]
 }
 
 /** `pveceph init` keeps the host bits of a network. */
@@ -128,7 +179,8 @@ function configFile(call: ApiCall): string {
 
 /** Ceph's `ok-to-stop`, for one daemon at a time (pve-manager: PVE/API2/Ceph.pm, cmd_safety). */
 function safety(call: ApiCall): Row {
-  const [ceph, { quorum, degradedHosts }] = connect(call)
+  const [ceph, view] = connect(call)
+  const { quorum, degradedHosts } = view
   const [service, id] = [call.needed('service'), call.needed('id')]
   if (service === 'mds' && call.text('action') === 'destroy')
     throw serverError('Service does not support this action: mds: destroy')
@@ -140,6 +192,7 @@ function safety(call: ApiCall): Row {
     return hasMonitorMajority(ceph, quorum.filter((name) => name !== id).length)
       ? { safe: true, status: 'quorum should be preserved' }
       : { safe: false, status: `not enough monitors would be available after stopping mons [${id}]` }
+  askManager(view, call.text('action') === 'destroy' ? 'osd safe-to-destroy' : 'osd ok-to-stop')
   const osd = ceph.osds.find((candidate) => [String(candidate.id), `osd.${candidate.id}`].includes(id))
   if (!osd) return { safe: true }
   if (call.text('action') === 'destroy')
@@ -165,6 +218,8 @@ export const cephHandlers: Handlers = {
   'PUT /cluster/ceph/flags/{flag}': setFlag,
   'GET /nodes/{node}/ceph/status': status,
   'GET /nodes/{node}/ceph/osd': osdTree,
+  'GET /nodes/{node}/ceph/crush': crushMap,
+  'GET /nodes/{node}/ceph/pool': pools,
   'GET /nodes/{node}/ceph/mon': monitors,
   'GET /nodes/{node}/ceph/mgr': managers,
   'GET /nodes/{node}/ceph/cfg/raw': configFile,

@@ -3,15 +3,17 @@ import type { CephDescription } from './description.ts'
 export interface Osd {
   readonly id: number
   readonly node: string
-  /** Whether the daemon is down although its node is running. */
-  readonly stopped: boolean
 }
 
-/** A simulated Ceph cluster: one pool with three replicas on different hosts, of which two are required. */
+/** A simulated Ceph cluster: one pool with three replicas, of which two are required. */
 export interface Ceph {
   readonly installedOn: readonly string[]
   readonly osds: readonly Osd[]
   readonly monitors: readonly string[]
+  readonly managers: readonly string[]
+  /** The OSDs and managers that are down although their node is running, such as `osd.3` and `mgr.pve1`. */
+  readonly stopped: Set<string>
+  readonly failureDomain: 'host' | 'osd'
   readonly metadataServers: readonly string[]
   readonly flags: Set<string>
   /** Checks that fail for reasons that are not simulated, with their messages. */
@@ -30,7 +32,12 @@ export function makeCeph(given: CephDescription, nodes: readonly string[], messa
   )
   return {
     installedOn: hosts.map(({ node }) => node),
-    osds: osds.map(({ node, stopped }, id) => ({ id, node, stopped })),
+    osds: osds.map(({ node }, id) => ({ id, node })),
+    managers: hosts
+      .filter(({ monitor, manager = monitor ?? !hosts.some((host) => host.monitor) }) => manager)
+      .map(({ node }) => node),
+    stopped: new Set(osds.flatMap(({ stopped }, id) => (stopped ? `osd.${id}` : []))),
+    failureDomain: given.failureDomain ?? 'host',
     metadataServers: hosts.filter(({ metadataServer }) => metadataServer).map(({ node }) => node),
     monitors: hosts.filter(({ monitor }) => monitor).map(({ node }) => node),
     flags: new Set(given.flags),

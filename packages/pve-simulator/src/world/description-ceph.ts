@@ -19,10 +19,14 @@ export const Ceph = z.strictObject({
         osds: nonNegativeNumber.exactOptional(),
         osdsDown: nonNegativeNumber.exactOptional(),
         monitor: z.boolean().exactOptional(),
+        /** By default, each monitor's node has a manager, or each node if no monitor is given. PVE only creates one with the first monitor. */
+        manager: z.boolean().exactOptional(),
         metadataServer: z.boolean().exactOptional(),
       }),
     )
     .exactOptional(),
+  /** What the pool spreads its three copies over. The default is `host`. */
+  failureDomain: z.enum(['host', 'osd']).exactOptional(),
   /** OSD flags, such as `noout`. */
   flags: z.array(z.string()).exactOptional(),
   /** Seconds for which placement groups stay degraded after a node with OSDs has booted. The default is 90. */

@@ -54,6 +54,14 @@ const nodeStopRows: Row[] = [
     { ...objects, ...ceph({ osds: [], metadataServers: ['alder'] }) },
     'safety.ceph-unsafe',
   ],
+  [
+    'Ceph has no manager to ask',
+    {
+      'safety.cephMayStop': null,
+      'GET /nodes/{node}/ceph/status': { health: { status: 'HEALTH_WARN' }, mgrmap: { available: 0 } },
+    },
+    'ceph.no-manager',
+  ],
   ['Ceph reports errors', ceph({ errors: 'OSD_FULL' }), 'safety.ceph-errors'],
   [
     'Ceph has errors and gives no verdict',

@@ -1,14 +1,13 @@
 import type { RunCheck } from '@steward/contracts'
-import { block, listChecks, ok, warn } from '../define-runbook.ts'
+import { block, listChecks, warn } from '../define-runbook.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { InstallsPackages, StopsNode } from '../effect.ts'
+import { cephRules, checkCeph } from './ceph.ts'
 import { checkDisarmedHa, withHaGuests } from './disarmed-ha.ts'
 import { checkNextBoot } from './next-boot.ts'
 import { checkQuorum, quorumRules } from './quorum.ts'
-import { overridableBlock, type SafetyContext, type EffectResult } from './result.ts'
-
-const cephRules = ['ceph-unhealthy']
+import type { SafetyContext, EffectResult } from './result.ts'
 
 export async function checkNodeStop(effect: StopsNode, { pve }: SafetyContext): Promise<EffectResult> {
   const { node, ownGuestMoves = false } = effect
@@ -40,33 +39,6 @@ async function checkStopWithAllNodes(node: string, pve: PveReader): Promise<Effe
   return {
     checks: boot.map(({ id, says }) => ({ ...warn(`${id}-${node}`, says), advisory: true })),
     replaces: [...quorumRules, ...cephRules],
-  }
-}
-
-async function checkCeph(node: string, pve: PveReader): Promise<EffectResult> {
-  const unknown = { checks: [warn('ceph', say('safety.ceph-unknown', { node }))] }
-  const ceph = await pve.safety.ceph(node)
-  if (ceph === null) return unknown
-  // A node whose daemons are all down takes nothing more from Ceph, and its reboot may be the repair.
-  if (ceph === 'none' || [ceph.osds, ceph.monitors, ceph.metadataServers ?? []].flat().length === 0)
-    return { checks: [], replaces: cephRules }
-  const answer = await pve.safety.cephMayStop(node, ceph)
-  // Ceph's own check only counts replicas, and allows a stop despite damaged data or a full pool.
-  if (ceph.errors && !answer?.reason) {
-    const says = say('safety.ceph-errors', { node, words: ceph.errors })
-    return { checks: [overridableBlock('ceph', node, says, cephRules)], replaces: cephRules }
-  }
-  if (answer === null) return unknown
-  const check =
-    answer.reason !== null
-      ? overridableBlock('ceph', node, say('safety.ceph-unsafe', { node, words: answer.reason }), cephRules)
-      : ceph.degraded > 0
-        ? { ...warn('ceph', say('safety.ceph-degraded', { node })), rules: cephRules }
-        : ok('ceph', say('safety.ceph-safe', { node }))
-  return {
-    checks: [check],
-    replaces: cephRules,
-    ...(answer.reason !== null && { impact: { downtime: 'paused', data: 'none', says: null } }),
   }
 }
 

@@ -64,6 +64,19 @@ const lastVote: Situation = { cedar: { online: false } }
 const ceph = (degraded: number): Situation => ({
   'safety.ceph': { osds: [0], monitors: [], hosts: [], degraded, noout: false },
   'safety.cephMayStop': { reason: null },
+  'GET /nodes/{node}/ceph/status': { health: { status: 'HEALTH_OK' }, mgrmap: { available: 1 } },
+})
+const poolBy = (failureDomain: string, osds = [0, 1]): Situation => ({
+  'safety.ceph': { osds, monitors: [], hosts: [], degraded: 0, noout: false },
+  'safety.cephMayStop': { reason: null },
+  'GET /nodes/{node}/ceph/crush': {
+    osds: [],
+    rules: [
+      { name: 'used', failureDomain },
+      { name: 'unused', failureDomain: 'osd' },
+    ],
+  },
+  'GET /nodes/{node}/ceph/pool': [{ pool_name: 'vm', crush_rule_name: 'used' }],
 })
 testFindings(nodeStop, [
   ['all is well', ceph(0)],
@@ -84,6 +97,9 @@ testFindings(nodeStop, [
   ['Ceph has recovered from its problem', { ...ceph(0), ...open('ceph-unhealthy') }],
   ['Ceph gives no verdict', { ...ceph(0), 'safety.cephMayStop': null }, 'safety.ceph-unknown'],
   ['Ceph is degraded', ceph(1), 'safety.ceph-degraded'],
+  ['a pool keeps its copies on different hosts', poolBy('host')],
+  ['a pool may keep two copies on the node', poolBy('osd'), 'ceph.copies-on-one-node'],
+  ['the node has only one OSD of such a pool', poolBy('osd', [0])],
   ['Steward runs there', { self }, 'node-power.self'],
 ])
 

@@ -93,6 +93,7 @@ export interface PveWrites {
   'POST /nodes/{node}/apt/repositories': { "digest": ActText | number; "enabled": Flag; "index": ActText | number; "path": ActText | number }
   'POST /nodes/{node}/apt/update': { "notify": Flag; "quiet": Flag }
   'POST /nodes/{node}/ceph/osd': { "crush-device-class": ActText | number; "db_dev": ActText | number; "db_dev_size": ActText | number; "dev": ActText | number; "encrypted": Flag; "osds-per-device": ActText | number; "wal_dev": ActText | number; "wal_dev_size": ActText | number }
+  'POST /nodes/{node}/ceph/pool': { "add_storages": Flag; "application": "rbd" | "cephfs" | "rgw"; "crush_rule": ActText | number; "erasure-coding": ActText | number; "min_size": ActText | number; "name": ActText | number; "pg_autoscale_mode": "on" | "off" | "warn"; "pg_num": ActText | number; "pg_num_min": ActText | number; "size": ActText | number; "target_size": ActText | number; "target_size_ratio": ActText | number }
   'POST /nodes/{node}/certificates/acme/certificate': { "force": Flag }
   'POST /nodes/{node}/certificates/custom': { "certificates": ActText | number; "force": Flag; "key": ActText | number; "restart": Flag }
   'POST /nodes/{node}/disks/directory': { "add_storage": Flag; "device": ActText | number; "filesystem": "ext4" | "xfs"; "name": ActText | number }

@@ -31,6 +31,9 @@ export const upgradeCeph = (
 /** How long to wait for Ceph's recovery, allowing for backfill after a long reboot. */
 const recoverySec = 3600
 
+/** Ceph cannot be read until its monitors have given up a manager that was on the node, after about 30 s. */
+const managerLostSec = 90
+
 /** Reads the state of Ceph before a reboot; null if the node has no OSD that is up. */
 export async function readCephBefore(node: string, pve: PveReader): Promise<CephBeforeReboot | null> {
   const ceph = await pve.safety.ceph(node)
@@ -94,6 +97,13 @@ export function cephSteps(
       says: say('ceph.noout-end'),
       act: () => nooutAct(ceph, false),
       verify: isCleared,
+      waitSec: managerLostSec,
+      // A flag that is set cannot hold a later edit. By `verify`, a Ceph that does not answer would look like one.
+      overwrites: {
+        now: async (pve) => ({ noout: (await noout(pve)) === false ? null : 'set' }),
+        wrote: { noout: 'set' },
+        back: () => ({}),
+      },
       failure: say('ceph.noout-still-set'),
       harmless: true,
     },

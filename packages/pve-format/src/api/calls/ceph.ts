@@ -10,6 +10,8 @@ export const cephCalls = {
   clusterCephStatus: get('/cluster/ceph/status', ceph.CephStatus),
   cephStatus: get('/nodes/{node}/ceph/status', ceph.CephStatus),
   cephOsds: get('/nodes/{node}/ceph/osd', ceph.CephOsds),
+  cephCrushMap: get('/nodes/{node}/ceph/crush', ceph.CephCrushMap),
+  cephPools: get('/nodes/{node}/ceph/pool', tolerantList(ceph.CephPool)),
   cephMonitors: read('/nodes/{node}/ceph/mon'),
   cephManagers: read('/nodes/{node}/ceph/mgr'),
   cephMetadataServers: get('/nodes/{node}/ceph/mds', tolerantList(ceph.CephMetadataServer)),

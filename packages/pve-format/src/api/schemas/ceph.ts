@@ -12,6 +12,8 @@ export const CephStatus = z.object({
       ),
     ),
   }),
+  /** Without an active manager, `pgmap` is out of date, and calls about OSDs time out. */
+  mgrmap: optionalKey(z.object({ available: optionalKey(flag) })),
   quorum_names: optionalKey(z.array(text)),
   osdmap: optionalKey(
     z.object({ num_osds: optionalKey(numeric), num_up_osds: optionalKey(numeric), num_in_osds: optionalKey(numeric) }),
@@ -49,6 +51,33 @@ const osdsIn = ({ id, type, host, status, in: isIn, children = [] }: Bucket): Ce
 export const CephOsds = z
   .object({ root: Bucket, flags: optionalKey(text) })
   .transform(({ root, flags }) => ({ osds: osdsIn(root), flags: flags?.split(',') ?? [] }))
+
+/** The blocks of a decompiled CRUSH map, such as `host pve1 { … }` and `rule replicated_rule { … }`. */
+const blocksIn = (map: string) =>
+  [...map.matchAll(/^(\S+) (\S+) \{$([^}]*)/gm)].map(([, kind, name = '', body = '']) => ({ kind, name, body }))
+
+/** PVE sends the CRUSH map as text. `failureDomain` is the smallest type of bucket that a rule chooses by. */
+export const CephCrushMap = z.string().transform((map) => {
+  const blocks = blocksIn(map)
+  return {
+    osds: blocks.flatMap(({ kind, name, body }) =>
+      [...body.matchAll(/^\s*item osd\.(\d+)/gm)].map(([, id]) => ({
+        id: Number(id),
+        host: kind === 'host' ? name : null,
+      })),
+    ),
+    rules: blocks
+      .filter(({ kind }) => kind === 'rule')
+      .map(({ name, body }) => {
+        const choices = [...body.matchAll(/^\s*step choose\w* (?:\w+ )?(-?\d+) type (\S+)/gm)]
+        // Choosing a single OSD in each bucket of the step before keeps that step's failure domain.
+        const spreading = choices.findLast(([, count], index) => index === 0 || count !== '1')
+        return { name, failureDomain: spreading?.[2] ?? null }
+      }),
+  }
+})
+
+export const CephPool = z.object({ pool_name: text, crush_rule_name: optionalKey(text) })
 
 /** `state` is Ceph's, such as `up:active` or `up:standby`, or else `stopped`. */
 export const CephMetadataServer = z.object({ name: text, host: optionalKey(text), state: optionalKey(text) })

@@ -2,7 +2,7 @@
  * Compares a recorded response with the simulator's.
  *
  * These must be equal: status, reason phrase, content type, keep-alive, the keys next to `data`, the keys of every
- * object, the JSON type of every value, error messages, and a task's result and log. Placeholders replace text that
+ * object, the JSON type of every value, error messages, Ceph's verdicts, and a task's result and log. Placeholders replace text that
  * differs between any two clusters.
  *
  * Rows are matched by ID, or else by kind (tasks, log lines, packages), and each kind must exist on both sides. Guests,
@@ -117,6 +117,8 @@ function dataDifference(subject: Subject, recorded: unknown, replayed: unknown):
   if (subject.template.endsWith('/tasks/{upid}/log')) return logDifference(recorded, replayed)
   const difference = shapeDifference('data', recorded, replayed)
   if (difference !== undefined) return difference
+  if (subject.template.endsWith('/ceph/cmd-safety'))
+    return textDifference('safe', plain(jsonFieldsOf(recorded).safe), plain(jsonFieldsOf(replayed).safe))
   if (subject.template.endsWith('/tasks/{upid}/status')) {
     const [a, b] = [jsonFieldsOf(recorded), jsonFieldsOf(replayed)]
     if (a.status !== b.status) return `task ${show(a.status)} ≠ ${show(b.status)}`

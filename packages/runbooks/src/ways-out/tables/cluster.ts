@@ -33,6 +33,7 @@ import {
 
 export const cluster = {
   'address.ceph': [manual],
+  'ceph.no-manager': [manual],
   'address.corosync': [instead('way.change-address'), page('quorum')],
   'address.gateway-outside': [field('gateway')],
   'address.link-name': [page('quorum')],

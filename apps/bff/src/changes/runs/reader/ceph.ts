@@ -35,9 +35,10 @@ export function cephReads({
     },
     async cephMayStop(node, { osds, monitors, metadataServers = [] }) {
       const daemons = [
-        ...osds.map((id) => ({ service: 'osd' as const, id: String(id) })),
         ...monitors.map((id) => ({ service: 'mon' as const, id })),
         ...metadataServers.map((id) => ({ service: 'mds' as const, id })),
+        // Last, because only these need a manager.
+        ...osds.map((id) => ({ service: 'osd' as const, id: String(id) })),
       ]
       for (const daemon of daemons) {
         const reply = await api()
@@ -57,7 +58,7 @@ async function readDaemons(api: PveApi, node: string, nodes: readonly string[]):
     kind: CephDaemon['kind'],
     rows: readonly { name: string; host?: string | undefined }[],
   ): CephDaemon[] => rows.map(({ name, host = name }) => ({ kind, id: name, node: host }))
-  const { osds } = (await api.call('cephOsds', { node })).data
+  const { osds } = await readOsds(api, node, (await api.call('cephStatus', { node })).data)
   return [
     ...osds.map(({ id, host }): CephDaemon => ({
       kind: 'osd',
@@ -70,28 +71,52 @@ async function readDaemons(api: PveApi, node: string, nodes: readonly string[]):
   ]
 }
 
+/**
+ * PVE's list of OSDs needs a manager, and a cluster has only one by default. Without it, the monitors still know the
+ * flags and where the OSDs are, but not which ones are up, so all count as up.
+ */
+async function readOsds(api: PveApi, node: string, status: CallReply<'cephStatus'>): Promise<CallReply<'cephOsds'>> {
+  if (status.mgrmap?.available !== 0) return (await api.call('cephOsds', { node })).data
+  const { osds } = (await api.call('cephCrushMap', { node })).data
+  return {
+    osds: osds.map((osd) => ({ ...osd, isUp: true, isIn: true })),
+    flags: status.health.checks?.['OSDMAP_FLAGS']?.summary?.message.split(' ')[0]?.split(',') ?? [],
+  }
+}
+
 async function readCeph(api: PveApi, node: string, nodes: readonly string[]): Promise<CephNow | 'none' | null> {
   const status = await api.call('cephStatus', { node }).catch((error: unknown) => {
     if (isAbsent(error)) return null
     throw error
   })
   if (status === null) return 'none'
-  const { osds, flags } = (await api.call('cephOsds', { node })).data
+  const { osds, flags } = await readOsds(api, node, status.data)
   const up = osds.flatMap(({ id, host, isUp }) => (isUp ? [{ id, host: nodeOfBucket(host ?? '', nodes) }] : []))
   // An OSD that belongs to no known node may be on this one.
   if (up.some(({ host }) => host === undefined)) return null
   const monitors = (await api.call('cephMonitors', { node })).data.filter(({ quorum }) => quorum === 1)
   const servers = (await api.call('cephMetadataServers', { node })).data.filter(({ state }) => state?.startsWith('up:'))
-  const groups = status.data.pgmap?.pgs_by_state ?? []
   return {
     osds: up.flatMap(({ id, host }) => (host === node ? [id] : [])),
     monitors: monitors.flatMap(({ name, host = name }) => (host === node ? [name] : [])),
     metadataServers: servers.flatMap(({ name, host = name }) => (host === node ? [name] : [])),
     hosts: [...new Set([...up, ...monitors].flatMap(({ host }) => host ?? []))].toSorted(),
-    degraded: groups.reduce((sum, { state_name: state, count }) => sum + (isDegraded(state) ? count : 0), 0),
+    degraded: countDegraded(status.data),
     noout: flags.includes('noout'),
     errors: errorsIn(status.data.health),
   }
+}
+
+/** The states of placement groups come from the manager, and lag some seconds behind an OSD that has gone down. */
+function countDegraded({ mgrmap, osdmap, pgmap }: CallReply<'cephStatus'>): number {
+  const groups = (pgmap?.pgs_by_state ?? []).filter(
+    ({ state_name }) => mgrmap?.available === 0 || isDegraded(state_name),
+  )
+  const lacksOsd = (osdmap?.num_up_osds ?? 0) < (osdmap?.num_in_osds ?? 0)
+  return Math.max(
+    Number(lacksOsd),
+    groups.reduce((sum, { count }) => sum + count, 0),
+  )
 }
 
 /** Ceph stops all writes to a full pool or OSD, although it may only call that a warning. */

@@ -65,7 +65,13 @@ describe('stopping a node', () => {
 
 describe('Ceph', () => {
   const names = ['pve1', 'pve2', 'pve3']
-  const withCeph = ({ osdsDown = 0, flags = [] as string[], servers = [] as string[], health = {} } = {}) =>
+  const withCeph = ({
+    osdsDown = 0,
+    flags = [] as string[],
+    servers = [] as string[],
+    health = {},
+    managers = names,
+  } = {}) =>
     open({
       cluster: { name: 'lab' },
       nodes: [...names, 'pve4'].map((name) => ({ name })),
@@ -79,6 +85,7 @@ describe('Ceph', () => {
           node,
           osds: 1,
           monitor: true,
+          manager: managers.includes(node),
           metadataServer: servers.includes(node),
           osdsDown: node === 'pve3' ? osdsDown : 0,
         })),
@@ -157,6 +164,38 @@ describe('Ceph', () => {
     ])
     expect(await hasNoout()).toBe(false)
     expect(failedChecksOf(await world.plan('node-power', reboot('pve3')))).toEqual([])
+  })
+
+  test('is still known without a manager, and keeps its nodes from stopping', async () => {
+    await withCeph({ managers: [] })
+    expect(failedChecksOf(await world.plan('node-power', reboot('pve2')))).toEqual(['block ceph.no-manager'])
+    expect(failedChecksOf(await world.plan('node-power', reboot('pve4')))).toEqual([])
+    expect(checkOf(await world.plan('node-retire', { node: 'pve3' }), 'retire.ceph')).toMatchObject({
+      says: { params: { names: 'osd.2, mon.pve3' } },
+    })
+    expect((await world.plan('cluster-shutdown', {})).steps.map(({ id }) => id)).toContain('noout')
+  })
+
+  test('warns of a pool that keeps several copies on a node', async () => {
+    await open({
+      cluster: { name: 'lab' },
+      nodes: names.map((name) => ({ name })),
+      storages: [thin],
+      guests: [{ vmid: 101, name: 'web', node: 'pve3' }],
+      ceph: { health: 'HEALTH_OK', osds: 4, failureDomain: 'osd' },
+    })
+    expect(failedChecksOf(await world.plan('node-power', reboot('pve1')))).toEqual(['warning ceph.copies-on-one-node'])
+    expect(failedChecksOf(await world.plan('node-power', reboot('pve2')))).toEqual([])
+  })
+
+  test('loses noout after a cancel although its only manager is gone', async () => {
+    await withCeph({ managers: ['pve2'] })
+    const { id } = await world.start('node-power', reboot('pve2'), { confirm: 'pve2' })
+    await eventually(async () => (await world.read(id)).steps[1]?.state === 'doing', 'the reboot')
+    await world.simulator.event('ceph-daemon-stop', { daemon: 'mgr.pve2' })
+    await world.root.call('decideRun', { params: { cluster, run: String(id) }, body: { what: 'cancel' } })
+    expect((await world.settled(id)).state).toBe('cancelled')
+    expect(await hasNoout()).toBe(false)
   })
 
   test('keeps a noout that was set before', async () => {

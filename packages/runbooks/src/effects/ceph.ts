@@ -1,0 +1,57 @@
+import { ok, warn } from '../define-runbook.ts'
+import type { CephNow, PveReader } from '../pve-reader.ts'
+import { nullIfUnreadable } from '../reader/errors.ts'
+import { say } from '../say.ts'
+import { listNames } from '../shared/list-names.ts'
+import { overridableBlock, type EffectResult, type SafetyCheck } from './result.ts'
+
+export const cephRules = ['ceph-unhealthy']
+
+const unknown = (node: string): EffectResult => ({ checks: [warn('ceph', say('safety.ceph-unknown', { node }))] })
+const only = (check: SafetyCheck): EffectResult => ({ checks: [check], replaces: cephRules })
+
+/** Checks whether Ceph's data stays available while a node is down. */
+export async function checkCeph(node: string, pve: PveReader): Promise<EffectResult> {
+  const ceph = await pve.safety.ceph(node)
+  if (ceph === null) return unknown(node)
+  // A node whose daemons are all down takes nothing more from Ceph, and its reboot may be the repair.
+  if (ceph === 'none' || [ceph.osds, ceph.monitors, ceph.metadataServers ?? []].flat().length === 0)
+    return { checks: [], replaces: cephRules }
+  const answer = await pve.safety.cephMayStop(node, ceph)
+  const block = (says: Parameters<typeof overridableBlock>[2]) => only(overridableBlock('ceph', node, says, cephRules))
+  if (answer && answer.reason !== null)
+    return {
+      ...block(say('safety.ceph-unsafe', { node, words: answer.reason })),
+      impact: { downtime: 'paused', data: 'none', says: null },
+    }
+  // Ceph's own check only counts replicas, and allows a stop despite damaged data or a full pool.
+  if (ceph.errors) return block(say('safety.ceph-errors', { node, words: ceph.errors }))
+  if (answer) return checkAllowedStop(node, ceph, pve)
+  const status = await pve.get('/nodes/{node}/ceph/status', { node }).catch(nullIfUnreadable)
+  return status?.mgrmap?.available === 0 ? block(say('ceph.no-manager', { node })) : unknown(node)
+}
+
+/** PVE asks Ceph about one OSD at a time, which says nothing about a pool with several copies on one node. */
+async function checkAllowedStop(node: string, { osds, degraded }: CephNow, pve: PveReader): Promise<EffectResult> {
+  const pools = osds.length > 1 ? await readPoolsByOsd(node, pve).catch(nullIfUnreadable) : []
+  if (pools === null) return unknown(node)
+  if (pools.length > 0)
+    return only({
+      ...warn('ceph', say('ceph.copies-on-one-node', { node, names: listNames(pools) })),
+      command: `ceph osd ok-to-stop ${osds.toSorted((a, b) => a - b).join(' ')}`,
+    })
+  return only(
+    degraded > 0
+      ? { ...warn('ceph', say('safety.ceph-degraded', { node })), rules: cephRules }
+      : ok('ceph', say('safety.ceph-safe', { node })),
+  )
+}
+
+/** The pools that spread their copies over OSDs instead of hosts. */
+async function readPoolsByOsd(node: string, pve: PveReader): Promise<string[]> {
+  const { rules } = await pve.get('/nodes/{node}/ceph/crush', { node })
+  const byOsd = rules.filter(({ failureDomain }) => failureDomain === 'osd').map(({ name }) => name)
+  if (byOsd.length === 0) return []
+  const pools = await pve.get('/nodes/{node}/ceph/pool', { node })
+  return pools.filter(({ crush_rule_name: rule = '' }) => byOsd.includes(rule)).map(({ pool_name: name }) => name)
+}
