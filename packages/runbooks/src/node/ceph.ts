@@ -1,7 +1,8 @@
-import type { RunCheck } from '@steward/contracts'
+import type { RunCheck, TranslatableMessage } from '@steward/contracts'
 import { pveAct, type PveAct } from '../acts.ts'
 import { warn } from '../define-runbook.ts'
 import type { PveReader } from '../pve-reader.ts'
+import { nullIfUnreadable } from '../reader/errors.ts'
 import { nodeFailedReason } from '../shared/node/node-off.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
@@ -71,6 +72,15 @@ export const nooutAct = ({ via, isPinned }: Pick<CephBeforeReboot, 'via' | 'isPi
 export async function readNoout(via: string, pve: PveReader): Promise<boolean | null> {
   const now = await pve.safety.ceph(via)
   return now === null || now === 'none' ? null : now.noout
+}
+
+/** The monitors answer, and PVE calls the storage active, well before the OSDs serve any data. */
+export async function unavailableDataReason(node: string, pve: PveReader): Promise<TranslatableMessage | null> {
+  const status = await pve.get('/nodes/{node}/ceph/status', { node }).catch(nullIfUnreadable)
+  // Without a manager, the states are those from before.
+  if (!status || status.mgrmap?.available === 0) return say('ceph.unread')
+  const states = (status.pgmap?.pgs_by_state ?? []).map(({ state_name: state }) => state.split('+'))
+  return states.every((state) => state.includes('active') && !state.includes('stale')) ? null : say('ceph.unavailable')
 }
 
 /**

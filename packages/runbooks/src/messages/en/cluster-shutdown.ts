@@ -50,7 +50,7 @@ export const clusterShutdown = {
   'cluster-shutdown.node-missing': '{{node}} is still offline. Power it on, then retry.',
   'cluster-shutdown.tasks': 'Wait until the nodes have started their guests',
   'cluster-shutdown.tasks-running': 'Guests are still starting or shutting down on {{names}}',
-  'cluster-shutdown.ceph': 'Wait until Ceph answers',
+  'cluster-shutdown.ceph': 'Wait until Ceph’s data is available',
   'cluster-shutdown.storage': 'Wait for storage: {{names}}',
   'cluster-shutdown.storage-missing': 'Storage not available yet: {{names}}',
   'cluster-shutdown.start': 'Start on {{node}}: {{names}}',

@@ -17,6 +17,7 @@ export const node = {
   'sources.unreachable':
     'No repository answered, so the package lists were not updated. Check the node’s internet connection and DNS.',
   'sources.partly': 'Not every repository answered, so updates may be missing: {{repository}}',
+  'ceph.unavailable': 'Some of Ceph’s data is not available, and disks on it hang',
   'ceph.no-manager':
     'No Ceph manager is running, so Ceph cannot tell whether disks stay available without {{node}}. Start or create one in PVE, under Ceph › Monitor.',
   'ceph.copies-on-one-node':

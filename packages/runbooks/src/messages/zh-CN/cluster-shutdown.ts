@@ -49,7 +49,7 @@ export const clusterShutdown = translationOf<typeof english>()({
   'cluster-shutdown.node-missing': '{{node}} 仍然离线。请为其开机，然后重试。',
   'cluster-shutdown.tasks': '等待节点启动其客户机',
   'cluster-shutdown.tasks-running': '{{names}} 上的客户机仍在启动或关机',
-  'cluster-shutdown.ceph': '等待 Ceph 响应',
+  'cluster-shutdown.ceph': '等待 Ceph 的数据可用',
   'cluster-shutdown.storage': '等待存储：{{names}}',
   'cluster-shutdown.storage-missing': '存储尚不可用：{{names}}',
   'cluster-shutdown.start': '在 {{node}} 上启动：{{names}}',

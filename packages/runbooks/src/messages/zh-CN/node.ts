@@ -17,6 +17,7 @@ export const node = translationOf<typeof english>()({
   'sources.refresh-failed': '有软件源没有响应，任务日志中有其名称。',
   'sources.unreachable': '没有软件源响应，软件包列表仍是旧的。请检查节点的互联网连接和 DNS。',
   'sources.partly': '部分软件源没有响应，可能缺少更新：{{repository}}',
+  'ceph.unavailable': 'Ceph 的部分数据不可用，其上的磁盘会卡住',
   'ceph.no-manager':
     '没有正在运行的 Ceph 管理器，因此 Ceph 无法判断 {{node}} 停机后磁盘是否仍然可用。请在 PVE 的“Ceph › 监视器”中启动或创建一个。',
   'ceph.copies-on-one-node':

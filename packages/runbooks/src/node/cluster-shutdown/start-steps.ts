@@ -8,7 +8,7 @@ import { joinGuestNames } from '../../shared/guest/read-guest.ts'
 import { listNames } from '../../shared/list-names.ts'
 import type { Step } from '../../step.ts'
 import { isOutputKnown, output, type OutputLookup } from '../../text.ts'
-import { nooutAct, readNoout } from '../ceph.ts'
+import { nooutAct, readNoout, unavailableDataReason } from '../ceph.ts'
 import { haRequestAct, startAllAct, startAtBootAct, startsAtBoot } from './acts.ts'
 import { allNodesStep, checkStep, missingGuests, missingNodes, webPageSteps } from './final-checks.ts'
 import { conditionOf, haIdOf, notRunning, readHaStates, readMembers } from './observe.ts'
@@ -150,15 +150,16 @@ const releaseStep = (guest: GuestRef): StartStep => ({
 })
 
 function cephSteps(ceph: Exclude<Readings['ceph'], string>): StartStep[] {
-  const noout = async (pve: PveReader) => {
+  const nodeToAsk = async (pve: PveReader) => {
     const { online } = await readMembers(pve)
-    return readNoout(online.includes(ceph.via) ? ceph.via : (online[0] ?? ceph.via), pve)
+    return online.includes(ceph.via) ? ceph.via : (online[0] ?? ceph.via)
   }
+  const noout = async (pve: PveReader) => readNoout(await nodeToAsk(pve), pve)
   return [
     waitStep({
       id: 'ceph',
       title: say('cluster-shutdown.ceph'),
-      verify: async (pve) => ((await noout(pve)) === null ? say('ceph.unread') : null),
+      verify: async (pve) => unavailableDataReason(await nodeToAsk(pve), pve),
       waitSec: 300,
       optional: true,
     }),

@@ -141,6 +141,23 @@ describe('nodes', () => {
     expect(await stepsLike(nodes, combine(clusterWith([on(101)]), { self }, change))).toBe(expected)
   })
 
+  test.each([
+    ['active+undersized+degraded', 1, undefined],
+    ['undersized+degraded+peered', 1, 'ceph.unavailable'],
+    ['stale+active+clean', 1, 'ceph.unavailable'],
+    ['active+clean', 0, 'ceph.unread'],
+  ] as const)(
+    'with placement groups that are %s and %i managers, the return waits for: %s',
+    async (state, available, key) => {
+      const pgmap = { pgs_by_state: [{ state_name: state, count: 16 }] }
+      const situation = combine(clusterWith([]), withCeph, {
+        'GET /nodes/{node}/ceph/status': { health: { status: 'HEALTH_WARN' }, mgrmap: { available }, pgmap },
+      })
+      const step = await plannedStep(id, 'ceph', situation)
+      expect((await step.verify(readerFor(situation), null))?.key).toBe(key)
+    },
+  )
+
   test('are told at their own addresses', async () => {
     expect((await plannedStep(id, 'shutdown-beech', clusterWith([]))).act).toMatchObject({ at: { node: 'beech' } })
   })
