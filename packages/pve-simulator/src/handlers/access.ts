@@ -138,7 +138,8 @@ async function addToken(call: ApiCall): Promise<Row> {
   user.tokens.set(id, token)
   call.world.access.changed()
   const info = {
-    privsep: privsep ? '1' : '0',
+    // A parameter is returned as it was sent, and its default as a number.
+    privsep: call.params.privsep === undefined ? 1 : privsep ? '1' : '0',
     ...(token.comment === undefined ? {} : { comment: token.comment }),
     ...(token.expire > 0 ? { expire: String(token.expire) } : {}),
   }

@@ -27,7 +27,7 @@ function nodeStatus(call: ApiCall): Row {
     kversion: `Linux ${kernel.release} ${kernel.version}`,
     'current-kernel': kernel,
     'boot-info': node.description.bootMode === 'legacy-bios' ? { mode: 'legacy-bios' } : { mode: 'efi', secureboot: 0 },
-    cpuinfo: cpuInfo(node),
+    cpuinfo: { ...cpuInfo(node), ...(call.world.pve !== '8.4' && cpuKind(node)) },
     memory: {
       total: node.memory,
       used: figures.mem,
@@ -57,9 +57,12 @@ const cpuInfo = (node: Node): Row => ({
   mhz: '2100.000',
   hvm: hasKvm(node) ? '1' : '',
   model: node.description.model ?? 'Example CPU @ 2.50GHz',
+  flags: cpuFlagsOf(node),
+})
+
+const cpuKind = (node: Node): Row => ({
   family: '6',
   vendor: /\bAMD\b/.test(node.description.model ?? '') ? 'AuthenticAMD' : 'GenuineIntel',
-  flags: cpuFlagsOf(node),
 })
 
 const names = [

@@ -13,7 +13,7 @@ import { requireClusterFileSystem, forwardToNode, withDaemonWorker } from './for
 import { findRoute, type Route } from './route.ts'
 import { PlainText, SerializedJson, StreamedBytes } from './serialised.ts'
 import { isUpload, readUpload } from './upload-body.ts'
-import { callExistsInVersion } from './versions.ts'
+import { callExistsInVersion, schemaInVersion } from './versions.ts'
 
 export interface ApiResponse {
   readonly status: number
@@ -115,6 +115,7 @@ function routeOf(world: World, method: string, path: string): (Route & { row: Ca
   if (!route || !callExistsInVersion(world.pve, route.key)) return undefined
   return {
     ...route,
+    row: schemaInVersion(world.pve, route.key, route.row),
     pathParams: Object.fromEntries(Object.entries(route.pathParams).map(([name, value]) => [name, decodePart(value)])),
   }
 }

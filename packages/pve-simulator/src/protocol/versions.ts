@@ -1,4 +1,5 @@
 import type { PveVersion } from '../world/description.ts'
+import type { CallSchema } from './call-types.ts'
 
 /** Calls that are missing in PVE 8.4. The table itself is that of 9.2. */
 const since9 = [
@@ -7,8 +8,19 @@ const since9 = [
   /\/cluster\/ha\/status\/(?:dis)?arm-ha/,
   /\/oci-registry|query-oci/,
   /\/nodes\/\{node\}\/(?:qemu|lxc)\/\{vmid\}\/dbus-vmstate/,
-  /^PUT \/access\/users\/\{userid\}\/token\/\{tokenid\}\/regenerate/,
+  /^GET \/nodes\/\{node\}\/lxc\/\{vmid\}\/migrate/,
 ]
+
+/** Parameters that are missing in PVE 8.4. */
+const parametersSince9: Readonly<Record<string, readonly string[]>> = {
+  'PUT /access/users/{userid}/token/{tokenid}': ['delete', 'regenerate'],
+}
+
+export function schemaInVersion(pve: PveVersion, key: string, row: CallSchema): CallSchema {
+  const missing = pve === '8.4' ? parametersSince9[key] : undefined
+  if (!missing) return row
+  return { ...row, params: Object.fromEntries(Object.entries(row.params).filter(([name]) => !missing.includes(name))) }
+}
 
 export const callExistsInVersion = (pve: PveVersion, key: string): boolean =>
   pve !== '8.4' || !since9.some((pattern) => pattern.test(key))

@@ -36,7 +36,7 @@ export async function replayStory(setting: StorySetup, recordings: readonly Reco
 class Player {
   readonly #setting: StorySetup
   readonly #recordings: readonly Recording[]
-  readonly #simulator = new Simulator({ scenario: 'single-node', pve: '9.2', speed: 1, port: 0, controlPort: 0 })
+  readonly #simulator: Simulator
   readonly #requests: RequestReplayer
   readonly #guests: StoryGuests
   readonly #ends: ReadonlyMap<string, TaskEnd>
@@ -47,6 +47,7 @@ class Player {
   constructor(setting: StorySetup, recordings: readonly Recording[]) {
     this.#setting = setting
     this.#recordings = recordings
+    this.#simulator = new Simulator({ scenario: 'single-node', pve: setting.pve, speed: 1, port: 0, controlPort: 0 })
     this.#requests = new RequestReplayer(this.#simulator, setting)
     this.#guests = new StoryGuests(this.#simulator, setting, recordings)
     this.#ends = recordedTaskResults(recordings)

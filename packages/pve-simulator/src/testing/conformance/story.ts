@@ -36,6 +36,7 @@ export interface StartedTask {
 export interface StorySetup {
   /** Maps recording names to the node that was queried. The first match wins. */
   readonly via: readonly (readonly [names: RegExp, node: string])[]
+  readonly pve: '8.4' | '9.2'
   readonly world: WorldDescription
   readonly happenings: readonly UnrecordedEvent[]
   readonly calls: readonly StartedTask[]
@@ -57,6 +58,7 @@ const read = (name: string): JsonFields =>
 export function storySetupOf(story: string): StorySetup {
   const given = read(story)
   return {
+    pve: given.pve === '8.4' ? '8.4' : '9.2',
     world: World.parse(given.world),
     via: arrayField(given, 'via').map((field) => {
       const [names, node] = Array.isArray(field) ? field.map(String) : []
