@@ -5,7 +5,7 @@ import { findingSummary, confirmedFindings } from './testing/findings.ts'
 import { recordedReads, dataOf, pathParamsOf } from './testing/recordings.ts'
 import { createReplayObserver } from './testing/world.ts'
 
-/** Checks all recordings of a real PVE 9.2 for unknown states, lost fields and false alarms. */
+/** Checks all recordings of a real PVE for unknown states, lost fields and false alarms. */
 
 const reads = () => recordedReads.filter(({ status, body }) => status === 200 && body !== undefined)
 const callOf = (recording: Recording) =>
@@ -15,6 +15,16 @@ const callOf = (recording: Recording) =>
 
 /** Fields of PVE's responses that Steward does not use, by call. Review a new field before adding it here. */
 const notWanted = [
+  // The tree is flattened to its OSDs.
+  'cephOsds root',
+  'cephPools crush_rule',
+  'cephPools min_size',
+  'cephPools pool',
+  'cephPools size',
+  'cephPools type',
+  'cephStatus monmap',
+  'cephStatus.health mutes',
+  'cephStatus.health.checks.NAME.summary count',
   'clusterHaManager quorum',
   'clusterHaManager.lrm_status.NODE mode',
   'clusterHaManager.lrm_status.NODE results',
@@ -56,7 +66,9 @@ describe('all recordings', () => {
       const call = callOf(recording)
       if (call !== undefined) lostIn(recording.body?.data, dataOf(call, recording), call, lost)
     }
-    const paths = [...lost].map((entry) => entry.replace(/lrm_status\.\S+/, 'lrm_status.NODE'))
+    const paths = [...lost].map((entry) =>
+      entry.replace(/lrm_status\.\S+/, 'lrm_status.NODE').replace(/checks\.\w+/, 'checks.NAME'),
+    )
     expect([...new Set(paths)].toSorted()).toEqual(notWanted)
   })
 
