@@ -42,6 +42,5 @@ export const remedyCases: readonly HarnessCase[] = [
     scenario: 'healthy',
     prepare: [{ type: 'guest-set', vmid: 101, state: 'stopped', config: { bios: 'ovmf', efidisk0 } }],
     input: { vmid: 101 },
-    blockedOnOldest: 'secure-boot.old-pve',
   },
 ]
