@@ -4,6 +4,7 @@ import type { ProblemNow } from '../pve-reader.ts'
 import { rawAct } from '../testing/raw-act.ts'
 import { archive, backup, disk, gib, managed, now, printed, snapshot, vmConfig } from '../testing/samples.ts'
 import { readerFor, type Situation } from '../testing/situation.ts'
+import { withDatasets } from '../testing/zfs.ts'
 import { checkEffects } from './check.ts'
 import { takesSpace, type Effect } from '../effect.ts'
 import { ownGuestChecks } from './own-guest.ts'
@@ -133,10 +134,8 @@ testFindings(rollback, [
   [
     'another tool has a newer snapshot of a linked clone',
     {
-      fast: { kind: 'zfspool' },
       config: { scsi0: 'fast:base-900-disk-0/vm-101-disk-0' },
-      'node.runCommand': (command) =>
-        'dataset' in command && command.dataset === 'tank/vm-101-disk-0' ? printed('a@before\na@hourly') : null,
+      ...withDatasets({ snapshots: ['before', 'hourly'] }),
     },
     '!safety.zfs-newer',
   ],

@@ -1,4 +1,18 @@
 const entries = [
+  {
+    version: '0.19.0',
+    steps: ['stepSshScript'],
+    keys: [
+      'newMissingPools',
+      'newZfsDamage',
+      'newZfsRollbacks',
+      'newRetireStorage',
+      'newBackupServerAccounts',
+      'newRebuildRoom',
+      'newCephStops',
+      'newPve8Fixes',
+    ],
+  },
   { version: '0.18.2', keys: ['newGuestsStayingOff', 'newOutageOverRestart'] },
   { version: '0.18.1', keys: ['newPagesAfterShutdown', 'newSlowNodes'] },
   { version: '0.18.0', keys: ['newIncidents', 'newCalmMessages', 'newShutDownEverything', 'newUps'] },

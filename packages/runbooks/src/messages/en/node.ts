@@ -17,11 +17,6 @@ export const node = {
   'sources.unreachable':
     'No repository answered, so the package lists were not updated. Check the node’s internet connection and DNS.',
   'sources.partly': 'Not every repository answered, so updates may be missing: {{repository}}',
-  'ceph.unavailable': 'Some of Ceph’s data is not available, and disks on it hang',
-  'ceph.no-manager':
-    'No Ceph manager is running, so Ceph cannot tell whether disks stay available without {{node}}. Start or create one in PVE, under Ceph › Monitor.',
-  'ceph.copies-on-one-node':
-    'Disks may hang while {{node}} is down, because these Ceph pools can keep several copies on one node: {{names}}. Ask Ceph about all its OSDs together.',
   'node-power.title-reboot': 'Reboot {{node}}',
   'node-power.title-shutdown': 'Shut down {{node}}',
   'node-power.step-reboot': 'Reboot the node and wait until it is online',

@@ -79,6 +79,11 @@ export const safety = {
   'safety.ceph-unsafe': 'Without {{node}}, Ceph would stop the disks of guests. Ceph reports: {{words}}',
   'safety.major-upgrade':
     'This would upgrade {{node}} from PVE {{from}} to PVE {{to}}. Follow the upgrade guide of Proxmox in the node’s shell, starting with its checklist.',
+  'ceph.unavailable': 'Some of Ceph’s data is not available, and disks on it hang',
+  'ceph.no-manager':
+    'No Ceph manager is running, so Ceph cannot tell whether disks stay available without {{node}}. Start or create one in PVE, under Ceph › Monitor.',
+  'ceph.copies-on-one-node':
+    'Disks may hang while {{node}} is down, because these Ceph pools can keep several copies on one node: {{names}}. Ask Ceph about all its OSDs together.',
   'ceph.noout': 'Set the Ceph flag noout, so that no data is moved during the reboot',
   'ceph.noout-end': 'Clear the Ceph flag noout',
   'ceph.noout-not-set': 'The Ceph flag noout is not set',

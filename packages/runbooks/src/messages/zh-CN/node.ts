@@ -17,11 +17,6 @@ export const node = translationOf<typeof english>()({
   'sources.refresh-failed': '有软件源没有响应，任务日志中有其名称。',
   'sources.unreachable': '没有软件源响应，软件包列表仍是旧的。请检查节点的互联网连接和 DNS。',
   'sources.partly': '部分软件源没有响应，可能缺少更新：{{repository}}',
-  'ceph.unavailable': 'Ceph 的部分数据不可用，其上的磁盘会卡住',
-  'ceph.no-manager':
-    '没有正在运行的 Ceph 管理器，因此 Ceph 无法判断 {{node}} 停机后磁盘是否仍然可用。请在 PVE 的“Ceph › 监视器”中启动或创建一个。',
-  'ceph.copies-on-one-node':
-    '{{node}} 停机期间磁盘可能会卡住，因为这些 Ceph 池可能将多个副本放在同一节点上：{{names}}。请向 Ceph 查询该节点的所有 OSD 能否同时停止。',
   'node-power.title-reboot': '重启 {{node}}',
   'node-power.title-shutdown': '关闭 {{node}}',
   'node-power.step-reboot': '重启节点并等待其上线',

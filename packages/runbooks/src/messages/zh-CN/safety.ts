@@ -68,6 +68,11 @@ export const safety = translationOf<typeof english>()({
   'safety.ceph-unsafe': '没有 {{node}} 时，Ceph 会停止客户机的磁盘读写。Ceph 报告：{{words}}',
   'safety.major-upgrade':
     '这会把 {{node}} 从 PVE {{from}} 升级到 PVE {{to}}。请在节点的 Shell 中按照 Proxmox 的升级指南操作，先运行其检查清单。',
+  'ceph.unavailable': 'Ceph 的部分数据不可用，其上的磁盘会卡住',
+  'ceph.no-manager':
+    '没有正在运行的 Ceph 管理器，因此 Ceph 无法判断 {{node}} 停机后磁盘是否仍然可用。请在 PVE 的“Ceph › 监视器”中启动或创建一个。',
+  'ceph.copies-on-one-node':
+    '{{node}} 停机期间磁盘可能会卡住，因为这些 Ceph 池可能将多个副本放在同一节点上：{{names}}。请向 Ceph 查询该节点的所有 OSD 能否同时停止。',
   'ceph.noout': '设置 Ceph 标志 noout，避免重启期间迁移数据',
   'ceph.noout-end': '清除 Ceph 标志 noout',
   'ceph.noout-not-set': 'Ceph 标志 noout 未设置',

@@ -35,6 +35,22 @@ export const about = {
     'New problems: a network port without link, a VM that runs a replaced QEMU, and a VM that may not have booted',
   newPagesAfterShutdown:
     'After a shutdown of everything, Steward also checks the guests’ web pages. Any user who may shut down the nodes can wake them.',
+  newMissingPools:
+    'A missing ZFS pool is one problem, with “Import pool”, and its directories no longer take backups onto the root disk. A forced import needs the pool’s name, and is blocked on shared disks.',
+  newZfsDamage:
+    'A scrub says what it repaired, a damaged file names its guest, and a disk that was replaced for errors stays marked',
+  newZfsRollbacks:
+    'On ZFS, “Bring back” also deletes the later snapshots of schedules, and offers to delete other newer ones. Deleting a snapshot with a hold, and growing a thick disk beyond the free space, are now blocked.',
+  newRetireStorage:
+    '“Retire” moves a storage’s disks and backup jobs elsewhere, and removes it. “Free up space” proposes moving a disk first.',
+  newBackupServerAccounts:
+    'Backup Server accounts that may not prune, or that are limited to a namespace, are recognised. Deleting with such an account is blocked, as is restoring over a guest from a backup that cannot be opened. A size that PVE reports as 0 is now “not known”, also in the API.',
+  newRebuildRoom:
+    'A rebuild keeps HA off the node until it is ready. It stops before a restore that cannot fit, and before a start on a full storage. Settings are saved even if the node’s report times out.',
+  newCephStops:
+    'Stopping a node with OSDs is blocked while Ceph has no manager; you can override that. After “Shut down everything”, guests start once Ceph’s data is available.',
+  newPve8Fixes:
+    'Secure Boot certificates can be updated on PVE 8.4.18 and later. Removing a token’s comment is blocked before PVE 9.1, which ignores it.',
   newGuestsStayingOff: 'The plan for a node’s reboot names the guests that stay off afterwards',
   newOutageOverRestart: 'A restart of Steward no longer delays the message about an unreachable cluster',
   newSlowNodes: 'Steward waits longer for a slow node before it reports the node or its guests as not responding',

@@ -33,6 +33,20 @@ export const about = translationOf<typeof english>()({
   newUndoIfUnreachable: '更改客户机网络后，如果客户机不再响应，可自动撤销更改',
   newSilentFaults: '新增问题：网络端口无链路、虚拟机仍在运行旧版 QEMU、虚拟机可能未完成引导',
   newPagesAfterShutdown: '全部关机后恢复时，Steward 还会检查客户机的网页。有权关闭节点的用户都可以唤醒节点。',
+  newMissingPools:
+    '缺失的 ZFS 池现在是一个问题，并提供“导入池”；其目录不会再把备份写到根磁盘。强制导入需要输入池名，在共享磁盘上会被阻止。',
+  newZfsDamage: '校验会说明修复了什么，损坏的文件会指出所属客户机，因出错而被更换的磁盘会保持标记',
+  newZfsRollbacks:
+    '在 ZFS 上，回到还原点时还会删除计划任务在其后创建的快照，并可按要求删除其他较新的快照。删除设有保留的快照，以及将厚置备磁盘扩容到超出可用空间，现在会被阻止。',
+  newRetireStorage: '“停用”会将存储的磁盘和备份作业迁到别处，然后将其删除。“释放空间”会优先建议移动磁盘。',
+  newBackupServerAccounts:
+    '现在可识别无权清理或仅限于某个命名空间的备份服务器账户。使用无权清理的账户删除备份，以及用无法打开的备份覆盖还原客户机，都会被阻止。PVE 报告为 0 的容量现在显示为“未知”，API 中也是如此。',
+  newRebuildRoom:
+    '重建期间，HA 会等到节点就绪后才使用它。重建会在放不下的还原之前，以及在已满的存储上启动客户机之前停止。即使节点的报告超时，设置也会保存。',
+  newCephStops:
+    'Ceph 没有管理器时，停止带有 OSD 的节点会被阻止（可覆盖）。“全部关机”之后，客户机会在 Ceph 的数据可用后再启动。',
+  newPve8Fixes:
+    '可在 PVE 8.4.18 及更高版本上更新安全启动证书。在 9.1 之前的 PVE 上删除令牌备注会被阻止，因为 PVE 会忽略该操作。',
   newGuestsStayingOff: '节点重启的计划会列出之后保持关机的客户机',
   newOutageOverRestart: '重启 Steward 不再推迟集群无法连接的通知',
   newSlowNodes: '节点缓慢时，Steward 会等待更久，才报告节点或其客户机无响应',
