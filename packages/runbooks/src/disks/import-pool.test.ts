@@ -28,7 +28,7 @@ const disksOfOthers = (others: () => unknown): Situation => ({
   'GET /nodes/{node}/disks/list': ({ node }) => (node === 'alder' ? own : others()),
 })
 const seen = { firstSeenAt: 100, lastSeenAt: 200, badSectors: [] }
-const replaced = { ...seen, replaced: { pool: 'tank', at: 150 } }
+const replaced = { ...seen, replaced: { pool: 'other', at: 150 } }
 const histories = new Map<string, typeof seen & { pool?: string }>([
   ['B', { ...seen, pool: 'tank' }],
   ['C', { ...seen, pool: 'tank' }],
@@ -100,7 +100,7 @@ test('the Disks tab remembers a missing pool, and why a disk left it', async () 
   expect(disks.slice(1).map(({ obstacle, health }) => [obstacle?.key, health.replaced?.pool])).toEqual([
     ['disks.of-missing-pool', undefined],
     ['disks.of-missing-pool', undefined],
-    [undefined, 'tank'],
+    [undefined, 'other'],
   ])
 })
 

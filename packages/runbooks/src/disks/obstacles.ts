@@ -97,9 +97,9 @@ function possibleUseOf({ layout, histories }: DiskUses, found: PhysicalDisk): Tr
     layout.storages.some((storage) => storage.pool === pool && storage.carrier.isUnknown)
   )
     return say('disks.of-missing-pool', { disk: shortName(found), pool })
-  // `local` is untraced whenever the root is, but does not wait for a disk.
+  // `local` is untraced whenever the root is, but does not wait for a disk. No pool waits for one that was replaced.
   const storages = layout.storages.filter(
-    (storage) => storage.id !== 'local' && (pool !== undefined || !replaced || storage.pool !== replaced.pool),
+    (storage) => storage.id !== 'local' && !(replaced && pool === undefined && storage.pool !== undefined),
   )
   const owner = [...pools.map(({ name, carrier }) => ({ id: name, type: 'zfspool', carrier })), ...storages].find(
     ({ type, carrier }) => {

@@ -18,13 +18,14 @@ import type { DiskUses } from './obstacles.ts'
 const emptyDatasetBytes = 4 * 1024 ** 2
 
 /** The topmost mount points that belong neither to the system nor to a storage. Their files are the owner's own. */
-export function ownMounts({ mounts, root, storages, report }: DiskLayout): DiskLayout['mounts'] {
+export function ownMounts({ mounts, root, storages, report, datasets }: DiskLayout): DiskLayout['mounts'] {
   // All datasets of a pool have the same carrier.
   function isOwnDataset(path: string): boolean {
-    const dataset = report?.mounts?.find((mount) => mount.path === path && mount.type === 'zfs')?.source ?? ''
+    const mounted = report?.mounts?.find((mount) => mount.path === path && mount.type === 'zfs')?.source
+    const dataset = mounted ?? datasets.find(({ mountPoint }) => mountPoint === path)?.name ?? ''
     if (/^rpool\/(?:ROOT\b|var-lib-vz$)/.test(dataset)) return false
     // Guests' volumes are datasets of their own, so what a pool's or a storage's dataset holds itself are plain files.
-    if ((report?.datasets.find(({ name }) => name === dataset)?.ownBytes ?? 0) > emptyDatasetBytes) return true
+    if ((datasets.find(({ name }) => name === dataset)?.ownBytes ?? 0) > emptyDatasetBytes) return true
     const isInstalled = /^[^/]*$|^rpool\/data$/.test(dataset)
     return !isInstalled && !storages.some((storage) => `${storage.dataset}/`.startsWith(`${dataset}/`))
   }
@@ -97,6 +98,10 @@ export function lossOf(uses: DiskUses, disk: PhysicalDisk, others: readonly stri
       ({ path, carrier }) => fateOf(carrier, failed) === 'lost' && !ofGuests.some(({ source }) => source === path),
     )
     .map(({ path }) => ({ source: path, guests: [], isCertain: true }))
+  const hasUnlistedPool = layout.pools.some(
+    ({ name, carrier }) =>
+      fateOf(carrier, failed) === 'lost' && !layout.datasets.some((dataset) => dataset.name === name),
+  )
   const vmids = [
     ...[...affected, ...loss.backups].map(({ vmid }) => vmid),
     ...loss.files.flatMap((entry) => entry.vmids),
@@ -106,6 +111,6 @@ export function lossOf(uses: DiskUses, disk: PhysicalDisk, others: readonly stri
     guests: affected.filter(({ vmid }) => visible.has(vmid)),
     files: [...ofGuests, ...ofNode].map((entry) => ({ ...entry, source: decodeBytes(entry.source) })),
     backups: loss.backups.flatMap(({ vmid, name, areAll }) => (visible.has(vmid) ? { name, areAll } : [])),
-    isIncomplete: isIncomplete || vmids.some((vmid) => !visible.has(vmid)),
+    isIncomplete: isIncomplete || hasUnlistedPool || vmids.some((vmid) => !visible.has(vmid)),
   }
 }

@@ -123,3 +123,11 @@ test.each([
   const { disks } = await surveyDisks(readerFor(combine(single, withDatasets({ name: 'tank', own }))), 'alder')
   expect(disks[1]?.loss.files.map(({ source }) => source)).toEqual(sources)
 })
+
+test.each([
+  [{}, true],
+  [withDatasets({ name: 'tank' }), false],
+])('more may be lost with a pool unless its datasets were listed (%#)', async (listing, isIncomplete) => {
+  const row = await rowOf('B', withPools(zfsPool('tank', [member('B')])), { 'disks.report': null }, listing)
+  expect(row?.loss.isIncomplete).toBe(isIncomplete)
+})

@@ -33,7 +33,7 @@ function open(steps: Parameters<typeof openToy>[0], world: World): Toy {
       lastTask: async () => ({ upid: world.by, type: '', id: '205', user: '', startedAt: 1 }),
     },
     task: { log: async () => [] },
-    storage: { files: async () => [] },
+    storage: { files: async () => [], kind: () => 'dir' },
     cluster: { quorate: async () => true },
     now: () => 1000,
     self: { vmid: null, node: null },

@@ -121,9 +121,7 @@ test('snapshots of users and other tools block a return, which offers to delete 
     waysOut: [{ input: { deleteNewer: true } }],
   })
   const asked = await planIn('save-point-return', { ...back, ...behind, input: { ...back.input, deleteNewer: true } })
-  expect(asked.plan.checks.map(({ says }) => says.params)).toEqual(
-    expect.arrayContaining([{ snapshots: 'mine' }, { dataset: 'tank/vm-101-disk-0', count: 1, names: 'hourly' }]),
-  )
+  expect(asked.plan.checks.map(({ says }) => says.params)).toContainEqual({ snapshots: 'mine' })
 })
 
 test('later save points are named by their labels', async () => {

@@ -16,7 +16,6 @@ import { isScheduledSnapshot } from '../guest/snapshot/rotate.ts'
 import { deleteStep } from '../guest/snapshot/snapshot.ts'
 import type { SnapshotNow } from '../pve-reader.ts'
 import { snapshotsNewerThan } from '../shared/guest/newest-snapshot.ts'
-import { describeForeignSnapshots } from '../shared/zfs/destroy-snapshots.ts'
 import { timeParameter, say } from '../say.ts'
 import type { WithOptional } from '../stored-readings.ts'
 import {
@@ -183,8 +182,7 @@ async function checkGuest({ vmid, name, ran, overrides, deleteNewer }: GuestToCh
     effect.kind === 'rolls-back-snapshot' ? { ...effect, deletedFirst: [...newer, ...foreign] } : effect,
   )
   const safety = await checkEffects(effects, pve, { context, overrides })
-  const losses = ofOthers?.datasets.map((found) => warn(`zfs-${found.dataset}`, describeForeignSnapshots(found))) ?? []
-  const notes = storedChecksOfLevel([...losses, ...safety.checks], 'warning')
+  const notes = storedChecksOfLevel(safety.checks, 'warning')
   return {
     found: { facts: without, newer, labels, foreign, point, notes },
     checks: listChecks(

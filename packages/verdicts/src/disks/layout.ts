@@ -1,10 +1,12 @@
 import type { GuestRow } from '@steward/contracts'
 import {
+  guestVolumeIn,
   isPveTrue,
   type MountUnit,
   type NodeDisk,
   type StorageConfig,
   type VolumeGroup,
+  type ZfsDataset,
   type ZfsPool,
   type ZfsPoolDetails,
 } from '@steward/pve-format'
@@ -25,6 +27,8 @@ export type DiskSources = {
   mountUnits: readonly MountUnit[]
   storages: readonly StorageConfig[]
   report: DiskReport | null
+  /** If they are newer than those in the report. */
+  datasets?: readonly ZfsDataset[]
 }
 
 /** Which disks of a node carry what. `carrierOfPath` answers that for any other path. */
@@ -34,7 +38,9 @@ export type DiskLayout = {
   groups: { name: string; sizeBytes: number; freeBytes: number; carrier: Carrier }[]
   links: DeviceLinks
   mounts: MountPoint[]
-  report: Pick<DiskReport, 'boot' | 'efiDisks' | 'fstabDisks' | 'mounts' | 'addresses' | 'datasets'> | null
+  report: Pick<DiskReport, 'boot' | 'efiDisks' | 'fstabDisks' | 'mounts' | 'addresses'> | null
+  /** Of all pools, as far as they are known. */
+  datasets: readonly ZfsDataset[]
   root: Carrier
   /** The storages of this node. */
   storages: { id: string; type: string; carrier: Carrier; dataset?: string; path?: string; pool?: string }[]
@@ -92,7 +98,14 @@ export function diskLayoutOf(sources: DiskSources): DiskLayout {
     carrier: withoutRedundancy(children.map((volume) => find(volume.name))),
   }))
   const volumes = { disks, links, groups, pools: sources.pools.map((pool) => poolOf(pool, find)) }
-  const layout = { ...volumes, report, mounts: mountPointsOf(volumes, report, sources.mountUnits) }
+  const datasets = sources.datasets ?? report?.datasets ?? []
+  const reported = mountPointsOf(volumes, report, sources.mountUnits)
+  const added = datasets.flatMap(({ name, mountPoint: path }) =>
+    path === null || guestVolumeIn(name) || reported.some((mount) => mount.path === path)
+      ? []
+      : { path, carrier: carrierNamed(volumes.pools, name) },
+  )
+  const layout = { ...volumes, report, datasets, mounts: [...reported, ...added] }
   const storages = sources.storages.filter((storage) => isStorageOn(storage, node))
   const pools = sources.pools.map(({ name }) => name)
   return {

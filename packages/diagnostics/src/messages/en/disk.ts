@@ -35,9 +35,9 @@ export const disk = {
     'ZFS finds no such pool: it is on another node, or its disks are missing. Not usable: {{storages}}.',
   'zfs-pool-missing.detail_unknownWithDirectory':
     'ZFS finds no such pool: it is on another node, or its disks are missing. Not usable: {{storages}}. PVE now writes what is meant for {{directories}} to the root disk.',
-  'zfs-pool-missing.detail_exported': 'It is not imported. Not usable: {{storages}}.',
+  'zfs-pool-missing.detail_exported': 'The pool is not imported. Not usable: {{storages}}.',
   'zfs-pool-missing.detail_exportedWithDirectory':
-    'It is not imported. Not usable: {{storages}}. PVE now writes what is meant for {{directories}} to the root disk.',
+    'The pool is not imported. Not usable: {{storages}}. PVE now writes what is meant for {{directories}} to the root disk.',
   'zfs-pool-missing.cost': 'Guests with a disk there cannot start, and its backups cannot be restored',
   'zfs-pool-errors.says_repaired': 'A scrub repaired {{size}} in ZFS pool {{pool}} on {{node}}',
   'zfs-pool-errors.detail_repaired': 'The damage was on {{disks}}. No data was lost.',

@@ -1,6 +1,7 @@
+import { expect, test } from 'vitest'
 import { printed, snapshot } from '../../testing/samples.ts'
 import { testChildRuns, testSteps } from '../../testing/step-tables.ts'
-import { testChecks } from '../../testing/tables.ts'
+import { planIn, testChecks } from '../../testing/tables.ts'
 import { testWrite } from '../../testing/writes.ts'
 import { withDatasets } from '../../testing/zfs.ts'
 
@@ -17,6 +18,10 @@ testChecks('guest-zfs-snapshots-delete', situation, [
   ['the tool has taken one that the user has not seen', having('one', 'two', 'three'), 'zfs-snapshots.unseen'],
   ['one has a hold', having('one!', 'two'), 'safety.zfs-held'],
 ])
+test('the plan names each snapshot', async () => {
+  const { plan } = await planIn('guest-zfs-snapshots-delete', situation)
+  expect(plan.checks.map(({ says }) => says.params?.['names'])).toContain('one, two')
+})
 testWrite('guest-zfs-snapshots-delete', 'delete-1', situation, {
   sends: 'alder: zfs destroy tank/vm-101-disk-0@one,two',
   done: having(),

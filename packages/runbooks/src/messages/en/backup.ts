@@ -170,7 +170,7 @@ export const backup = {
   'prune.count_one': '{{count}} backup is deleted. Kept: {{kept}}',
   'prune.count': '{{count}} backups are deleted. Kept: {{kept}}',
   'prune.refused':
-    'The Backup Server does not let the account of {{storage}} delete backups. Delete or prune them on the server, or grant the account Datastore.Prune there.',
+    'The Backup Server refuses deletions by the account of {{storage}}. Delete or prune backups on the server, or grant the account Datastore.Prune there.',
   'prune.left_one': 'Only the oldest backups are deleted now. Prune again for {{count}} more backup.',
   'prune.left': 'Only the oldest backups are deleted now. Prune again for {{count}} more backups.',
   'former.offer': 'Protect the backups of the removed guest',

@@ -107,7 +107,7 @@ export const disks = {
   'storage-retire.replicated':
     '{{target}} is no ZFS storage, so {{names}} could no longer be replicated. Choose another, or remove the replication first.',
   'storage-retire.replicates-again':
-    'The next replication of {{names}} sends whole disks, and needs {{target}} on its target node too',
+    'Replication starts over for {{names}}, and needs {{target}} on its target node too',
   'storage-retire.moves_one': '{{count}} disk of {{names}} is copied to {{target}}, and then deleted from {{storage}}',
   'storage-retire.moves_other':
     '{{count}} disks of {{names}} are copied to {{target}}, and then deleted from {{storage}}',

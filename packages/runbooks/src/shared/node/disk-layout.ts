@@ -1,4 +1,3 @@
-import { guestVolumeIn } from '@steward/pve-format'
 import {
   diskLayoutOf,
   physicalDisksOf,
@@ -68,7 +67,6 @@ export async function readDiskSources(
 /** The report is up to a day old, so SSH access lists the datasets again. */
 export async function withCurrentDatasets(pve: PveReader, sources: DiskSources): Promise<DiskSources> {
   const { node, report, pools } = sources
-  if (!report) return sources
   const datasets: DiskReport['datasets'] = []
   for (const { name: of, health } of pools) {
     // A command for a suspended pool would hang.
@@ -76,14 +74,11 @@ export async function withCurrentDatasets(pve: PveReader, sources: DiskSources):
       ? await readDatasets(pve, { node, of, withSnapshots: false })
       : null
     const isComplete = now?.some(({ name, ownBytes }) => name === of && ownBytes !== null)
-    datasets.push(...(now && isComplete ? now : report.datasets.filter(({ name }) => name.split('/')[0] === of)))
+    datasets.push(
+      ...(now && isComplete ? now : (report?.datasets ?? []).filter(({ name }) => name.split('/')[0] === of)),
+    )
   }
-  const added = datasets.flatMap(({ name: source, mountPoint: path }) =>
-    path === null || guestVolumeIn(source) || report.mounts?.some((mount) => mount.path === path)
-      ? []
-      : [{ path, source, type: 'zfs', device: null }],
-  )
-  return { ...sources, report: { ...report, datasets, mounts: report.mounts && [...report.mounts, ...added] } }
+  return { ...sources, datasets }
 }
 
 export const readLayout = async (pve: PveReader, node: string): Promise<DiskLayout> =>

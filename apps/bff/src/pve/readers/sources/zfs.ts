@@ -2,6 +2,7 @@ import type { ZfsPoolStatus } from '@steward/diagnostics'
 import { PveError, type CallReply } from '@steward/pve-client'
 import { formerPathIn, hasLostZfsData, parseZfsDamage } from '@steward/pve-format'
 import { ZfsPoolName } from '@steward/runbooks'
+import { recordReading } from '../reading-store.ts'
 import { forbiddenRetryMs } from '../scheduler/backoff.ts'
 import type { PollingRound, RoundContext } from '../scheduler/round.ts'
 import { readableNodes } from './pvestatd.ts'
@@ -56,12 +57,14 @@ const healthOf = (pools: readonly { name: string; health: string }[]): string =>
     .toSorted()
     .join()
 
-/** One cheap call for each node with pools. If their list has changed, their details are due. */
+/** One cheap call for each node with pools. If their list has changed, their details are read too. */
 export const zfsHealthRound: PollingRound = {
   id: 'zfsHealth',
   section: null,
   everySec: { watched: healthEverySec, idle: healthEverySec },
   slow: true,
+  // Other readings can wait a minute for their turn.
+  urgent: true,
   refusedRetryMs: forbiddenRetryMs * 15,
   targets(context) {
     const { gathered, clusterState, nowSec } = context
@@ -73,10 +76,11 @@ export const zfsHealthRound: PollingRound = {
     })
   },
   async read({ id: node }, context) {
-    const { inputs, readingChanges } = context.gathered
-    const now = healthOf(await listPools(node, context))
-    if (now !== healthOf(inputs.nodeZfs.read.get(node)?.value ?? []))
-      readingChanges.set(`zfsHealth/${node}`, (readingChanges.get(`zfsHealth/${node}`) ?? 0) + 1)
+    const { nodeZfs } = context.gathered.inputs
+    if (healthOf(await listPools(node, context)) === healthOf(nodeZfs.read.get(node)?.value ?? [])) return
+    const value = await readZfs(node, context)
+    recordReading(nodeZfs, node, { value, readAt: context.nowSec(), call: `GET /nodes/${node}/disks/zfs` })
+    context.showNow?.()
   },
 }
 

@@ -86,12 +86,6 @@ function isScanning({ scan }: ZfsPoolStatus): boolean {
   return parsed !== 'never' && parsed?.state === 'running'
 }
 
-const zfsUsageTargets = poolTargets('zfspool', (node, { nodeZfs }) =>
+export const zfsPoolTargets = poolTargets('zfspool', (node, { nodeZfs }) =>
   nodeZfs.read.get(node)?.value.some((pool) => hasZfsFailed(pool) || isScanning(pool)),
 )
-
-export const zfsPoolTargets = (context: RoundContext): PollTarget[] =>
-  zfsUsageTargets(context).map(({ id, due }) => ({
-    id,
-    due: `${due} ${context.gathered.readingChanges.get(`zfsHealth/${id}`) ?? 0}`,
-  }))
