@@ -1,4 +1,5 @@
 import type { NodeRow, StorageFault, StorageRow } from '@steward/contracts'
+import { isImportError } from '@steward/pve-format'
 
 /** What Steward has found out about a storage, apart from PVE's list. */
 export type StorageEvidence = {
@@ -38,7 +39,7 @@ export function applyStorageFaults(rows: Map<string, StorageRow>, { now, before,
 /** For a storage whose pool is not in the node's list. That list may be older than a new pool. */
 function lacksItsPool(row: StorageRow, { error = '' }: StorageEvidence, rootBytes?: number | null): boolean {
   const wasSeen = row.zfsPool !== undefined
-  if (row.kind === 'zfspool') return wasSeen || /cannot import|can be imported|no such pool/.test(error)
+  if (row.kind === 'zfspool') return wasSeen || isImportError(error)
   if (row.unknown === 'read-failed' || error !== '') return wasSeen
   // A directory that has fallen back to the root disk has its size, which moves a little on ZFS.
   return Boolean(rootBytes && row.max && Math.abs(row.max - rootBytes) <= rootBytes / 100)

@@ -62,6 +62,8 @@ export {
   parseZfsScan,
   formerPathIn,
   hasLostZfsData,
+  isForeignPoolError,
+  isImportError,
   parseZfsVdevs,
   type ZfsMember,
   type ZfsScan,

@@ -94,3 +94,10 @@ export function parseZfsScan(text: string | undefined, utcOffsetSec = 0): ZfsSca
 /** Whether the `errors` of `zpool status` say that data is lost. The pool stays ONLINE then. */
 export const hasLostZfsData = (errors: string | undefined): boolean =>
   /^(?:[1-9]\d* data errors?|Permanent errors)/.test(errors ?? '')
+
+/** Whether a storage's error says that PVE could not import its pool. */
+export const isImportError = (error = ''): boolean => /cannot import|can be imported|no such pool/.test(error)
+
+/** Whether that is because another system used the pool last. */
+export const isForeignPoolError = (error: string | null): boolean =>
+  /from another system|can be imported/.test(error ?? '')

@@ -1,3 +1,4 @@
+import { isForeignPoolError } from '@steward/pve-format'
 import * as z from 'zod'
 import { block, defineRunbook, inform, listChecks, noImpact, warn } from '../define-runbook.ts'
 import type { PveReader } from '../pve-reader.ts'
@@ -50,7 +51,7 @@ async function read({ node, pool, force = false }: Input, pve: PveReader): Promi
     const count = (await pve.space.volumes({ node, storage }).catch(nullIfUnreadable))?.length
     if (count) stranded.push({ storage, count })
   }
-  const isForced = force || /from another system|can be imported/.test(error ?? '')
+  const isForced = force || isForeignPoolError(error)
   return {
     isPresent,
     disks: disks.map(describeDisk),

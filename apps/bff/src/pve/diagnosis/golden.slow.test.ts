@@ -60,6 +60,8 @@ const special: readonly Visit[] = [
           await simulator.event('boot-loader-remove', { node: 'proxmox', serial: 'S649NX0T731051', wholeDisk: true })
         },
       },
+      { first: ({ simulator }) => simulator.event('zfs-pool-lose', { node: 'proxmox', pool: 'tank' }), after: 100 },
+      { name: 'zfs-at-home, with a missing pool', after: 30 },
     ],
   },
   { scenario: 'healthy', addresses: 1, readings: [{ name: 'healthy, by one address' }] },

@@ -1,4 +1,5 @@
 import { editStorage, importPool, showDisks, when } from '@steward/causes/repairs'
+import { isForeignPoolError } from '@steward/pve-format'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { isMissingInput, type RuleInputs } from '../../engine/rule-input.ts'
@@ -46,7 +47,7 @@ export const zfsPoolMissing = defineRule({
       const disks = lastDisksOf(node, zfsPool.name, observed)
       const error = rows.map(({ fault }) => fault?.error ?? '').join(' ')
       const lacksDisks = /no such pool|cannot import '[^']+': (?:I\/O error|one or more|insufficient)/.test(error)
-      const reason = /from another system|can be imported/.test(error)
+      const reason = isForeignPoolError(error)
         ? 'foreign'
         : lacksDisks
           ? disks.length > 0

@@ -39,7 +39,7 @@ import {
 } from '../sources/pvestatd.ts'
 import { qemuVersionTargets, readReplacedQemu } from '../sources/qemu-version.ts'
 import { readZfs } from '../sources/zfs.ts'
-import { thinPoolTargets, zfsPoolTargets } from '../storages/evidence.ts'
+import { storageConfigTargets, thinPoolTargets, zfsPoolTargets } from '../storages/evidence.ts'
 import { readBrokenBackups, backupServerTargets } from './broken-backups.ts'
 import { readNewestBackups, backupStorageTargets } from './newest-backups.ts'
 import { readRemovedStorages, unlistedStorageTargets } from './removed-storages.ts'
@@ -61,6 +61,7 @@ type Readings = { [Name in FromCall]?: Reading<Name> } & {
 }
 
 const readings: Readings = {
+  storageConfig: { targets: storageConfigTargets },
   goneStorages: {
     targets: unlistedStorageTargets,
     source: () => 'GET /nodes/…/storage/…/content',

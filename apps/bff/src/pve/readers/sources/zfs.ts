@@ -77,6 +77,10 @@ export const zfsHealthRound: PollingRound = {
   },
   async read({ id: node }, context) {
     const { nodeZfs } = context.gathered.inputs
+    // Only a probe says why a pool is missing, and PVE's list gives no reason for one for five minutes.
+    for (const { node: of, storage, kind, fault } of context.clusterState.storages.values())
+      if (of === node && kind === 'zfspool' && fault?.reason === 'pool-missing' && fault.error === null)
+        context.gathered.storageChecks.noteFailure({ node, text: `storage '${storage}' is not online` })
     if (healthOf(await listPools(node, context)) === healthOf(nodeZfs.read.get(node)?.value ?? [])) return
     const value = await readZfs(node, context)
     recordReading(nodeZfs, node, { value, readAt: context.nowSec(), call: `GET /nodes/${node}/disks/zfs` })

@@ -1,7 +1,7 @@
 import type { StorageRow } from '@steward/contracts'
 import type { StorageEvidence } from '@steward/cluster-state'
 import type { ThinPool, ZfsPoolStatus } from '@steward/diagnostics'
-import { hasThinPoolFailed, parseZfsScan, usageRatio } from '@steward/pve-format'
+import { hasThinPoolFailed, isImportError, parseZfsScan, usageRatio } from '@steward/pve-format'
 import { isStorageOn, zfsPoolOf } from '@steward/verdicts/disks'
 import { clusterWideKey } from '../reading-store.ts'
 import type { RoundResults } from '../round-results.ts'
@@ -23,18 +23,20 @@ export function storageEvidenceOf(row: StorageRow, gathered: RoundResults): Stor
   }
 }
 
-function zfsPoolOfRow(row: StorageRow, { inputs }: RoundResults): StorageEvidence['zfsPool'] {
+function zfsPoolOfRow(row: StorageRow, { inputs, storageChecks }: RoundResults): StorageEvidence['zfsPool'] {
   if (row.kind !== 'zfspool' && row.kind !== 'dir') return null
   const pools = inputs.nodeZfs.read.get(row.node)?.value
   const storages = inputs.storageConfig.read.get(clusterWideKey)?.value.filter((other) => isStorageOn(other, row.node))
   const config = storages?.find(({ storage }) => storage === row.storage)
-  if (!pools || !storages || !config) return undefined
+  if (!storages || !config) return undefined
   const name = zfsPoolOf(config, {
-    pools: pools.map((pool) => pool.name),
+    pools: (pools ?? []).map((pool) => pool.name),
     storages,
     mounts: inputs.nodeLayout.read.get(row.node)?.value.report?.mounts ?? null,
     former: row.zfsPool?.name,
   })
+  // PVE's refusal needs no list, which is read late after a start.
+  if (!pools) return name !== null && isImportError(storageChecks.errorOf(row.id)) ? { name, health: null } : undefined
   return name === null ? null : { name, health: pools.find((pool) => pool.name === name)?.health ?? null }
 }
 
@@ -89,3 +91,12 @@ function isScanning({ scan }: ZfsPoolStatus): boolean {
 export const zfsPoolTargets = poolTargets('zfspool', (node, { nodeZfs }) =>
   nodeZfs.read.get(node)?.value.some((pool) => hasZfsFailed(pool) || isScanning(pool)),
 )
+
+/** Only the configuration says where a storage lies, so it is due when somebody has added one in PVE. */
+export function storageConfigTargets({ clusterState, gathered }: RoundContext): PollTarget[] {
+  const known = gathered.inputs.storageConfig.read.get(clusterWideKey)?.value
+  const added = [...clusterState.storages.values()].find((row) =>
+    known?.every(({ storage }) => storage !== row.storage),
+  )
+  return [{ id: clusterWideKey, ...(added && { due: `added ${added.storage}` }) }]
+}
