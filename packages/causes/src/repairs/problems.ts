@@ -45,3 +45,11 @@ export const forceDeleteSnapshot = plan(['Force deletion', '强制删除'], 'gue
   ...onlySnapshot(context),
   force: true,
 }))
+
+/** A deletion that the storage has refused leaves the guest locked, which blocks a retry. */
+export const unlockAndDeleteSnapshot = plan(['Unlock and delete', '解锁并删除'], 'prepared-change', (context) => {
+  const { vmid, values } = context
+  const name = valueOf(context, 'snapname')
+  if (vmid === undefined || name === undefined || !String(values['taskType']).endsWith('delsnapshot')) return null
+  return { first: 'unlock', runbook: 'guest-snapshot-delete', input: { vmid, name } }
+})

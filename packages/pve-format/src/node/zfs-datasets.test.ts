@@ -60,3 +60,20 @@ test.each([
 ])('"%s" has repaired %s bytes', (scan, repairedBytes) => {
   expect(parseZfsScan(scan)).toMatchObject({ repairedBytes })
 })
+
+test('no damage to a listing makes a parser throw, or yields NaN', () => {
+  const samples = [
+    rows('tank/a|4000|300|3000|700|4096|20|-|1|/tank/a', 'tank/a@b|300|-|-|-|-|680|1|2|-'),
+    'tank/a   1.5G   300M   200M  /tank/a\n',
+    'errors: Permanent errors have been detected in the following files:\n\n /tank/subvol-200-disk-0/a\n',
+  ]
+  for (const text of samples)
+    for (let at = 0; at < text.length; at++)
+      for (const noise of ['', '\t', '\n', '@', '-', '9'.repeat(400), '\u202e']) {
+        const damaged = text.slice(0, at) + noise + text.slice(at + 1)
+        const parsed = [parseZfsDatasets, parseZfsTable, parseZfsDamage].map((parse) => parse(damaged))
+        const numbers: number[] = []
+        JSON.stringify(parsed, (_, value) => (typeof value === 'number' && numbers.push(value), value))
+        expect(numbers.filter((value) => !Number.isFinite(value))).toEqual([])
+      }
+})

@@ -5,6 +5,7 @@ import {
   moveDisk,
   rebootGuest,
   showSnapshots,
+  unlockAndDeleteSnapshot,
   shutDownGuest,
   unlockGuest,
   when,
@@ -28,8 +29,10 @@ function withUnsupportedDisks(context: Context): Values {
 export const snapshots: readonly CauseDefinition[] = [
   {
     id: 'snapshot-busy',
-    match:
-      /cannot destroy (?:snapshot |'[^'@]+@).*(?:dataset is busy|being held)|snapshot has dependent clones|snapshot '[^']+' is protected from removal/,
+    match: [
+      /cannot destroy snapshot (?<snapshot>[^\s@]+@(?<snapname>[\w-]+)): (?:dataset is busy|it's being held)/,
+      /cannot destroy '[^'@]+@.*(?:dataset is busy|being held)|snapshot has dependent clones|snapshot '[^']+' is protected from removal/,
+    ],
     en: [
       'the snapshot is in use',
       'The snapshot is mounted, held, being sent, or the base of a clone.',
@@ -40,10 +43,12 @@ export const snapshots: readonly CauseDefinition[] = [
       '该快照已被挂载、保留、正在发送，或是某个克隆的基础。',
       '请等待正在运行的备份和复制完成，或解除保留、克隆，然后再次删除快照。',
     ],
-    commands: ['zfs holds SNAPSHOT'],
-    repairs: [showSnapshots],
+    commands: ['zfs holds {{snapshot}}'],
+    repairs: [unlockAndDeleteSnapshot, showSnapshots],
     examples: [
       'zfs error: cannot destroy snapshot tank/vm-210-disk-0@a: dataset is busy',
+      "zfs error: cannot destroy snapshot tank/vm-202-disk-0@held: it's being held.",
+      "cannot destroy 'tank/a@b': dataset is busy",
       "cannot destroy 'tank/a@b': snapshot has dependent clones",
       "rbd: snapshot 'daily' is protected from removal.",
     ],

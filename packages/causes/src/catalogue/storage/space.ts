@@ -73,12 +73,12 @@ export const space: readonly CauseDefinition[] = [
     refine: withStorage,
     en: [
       'the ZFS pool has too little free space',
-      'Reservations count as used: without thin provisioning, a snapshot needs as much again as its disk holds.',
+      'Reservations count as used: without thin provisioning, a disk takes its whole size at once, and its snapshot as much as it holds.',
       'Use a smaller size or another storage, or remove data that you no longer need. Without reservations, guests fail when the pool fills up.',
     ],
     zh: [
       'ZFS 池的空闲空间不足',
-      '预留空间也计为已用：未启用精简置备时，快照需要与磁盘数据量相同的空间。',
+      '预留空间也计为已用：未启用精简置备时，磁盘会立即占用其全部容量，其快照则需要与磁盘数据量相同的空间。',
       '请减小容量、改用其他存储，或删除不再需要的数据。如果取消预留，池写满时客户机会出错。',
     ],
     commands: ['zfs list -o space'],

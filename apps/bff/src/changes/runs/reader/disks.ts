@@ -15,7 +15,8 @@ export function copiesOn(
   { poller }: Pick<ReaderView, 'poller'>,
 ): (guest: GuestRow) => Pick<DiskGuest, 'backups' | 'mayHaveOtherBackups' | 'replica' | 'serves'> {
   const { inputs, backups: catalog } = poller.gathered()
-  const storages = inputs.storageConfig.read.get(clusterWideKey)?.value.filter((storage) => isStorageOn(storage, node))
+  const configured = inputs.storageConfig.read.get(clusterWideKey)?.value
+  const storages = configured?.filter((storage) => isStorageOn(storage, node))
   // A disabled storage, such as a Backup Server that sleeps, has no row.
   const listings = storages
     ?.filter(({ content }) => content?.includes('backup'))
@@ -24,7 +25,10 @@ export function copiesOn(
       return catalog.listings().get(row ? storageId(row) : storage)
     })
   const own = new Set(listings?.flatMap((listing) => listing ?? []))
-  const byVmid = Map.groupBy([...catalog.listings().values()].flat(), ({ vmid }) => vmid)
+  // The list of a removed storage is kept for a while, and would pass for that of another node.
+  const isConfigured = (volid: string) => configured?.some(({ storage }) => volid.startsWith(`${storage}:`)) ?? true
+  const listed = [...catalog.listings().values()].flat().filter(({ volid }) => isConfigured(volid))
+  const byVmid = Map.groupBy(listed, ({ vmid }) => vmid)
   const jobs = inputs.nodeReplication.read.get(node)?.value ?? []
   return ({ vmid, name, addresses }) => ({
     backups: (byVmid.get(vmid) ?? [])
