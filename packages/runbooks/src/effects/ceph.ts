@@ -18,17 +18,19 @@ export async function checkCeph(node: string, pve: PveReader): Promise<EffectRes
   if (ceph === 'none' || [ceph.osds, ceph.monitors, ceph.metadataServers ?? []].flat().length === 0)
     return { checks: [], replaces: cephRules }
   const answer = await pve.safety.cephMayStop(node, ceph)
-  const block = (says: Parameters<typeof overridableBlock>[2]) => only(overridableBlock('ceph', node, says, cephRules))
   if (answer && answer.reason !== null)
     return {
-      ...block(say('safety.ceph-unsafe', { node, words: answer.reason })),
+      ...only(overridableBlock('ceph', node, say('safety.ceph-unsafe', { node, words: answer.reason }), cephRules)),
       impact: { downtime: 'paused', data: 'none', says: null },
     }
   // Ceph's own check only counts replicas, and allows a stop despite damaged data or a full pool.
-  if (ceph.errors) return block(say('safety.ceph-errors', { node, words: ceph.errors }))
+  if (ceph.errors)
+    return only(overridableBlock('ceph', node, say('safety.ceph-errors', { node, words: ceph.errors }), cephRules))
   if (answer) return checkAllowedStop(node, ceph, pve)
   const status = await pve.get('/nodes/{node}/ceph/status', { node }).catch(nullIfUnreadable)
-  return status?.mgrmap?.available === 0 ? block(say('ceph.no-manager', { node })) : unknown(node)
+  return status?.mgrmap?.available === 0
+    ? only(overridableBlock('ceph', node, say('ceph.no-manager', { node }), cephRules))
+    : unknown(node)
 }
 
 /** PVE asks Ceph about one OSD at a time, which says nothing about a pool with several copies on one node. */

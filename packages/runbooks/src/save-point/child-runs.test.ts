@@ -141,3 +141,7 @@ testChecks('save-point-return', { ...back, ...behind, input: { ...back.input, de
   ],
   ['one of PVE’s has', withDatasets({ snapshots: [first.name, 'hourly', 'mine!'] }), 'safety.zfs-held'],
 ])
+
+testChecks('save-point-return', { ...back, 'guest.snapshots': [first] }, [
+  ['a user has taken a snapshot since', behind, 'savepoint.newer-stay'],
+])

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { volume } from '../space/testing/situations.ts'
 import { disk, snapshot, stopped } from '../testing/samples.ts'
-import { combine, readerFor, type Situation } from '../testing/situation.ts'
+import { combine, type Situation } from '../testing/situation.ts'
 import { testCalls, testSteps, testWarnings } from '../testing/step-tables.ts'
-import { planIn, plannedStep, testChecks } from '../testing/tables.ts'
+import { planIn, testChecks, testGuard } from '../testing/tables.ts'
 import { testWrite } from '../testing/writes.ts'
 import { withDatasets } from '../testing/zfs.ts'
 
@@ -112,17 +112,19 @@ test('the plan says what stays, and needs the storage’s name', async () => {
   )
 })
 
-test.each<[string, string, Situation, string | undefined]>([
-  ['move-101-scsi0', 'another disk has taken its place', { config: { scsi0: 'fast:vm-101-disk-7' } }, 'config.changed'],
-  ['remove', 'a guest still has a disk there', {}, 'storage-retire.still-used'],
+testGuard(id, 'move-101-scsi0', retiring, [
+  ['another disk has taken its place', { config: { scsi0: 'fast:vm-101-disk-7' } }, 'config.changed'],
+])
+testGuard(id, 'remove', { ...retiring, atStep: moved }, [
+  ['a new job writes there', { jobs: { late: { all: '1', storage: 'fast' } } }, 'storage-retire.still-used'],
   [
-    'remove',
-    'a new job writes there',
-    { ...moved, jobs: { late: { all: '1', storage: 'fast' } } },
+    'a guest has its hook script there',
+    { config: { hookscript: 'fast:snippets/hook.sh' } },
     'storage-retire.still-used',
   ],
-  ['remove', 'nothing needs it', moved, undefined],
-])('step %s, if %s', async (step, _, change, key) => {
-  const planned = await plannedStep(id, step, retiring)
-  expect((await planned.guard?.(readerFor(combine(retiring, change))))?.key).toBe(key)
-})
+  [
+    'it is another storage',
+    { storageConfigs: [{ id: 'fast', settings: { type: 'nfs' }, key: null }] },
+    'storage-remove.changed',
+  ],
+])

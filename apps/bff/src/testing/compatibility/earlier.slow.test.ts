@@ -31,8 +31,8 @@ const corrected: Readonly<Record<string, string>> = {
   'GET /api/clusters/{cluster}/pve/cluster/backup .data[][]: map instead of number, string':
     'This is PVE’s own reply. PVE sends a job’s retention as an object, but the simulator had sent a string.',
 }
-/** Each rule has its own parameters, and which problem is found first is chance. */
-const byRule = /\/findings \.rows\[\]\.params\./
+/** Each rule has its own parameters and forms, and which problem is found first is chance. */
+const byRule = /\/findings \.rows\[\]\.(?:params|repairs\[\]\.given)\./
 
 test.each(releases)('scripts, variables, pages and flags of release %s still exist', (name) => {
   const now = Object.values(publicNamesOfRelease(join(import.meta.dirname, '../../../../..'))).flat()

@@ -92,4 +92,5 @@ test('the plan warns of HA’s balancer', async () => {
 testGuard('node-rebuild', 'start-ha-vm:102', recovered, [
   ['its storage is not active', { 'storage.whyInactive': 'not mounted' }, 'storage-config.inactive'],
   ['its storage is full', { 'space.usage': { free: 0, used: 9, total: 9 } }, 'restore.full'],
+  ['its comment was edited', resources({ failback: 0, comment: 'mine' }), 'put-back.changed'],
 ])

@@ -41,5 +41,6 @@ test.each<[string, Situation, string]>([
 
 testGuard('node-rebuild', 'backups-restore-101', situation, [
   ['the guest is started', { 'guest.lastTask': task('qmstart') }, 'rebuild.guest-changed'],
+  ['its storage is full', { 'space.usage': { free: 0, used: 9, total: 9 } }, 'restore.full'],
   ['it is removed', { guest: null }, null],
 ])

@@ -140,7 +140,7 @@ test('ZFS only rolls back to the newest snapshot: later save points go first, th
   expect(checks).toContainEqual({
     id: '201/newer',
     level: 'warning',
-    says: { key: 'savepoint.newer-removed', params: { snapshots: later } },
+    says: { key: 'savepoint.newer-removed', params: { snapshots: label } },
   })
   expect(checks).toContainEqual(expect.objectContaining({ id: '202/newest', level: 'warning' }))
   const { id } = await world.start('save-point-return', input, { confirm: label })

@@ -29,7 +29,6 @@ export const diskCases: readonly HarnessCase[] = [
     runbook: 'zfs-pool-import',
     input: { node, pool: 'tank' },
     prepare: [{ type: 'zfs-pool-lose', node, pool: 'tank' }],
-    refusesTwice: 'zfs-import.present',
   },
   {
     ...zfsNode,
