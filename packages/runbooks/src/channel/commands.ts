@@ -37,7 +37,7 @@ export const ZfsPoolName = z.string().regex(/^[A-Za-z][\w.:-]{0,99}$/)
 const ZfsName = z
   .string()
   .max(255)
-  .regex(/^[A-Za-z][\w.:/-]*$/)
+  .regex(/^(?!.*\/\.\.)[A-Za-z][\w.:/-]*$/)
 /** `vg/lv`. */
 export const ThinPoolName = z.string().regex(/^\w[\w.-]{0,126}\/\w[\w.-]{0,126}$/)
 /** Absolute paths, one per line. */

@@ -80,7 +80,7 @@ zfs_pool() {
   [ ${#1} -le 100 ] || refuse 'the name of a ZFS pool is wanted'
 }
 zfs_name() {
-  case $1 in '' | [!A-Za-z]* | *[!A-Za-z0-9._:/-]*) refuse 'the name of a ZFS dataset is wanted' ;; esac
+  case $1 in '' | [!A-Za-z]* | */..* | *[!A-Za-z0-9._:/-]*) refuse 'the name of a ZFS dataset is wanted' ;; esac
   [ ${#1} -le 255 ] || refuse 'the name of a ZFS dataset is wanted'
 }
 mebibytes() { digits "$1"; [ ${#1} -le 10 ] || refuse 'a size is wanted'; }

@@ -29,7 +29,11 @@ test.each<[string, string, Situation, boolean]>([
 testGuard('node-rebuild', 'backups-restore-101', combine(singleNode, listing(archive)), [
   ['earlier restores have taken the room', withFree(99), 'rebuild.no-room'],
   ['plain LVM has less room than the disks', { ...withFree(499), 'storage.kind': () => 'lvm' }, 'rebuild.no-room'],
-  ['another guest has its VMID', { guest: { name: 'other' } }, 'clone.taken'],
+  [
+    'another guest has its VMID',
+    { guest: { kind: 'lxc' }, 'GET /cluster/resources': [{ vmid: 101, type: 'lxc', node, status: 'stopped' }] },
+    'clone.taken',
+  ],
 ])
 
 testGuard('node-rebuild', 'start-guest-101', combine(singleNode, isBack), [

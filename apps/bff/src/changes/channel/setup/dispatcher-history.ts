@@ -13,6 +13,7 @@ export const dispatcherHistory: readonly (readonly [digest: string, ...adds: Ssh
   ['bac4a4db39ed', 'container-inspection'],
   ['6c282fa53b4b'],
   ['b76727089b1c', 'zfs-details'],
+  ['87318f47adfb'],
 ]
 
 /** What the current dispatcher adds to the oldest of these. An unknown one counts as older than all others. */
