@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { dataOf, recordingOf } from './testing/recordings.ts'
 
-test('a real CRUSH map tells the hosts of its OSDs and the failure domains of its rules', () => {
+test('reads the hosts of OSDs and the failure domains of rules from a real CRUSH map', () => {
   expect(dataOf('cephCrushMap', recordingOf('ceph-by-osd-pve1-crush'))).toEqual({
     osds: [
       { id: 3, host: 'pve3' },
@@ -19,6 +19,6 @@ test('a real CRUSH map tells the hosts of its OSDs and the failure domains of it
 test.each([
   ['ceph-healthy-pve1-status', 1],
   ['ceph-no-manager-pve1-status', 0],
-])('%s tells whether a manager is active', (name, available) => {
+])('%s shows whether a manager is active', (name, available) => {
   expect(dataOf('cephStatus', recordingOf(name))).toMatchObject({ mgrmap: { available } })
 })

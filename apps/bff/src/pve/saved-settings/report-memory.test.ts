@@ -10,7 +10,7 @@ const replies: Record<string, unknown> = {
   '/nodes/{node}/lxc/{vmid}/snapshot': [],
 }
 
-test('after a timeout, the last report of the installation stands in for a while, with the present guests', async () => {
+test('after a timeout, the last report of the installation is reused for a while, with the current guests', async () => {
   let [nowMs, isSlow] = [0, false]
   async function get(path: string) {
     if (path.endsWith('/report') && isSlow) throw timeout

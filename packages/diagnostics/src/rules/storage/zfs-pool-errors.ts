@@ -8,7 +8,7 @@ import { readingsOfOnlineNodes } from '../../helpers/nodes.ts'
 import { joinSorted } from '../../helpers/numbers.ts'
 import { diskNameOf, lesserPoolProblems, poolSubject } from '../../helpers/zfs-pools.ts'
 
-/** The names of a container's files stay out of it: whoever may see the node sees this problem. */
+/** Omits the names of a container's files, because every user who can see the node sees this problem. */
 function damageParams({ errors = '', damage }: ZfsPoolStatus, guests: RuleInputs['guests']): MessageParams {
   if (!damage?.length) return { context: 'data', errors }
   const current = damage.filter(({ isInSnapshot }) => !isInSnapshot)
