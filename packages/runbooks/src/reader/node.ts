@@ -101,7 +101,7 @@ export type NodeReader = {
   savedSettings(node: string, installation?: string): Promise<SavedSettings | null>
   /**
    * Reads the node's report now, which takes some seconds. Refused while one of its storages hangs. `maxAgeSec` lets the
-   * plans that a form requests while its user types share one report. With `or-earlier`, the last one replaces a
+   * plans that a form requests while its user types share one report. With `or-earlier`, the last one is reused for a
    * while after a timeout: only its guests' files are current then.
    */
   report(node: string, options?: { maxAgeSec: number } | 'or-earlier'): Promise<NodeReport & { isEarlier?: true }>
