@@ -35,6 +35,12 @@ testChecks(id, retiring, [
     'storage-retire.unused',
   ],
   ['a guest is replicated', replicated, 'storage-retire.replicated'],
+  [
+    'Steward runs in a container that would be shut down',
+    combine(container, { self: { vmid: 101, node: 'alder' } }),
+    'check.self-by-hand',
+  ],
+  ['Steward runs in a VM that keeps running', { self: { vmid: 101, node: 'alder' } }, null],
   ['it is local', { input: { storage: 'local' } }, 'storage-remove.local'],
 ])
 testChecks(id, share, [
