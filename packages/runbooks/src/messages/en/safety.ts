@@ -22,9 +22,10 @@ export const safety = {
   'safety.machine-too-old':
     'A storage with snapshots as a volume chain needs machine version 10.0 or newer, and this VM has {{version}}. Raise the version in PVE.',
   'safety.fuse': 'FUSE is enabled. A FUSE mount can hang the container when it is frozen for the snapshot.',
-  'safety.zfs-destroys_one': 'A ZFS snapshot of another tool is deleted with {{volid}}: {{oldest}}',
+  'safety.zfs-destroys_one':
+    'A ZFS snapshot of another tool is deleted with {{volid}}: {{oldest}}. So is any that the tool takes until then.',
   'safety.zfs-destroys_other':
-    '{{count}} ZFS snapshots of another tool are deleted with {{volid}}, from {{oldest}} to {{newest}}',
+    '{{count}} ZFS snapshots of another tool are deleted with {{volid}}, from {{oldest}} to {{newest}}. So is any that the tool takes until then.',
   'safety.zfs-may-destroy':
     'ZFS snapshots of other tools on {{storages}} could not be listed. If these disks have any, they are deleted too.',
   'safety.zfs-held':

@@ -21,7 +21,8 @@ export const safety = translationOf<typeof english>()({
     'QEMU 在 qcow2 文件（{{disks}}）中创建或删除快照时虚拟机会暂停：通常几秒，NFS 上的大磁盘可达数分钟',
   'safety.machine-too-old': '卷链快照要求机器类型版本不低于 10.0，该虚拟机为 {{version}}。请在 PVE 中提高版本。',
   'safety.fuse': '已启用 FUSE。为创建快照而冻结容器时，FUSE 挂载可能使容器卡死。',
-  'safety.zfs-destroys_other': '其他工具的 {{count}} 个 ZFS 快照将随 {{volid}} 一起删除（从 {{oldest}} 到 {{newest}}）',
+  'safety.zfs-destroys_other':
+    '其他工具的 {{count}} 个 ZFS 快照（从 {{oldest}} 到 {{newest}}）会随 {{volid}} 一起删除。该工具在此之前新建的快照也会被删除。',
   'safety.zfs-may-destroy': '无法列出 {{storages}} 上其他工具的 ZFS 快照。如果这些磁盘有此类快照，它们也会被删除。',
   'safety.zfs-held':
     'ZFS 快照 {{snapshot}} 设有保留（hold），无法删除。复制工具可能仍需要它；否则请用“zfs release”解除。',
