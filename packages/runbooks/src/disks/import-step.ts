@@ -36,7 +36,7 @@ export type DiskSharing = { shared: string | null; unchecked: string | null }
 export async function readSharing(
   pve: PveReader,
   node: string,
-  { layout, histories }: DiskUses,
+  { layout, histories }: Pick<DiskUses, 'layout' | 'histories'>,
   disks: readonly PhysicalDisk[],
 ): Promise<DiskSharing> {
   const serials = new Set(remoteDisksOf(layout.links))

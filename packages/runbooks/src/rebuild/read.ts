@@ -19,7 +19,7 @@ import { readAccessPlan, type AccessPlan } from './settings/access.ts'
 import { readFirewallPlan, type FirewallPlan } from './settings/firewall.ts'
 import { readJobPlan, type JobPlan } from './settings/jobs.ts'
 import { readSystemPlan, type SystemPlan } from './settings/system.ts'
-import { planMounts, type MountPlan } from './storages/mounts.ts'
+import { planMounts, readSharedPools, type MountPlan } from './storages/mounts.ts'
 import { readStoragePlans, type StoragePlan, type SurveyedStorage } from './storages/read.ts'
 import { presenceOf } from './storages/sources.ts'
 
@@ -89,7 +89,11 @@ async function readWork(context: Context): Promise<{ work: Work; checks: StoredC
     storages.plan,
     [...guests, ...holds.plan].flatMap((needs) => needs.sources),
   )
-  const parts = [storages, network, firewall, access, jobs, holds]
+  const mounts = await readSharedPools(
+    context,
+    sources.filter((source) => presenceOf(source, report) === 'attached'),
+  )
+  const parts = [storages, mounts, network, firewall, access, jobs, holds]
   const ignored = listNames(ha.flatMap(({ name, resume }) => (resume ? [] : name)))
   const todo = [
     ...parts.flatMap((part) => part.todo ?? []),
@@ -99,7 +103,7 @@ async function readWork(context: Context): Promise<{ work: Work; checks: StoredC
   const work: Work = {
     network: network.plan,
     system: system.plan,
-    mounts: sources.filter((source) => presenceOf(source, report) === 'attached'),
+    mounts: mounts.plan,
     storages: storages.plan.map((storage) => toStoragePlan(storage, guests)),
     guests,
     replicas: await readNewerReplicas(context, guests),

@@ -1,6 +1,9 @@
+import { savedReplyKey } from '@steward/pve-format'
+import { diskRows, member as poolMember, zfsParts, zfsPool } from '@steward/verdicts/disks/testing'
 import { assert, expect, test } from 'vitest'
 import { describeManualAct } from '../channel/manual-step.ts'
 import { firewallOf } from '../firewall/testing/situation.ts'
+import { ReadRefused } from '../reader/errors.ts'
 import { disk, otherIdentity, printMounts } from '../testing/samples.ts'
 import { combine, readerFor, type Situation } from '../testing/situation.ts'
 import { formatCall, planIn, plannedSteps, testGuard } from '../testing/tables.ts'
@@ -52,6 +55,34 @@ test('a pool without a storage is imported too, but holds nothing up', async () 
   expect(await actsIn('storages-mount', singleNode, former)).toEqual([
     expect.stringContaining('zpool import -f tank || true'),
   ])
+})
+
+test.each([
+  ['has other disks', () => diskRows('c', zfsParts), true],
+  ['has its disk too', () => diskRows('b', zfsParts), false],
+  ['does not list its disks', () => Promise.reject(new ReadRefused('no')), false],
+])('whether a pool is imported by force if another node %s', async (_, listDisks, isForced) => {
+  const pool = zfsPool('tank', [poolMember('B', { name: '/dev/sdb1' })])
+  const former = formerly({
+    outputs: { 'findmnt --ascii': printMounts('/tank tank zfs') },
+    answers: { 'GET /nodes/{node}/disks/zfs': [pool] },
+    replies: {
+      [savedReplyKey('/nodes/{node}/disks/list', { node, 'include-partitions': true, skipsmart: true })]: diskRows(
+        'b',
+        zfsParts,
+      ),
+      [savedReplyKey('/nodes/{node}/disks/zfs/{name}', { node, name: 'tank' })]: pool,
+    },
+  })
+  const others = {
+    'GET /nodes/{node}/disks/list': listDisks,
+    'disks.health': { disks: [], readAt: null, histories: new Map() },
+  }
+  expect(await actsIn('storages-mount', member, former, others)).toEqual([
+    expect.stringContaining(isForced ? 'zpool import -f tank' : 'zpool import tank'),
+  ])
+  const { checks } = (await planIn('node-rebuild', combine(member, former, others))).plan
+  expect(checks.some(({ id }) => id === 'shared-pools')).toBe(!isForced)
 })
 
 test('backups are searched for a guest that has lost one of its disks and has no known backup', async () => {

@@ -73,6 +73,8 @@ export const rebuild = {
   'rebuild.step-mount': 'Mount {{names}}',
   'rebuild.mount-says':
     'The command attaches the surviving data, now and at each boot, and formats nothing. PVE has no API call for this.',
+  'rebuild.shared-pools':
+    'Another system may have the disks of {{names}} too, so the import is not forced. If ZFS refuses, make sure that no other system uses the pool, and import it by hand with zpool import -f.',
   'rebuild.import-risk': 'Importing a ZFS pool that another host is using damages it',
   'rebuild.import-risk-log':
     'Importing a ZFS pool that another host is using damages it. A pool whose log was on the boot disk loses its last seconds of writes.',

@@ -64,6 +64,8 @@ export const rebuild = {
   'rebuild.step-mapping': '添加资源映射 {{id}}',
   'rebuild.step-mount': '挂载 {{names}}',
   'rebuild.mount-says': '此命令会挂载幸存的数据（现在及每次开机时），不会格式化任何内容。PVE 没有对应的 API。',
+  'rebuild.shared-pools':
+    '其他系统可能也连接着 {{names}} 的磁盘，因此不会强制导入。如果 ZFS 拒绝导入，请确认没有其他系统在使用该池，再用 zpool import -f 手动导入。',
   'rebuild.import-risk': '导入正被其他主机使用的 ZFS 池会损坏该池',
   'rebuild.import-risk-log': '导入正被其他主机使用的 ZFS 池会损坏该池。日志位于引导磁盘上的池会丢失最后几秒的写入。',
   'rebuild.step-pools': '检查 {{names}} 是否已导入',
