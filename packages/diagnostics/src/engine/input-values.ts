@@ -33,6 +33,8 @@ export type CephStatus = {
   osds: number | null
   osdsUp: number | null
 }
+/** PVE's error when it has reached no majority of Ceph's monitors. */
+export type CephFailure = { error: string }
 /** The state of pvestatd, which records a node's usage, and the shared storages that it is waiting for. */
 export type PvestatdStatus = { node: string; runs: boolean; waitsFor: readonly string[] }
 /** A backup that Proxmox Backup Server has verified and found to be damaged. */

@@ -42,6 +42,7 @@ import type {
   BackupFailure,
   BrokenBackup,
   CapacityOverload,
+  CephFailure,
   CephStatus,
   FailedBackupTask,
   FailingTarget,
@@ -109,7 +110,7 @@ export type RuleInput = {
   /** Removed storages that guests still refer to. */
   goneStorages: InputReading<readonly string[]>
   /** The Ceph status; null if Ceph is not installed. */
-  ceph: InputReading<CephStatus | null>
+  ceph: InputReading<CephStatus | CephFailure | null>
   clusterOptions: InputReading<Readonly<Record<string, unknown>>>
   vnets: InputReading<readonly Vnet[]>
   users: InputReading<readonly User[]>

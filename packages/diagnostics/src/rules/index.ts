@@ -21,6 +21,7 @@ import { bootOrderWithoutDisk } from './guest/disks/boot-order-without-disk.ts'
 import { bridgeMissingOnNode } from './guest/bridge-missing-on-node.ts'
 import { bridgePortMissing } from './network/bridge-port-missing.ts'
 import { browserNotificationsExpired } from './steward/browser-notifications-expired.ts'
+import { cephNotResponding } from './storage/ceph-not-responding.ts'
 import { cephUnhealthy } from './storage/ceph-unhealthy.ts'
 import { certificateExpired } from './certificate/certificate-expired.ts'
 import { certificateExpiring } from './certificate/certificate-expiring.ts'
@@ -260,6 +261,7 @@ export const rules: readonly AnyRule[] = [
   bridgeMissingOnNode,
   bridgePortMissing,
   browserNotificationsExpired,
+  cephNotResponding,
   cephUnhealthy,
   certificateExpired,
   certificateExpiring,

@@ -20,7 +20,7 @@ export function cephViewOf(world: World, ceph: Ceph, viewer: Node): CephView {
   const isRecovering = (osd: Osd): boolean => world.age(world.nodes.get(osd.node)?.bootedAt ?? 0) < ceph.recovery
   const down = ceph.osds.filter((osd) => ceph.stopped.has(`osd.${osd.id}`) || !isReached(osd.node))
   return {
-    quorum: ceph.monitors.filter(isReached),
+    quorum: ceph.monitors.filter((name) => isReached(name) && !ceph.stopped.has(`mon.${name}`)),
     managers: ceph.managers.filter((name) => isReached(name) && !ceph.stopped.has(`mgr.${name}`)),
     down,
     degradedHosts: new Set([...down, ...ceph.osds.filter(isRecovering)].map(({ node }) => node)),

@@ -5,7 +5,7 @@ import { say } from '../say.ts'
 import { listNames } from '../shared/list-names.ts'
 import { overridableBlock, type EffectResult, type SafetyCheck } from './result.ts'
 
-export const cephRules = ['ceph-unhealthy']
+export const cephRules = ['ceph-unhealthy', 'ceph-not-responding']
 
 const unknown = (node: string): EffectResult => ({ checks: [warn('ceph', say('safety.ceph-unknown', { node }))] })
 const only = (check: SafetyCheck): EffectResult => ({ checks: [check], replaces: cephRules })

@@ -103,6 +103,12 @@ const special: readonly Visit[] = [
         first: ({ simulator }) =>
           simulator.event('ceph-set', { status: 'HEALTH_WARN', check: 'OSD_DOWN', message: '1 osds down', up: 5 }),
       },
+      {
+        name: 'healthy, with a Ceph that lacks most monitors',
+        async first({ simulator }) {
+          for (const daemon of ['mon.ash', 'mon.beech']) await simulator.event('ceph-daemon-stop', { daemon })
+        },
+      },
     ],
   },
   {

@@ -173,8 +173,9 @@ function haOf(source: ReadingsSource, now: number): WorldEntry | null {
 }
 function cephOf(source: ReadingsSource): WorldEntry | null {
   const held = source.gathered().inputs.ceph.read.get('*')?.value
-  const health = keepIfKnown(held?.health, ['HEALTH_OK', 'HEALTH_WARN', 'HEALTH_ERR'])
-  if (!held || health === null) return null
+  if (!held || 'error' in held) return null
+  const health = keepIfKnown(held.health, ['HEALTH_OK', 'HEALTH_WARN', 'HEALTH_ERR'])
+  if (health === null) return null
   const { checks, osds, osdsUp } = held
   return withoutEmptyValues({
     health,

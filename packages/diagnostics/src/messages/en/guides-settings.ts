@@ -102,6 +102,9 @@ export const guidesSettings = {
   'regenerate-cloud-init.title': 'Regenerate image and reboot',
   'regenerate-cloud-init.steps':
     'Show the pending changes on the node:\n$ qm cloudinit pending {{guest}}\nA reboot through PVE regenerates the image, a reboot inside the guest does not:\n$ qm reboot {{guest}}\nTo regenerate the image now and reboot later:\n$ qm cloudinit update {{guest}}',
+  'start-ceph-monitors.title': 'Start Ceph’s monitors',
+  'start-ceph-monitors.steps':
+    'On each node with a monitor, check whether it runs:\n$ systemctl status "ceph-mon@$(hostname -s)"\nStart one that does not:\n$ systemctl start "ceph-mon@$(hostname -s)"\nIf all run, check the network between them, and the free space on their root disks.',
   'look-at-ceph.title': 'Check Ceph',
   'look-at-ceph.steps':
     'Show the reported problems:\n$ ceph health detail\n$ ceph osd tree\nStart OSDs that are down first. Never remove an OSD during recovery.',

@@ -40,6 +40,11 @@ export const storage = {
   'storage-node-unknown.says': 'Storage {{storage}}: unknown nodes {{nodes}}',
   'storage-node-unknown.detail': 'Storage {{storage}} is restricted to nodes that are not cluster members: {{nodes}}',
   'storage-node-unknown.cost': 'The storage may be missing on the nodes that need it',
+  'ceph-not-responding.title': 'Ceph not responding',
+  'ceph-not-responding.says': 'Ceph does not respond',
+  'ceph-not-responding.detail':
+    'Ceph only responds while more than half of its monitors run and reach each other. PVE reports: {{error}}',
+  'ceph-not-responding.cost': 'Guests on Ceph cannot start, and running ones can hang',
   'ceph-unhealthy.title': 'Ceph not healthy',
   'ceph-unhealthy.says': 'Ceph is {{health}}',
   'ceph-unhealthy.detail_one': '{{up}} of {{osds, plural}} OSD is up. Ceph reports: {{checks}}',

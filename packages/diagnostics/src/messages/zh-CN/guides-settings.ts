@@ -103,6 +103,9 @@ export const guidesSettings = translationOf<typeof english>()({
   'regenerate-cloud-init.title': '重新生成镜像并重启',
   'regenerate-cloud-init.steps':
     '在节点上查看待应用的更改：\n$ qm cloudinit pending {{guest}}\n通过 PVE 重启会重新生成镜像，在客户机内重启则不会：\n$ qm reboot {{guest}}\n如需立即重新生成、稍后重启：\n$ qm cloudinit update {{guest}}',
+  'start-ceph-monitors.title': '启动 Ceph 监视器',
+  'start-ceph-monitors.steps':
+    '在每个有监视器的节点上检查它是否在运行：\n$ systemctl status "ceph-mon@$(hostname -s)"\n启动未运行的监视器：\n$ systemctl start "ceph-mon@$(hostname -s)"\n如果全部在运行，请检查它们之间的网络以及根磁盘的可用空间。',
   'look-at-ceph.title': '检查 Ceph',
   'look-at-ceph.steps':
     '查看报告的问题：\n$ ceph health detail\n$ ceph osd tree\n先启动已停止的 OSD。数据恢复期间，切勿移除 OSD。',

@@ -1,5 +1,6 @@
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
+import { isMissingInput } from '../../engine/rule-input.ts'
 import { joinSorted } from '../../helpers/numbers.ts'
 
 /** Ceph stops all writes to a full pool or OSD, although it may only call that a warning. */
@@ -17,9 +18,11 @@ export const cephUnhealthy = defineRule({
   fix: 'look-at-ceph',
   repairs: { manual: 'Ceph is managed in PVE' },
   learnMore: 'https://docs.ceph.com/en/latest/rados/operations/health-checks/',
+  whenAbsent: ({ inputs: { ceph } }) =>
+    isMissingInput(ceph) || (ceph.value && 'error' in ceph.value) ? 'unchecked' : 'gone',
   check: ({ ceph }) => {
     const status = ceph.value
-    if (status === null || status.health === 'HEALTH_OK') return []
+    if (status === null || 'error' in status || status.health === 'HEALTH_OK') return []
     const isGrave = status.health === 'HEALTH_ERR' || status.checks.some(({ name }) => full.test(name))
     // `noout` is set on purpose for maintenance, including by a rolling update.
     const isOnlyNoout =

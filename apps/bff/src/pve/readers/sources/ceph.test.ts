@@ -12,3 +12,13 @@ test('trouble of Ceph is found although the node that answers has no Ceph, witho
   expect(ceph?.params).toMatchObject({ up: 6, osds: 9 })
   expect(ceph?.params['checks']).not.toContain('BLUESTORE')
 })
+
+test('a Ceph that has lost most of its monitors is critical', async () => {
+  const watcher = await watchScenario({ scenario: 'small-firm' })
+  onTestFinished(() => watcher.end())
+  for (const daemon of ['mon.node2', 'mon.node3']) await watcher.simulator.event('ceph-daemon-stop', { daemon })
+  const { outcomes } = (await watcher.read())('home')
+  expect(outcomes.flatMap((outcome) => (outcome.state === 'found' ? outcome.findings : []))).toContainEqual(
+    expect.objectContaining({ rule: 'ceph-not-responding', severity: 'critical', params: { error: 'got timeout' } }),
+  )
+})

@@ -1,4 +1,4 @@
-import type { CephStatus } from '@steward/diagnostics'
+import type { CephFailure, CephStatus } from '@steward/diagnostics'
 import { PveError, type CallReply } from '@steward/pve-client'
 import { clusterWideKey } from '../reading-store.ts'
 import type { RoundContext, PollTarget } from '../scheduler/round.ts'
@@ -8,17 +8,24 @@ import { readableNodes } from './pvestatd.ts'
 const isAbsent = (error: unknown) =>
   error instanceof PveError && /binary not installed|configuration not initialized/.test(error.reason)
 
-const absentForSec = 600
+/** PVE gives up on Ceph after five seconds (librados2-perl: PVE/RADOS.pm). */
+const isUnanswered = (error: unknown): error is PveError =>
+  error instanceof PveError && error.status === 500 && /got timeout|rados_connect failed/.test(error.reason)
 
-/** Where there was no Ceph a moment ago, it is looked for less often. */
+const absentForSec = 600
+const retryAfterSec = 15
+
+/** Where there was no Ceph a moment ago, it is looked for less often. One that does not respond is asked more often. */
 export function cephPollTargets({ gathered, nowSec }: Pick<RoundContext, 'gathered' | 'nowSec'>): PollTarget[] {
   const known = gathered.inputs.ceph.read.get(clusterWideKey)
+  if (known?.value && 'error' in known.value)
+    return [{ id: clusterWideKey, due: String(Math.floor(nowSec() / retryAfterSec)) }]
   return known?.value === null && nowSec() - known.readAt < absentForSec ? [] : [{ id: clusterWideKey }]
 }
 
-export async function readCeph(_: string, context: RoundContext): Promise<CephStatus | null> {
+export async function readCeph(_: string, context: RoundContext): Promise<CephStatus | CephFailure | null> {
   const status = await askUntilFound(context)
-  if (!status) return null
+  if (!status || 'error' in status) return status
   const { health, osdmap } = status
   return {
     health: health.status,
@@ -31,7 +38,7 @@ export async function readCeph(_: string, context: RoundContext): Promise<CephSt
 }
 
 /** The cluster's call runs on the node that answers, which may be one without Ceph (pve-manager: PVE/Ceph/Tools.pm). */
-async function askUntilFound(context: RoundContext): Promise<CallReply<'cephStatus'> | null> {
+async function askUntilFound(context: RoundContext): Promise<CallReply<'cephStatus'> | CephFailure | null> {
   const { api, signal, clusterState } = context
   const isUsed = [...clusterState.storages.values()].some(({ kind }) => kind === 'rbd' || kind === 'cephfs')
   const calls = [
@@ -42,6 +49,7 @@ async function askUntilFound(context: RoundContext): Promise<CallReply<'cephStat
     try {
       return (await call()).data
     } catch (error) {
+      if (isUnanswered(error)) return { error: error.reason }
       if (!isAbsent(error)) throw error
     }
   }
