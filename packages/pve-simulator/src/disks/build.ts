@@ -53,7 +53,7 @@ function makePool(hardware: Hardware, { children, ...pool }: ZfsDescription, nod
     health: pool.health ?? 'ONLINE',
     members: [...(children ?? names.map((name) => ({ name, state: 'ONLINE' })))],
     state: pool.imported === false ? 'foreign' : 'imported',
-    scan: { kind: 'scrub', from: until - 7_869_000, until },
+    scan: pool.scrubAge === null ? null : { kind: 'scrub', from: until - 7_869_000, until },
   }
 }
 

@@ -164,6 +164,19 @@ const parentOf = (volid: string): string | null => {
   return own === undefined ? null : `../${folder}/${base}`
 }
 
+/** A ZFS volume has no time of creation. In `tank:base-9000-disk-0/vm-101-disk-0`, the second is a clone of the first. */
+function datasetFields(volid: string): Row {
+  const [name, base] = volid
+    .slice(volid.indexOf(':') + 1)
+    .split('/')
+    .toReversed()
+  return {
+    name,
+    parent: base === undefined ? null : `${base}@__base__`,
+    ...(/^(?:sub|base)vol-/.test(name ?? '') && { format: 'subvol' }),
+  }
+}
+
 /** Finds the disks of guests by their configurations. */
 function images(call: ApiCall, storage: Storage): Row[] {
   return [...call.world.guests.values()]
@@ -177,7 +190,7 @@ function images(call: ApiCall, storage: Storage): Row[] {
           vmid: guest.vmid,
           size: drive.size || 4 * 1024 ** 2,
           format: drive.volid.endsWith('.qcow2') ? 'qcow2' : 'raw',
-          ctime: Math.floor(guest.createdAt / 1e3),
+          ...(storage.type === 'zfspool' ? datasetFields(drive.volid) : { ctime: Math.floor(guest.createdAt / 1e3) }),
           ...(isFileBased(storage)
             ? {
                 used: Math.floor(drive.size * guest.diskUsed),

@@ -76,8 +76,8 @@ export const ZfsSchema = z.strictObject({
   mountpoint: z.string().exactOptional(),
   /** False for a pool of another installation. */
   imported: z.boolean().exactOptional(),
-  /** Seconds since the last scrub. */
-  scrubAge: nonNegativeNumber.exactOptional(),
+  /** Seconds since the last scrub; null if there was none. */
+  scrubAge: nonNegativeNumber.nullable().exactOptional(),
   /** Bytes that the last scrub has repaired. */
   repaired: nonNegativeNumber.exactOptional(),
   /** Bytes of plain files in its top directory. */
