@@ -333,6 +333,8 @@ export type Secret = {
   readonly id: string
   /** Of a backup key. It is public, and lets a plan tell whether this is the right key. */
   readonly fingerprint?: string
+  /** Of a backup key that is no key file, or has a passphrase. */
+  readonly isUnusable?: true
 }
 
 /**
@@ -344,9 +346,11 @@ export class TypedSecret implements Secret {
   readonly id = ''
   readonly #text: string
   declare readonly fingerprint?: string
+  declare readonly isUnusable?: true
   constructor(text: string, holds?: 'backup-key') {
     const key = holds && readBackupKey(text)
     if (typeof key === 'object' && key.fingerprint) this.fingerprint = key.fingerprint
+    if (typeof key === 'string') this.isUnusable = true
     this.#text = text
   }
   text(): string {
@@ -370,6 +374,7 @@ const Kept = z.strictObject({
     .regex(/^[\w-]{20,60}$/)
     .describe('Identifies the encrypted text.'),
   fingerprint: z.string().max(23).exactOptional().describe('Of an encryption key.'),
+  isUnusable: z.literal(true).exactOptional().describe('The encryption key is no key file, or has a passphrase.'),
 })
 
 /**

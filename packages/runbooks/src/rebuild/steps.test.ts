@@ -6,6 +6,7 @@ import { firewallOf } from '../firewall/testing/situation.ts'
 import { ReadRefused } from '../reader/errors.ts'
 import { disk, otherIdentity, printMounts } from '../testing/samples.ts'
 import { combine, readerFor, type Situation } from '../testing/situation.ts'
+import { testSkipping } from '../testing/step-tables.ts'
 import { formatCall, planIn, plannedSteps, testGuard } from '../testing/tables.ts'
 import { withSavedConfigs } from './guests/config-file.ts'
 import { lostDisksAfter } from './summary.ts'
@@ -13,6 +14,7 @@ import {
   formerly,
   installed,
   ipAddress,
+  isBack,
   localStorages,
   member,
   node,
@@ -457,3 +459,12 @@ test('the plan says that HA will start a guest that was not running', async () =
   const managed: Situation = { 'GET /cluster/ha/resources': [{ sid: 'vm:101' }] }
   expect((await summaryIn(member, formerly({ guest: { wasRunning: false } }), managed)).guests[0]?.starts).toBe(true)
 })
+
+const inPool = formerly({
+  answers: { 'GET /pools': [{ poolid: 'team' }] },
+  replies: { [savedReplyKey('/pools', { poolid: 'team' })]: [{ poolid: 'team', members: [{ vmid: 101 }] }] },
+})
+testSkipping('node-rebuild', 'users-member-team-101', combine(singleNode, inPool, { 'guest.pool': null }), [
+  ['the guest was restored', isBack, 'runs'],
+  ['its restore has failed', {}, 'is skipped'],
+])

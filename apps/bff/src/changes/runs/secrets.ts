@@ -48,7 +48,13 @@ export function createRunSecrets({ clock, store, inputsInUse }: Deps): RunSecret
   async function sealed(owner: SecretOwner, { path, secret }: Found): Promise<Secret> {
     if (!(secret instanceof TypedSecret)) return secret
     const id = await store.keep(owner, secret.text(), unixSeconds(clock))
-    return { secret: path.join('.') || 'secret', id, ...(secret.fingerprint && { fingerprint: secret.fingerprint }) }
+    const { fingerprint, isUnusable } = secret
+    return {
+      secret: path.join('.') || 'secret',
+      id,
+      ...(fingerprint && { fingerprint }),
+      ...(isUnusable && { isUnusable }),
+    }
   }
   return {
     async seal(owner, input) {

@@ -23,6 +23,12 @@ const refuse = () => {
 test.each<[string, Situation[], fate: string, warning?: string]>([
   ['the right key is entered', [entering(right)], 'backup'],
   ['another key is entered', [entering(wrong)], 'waiting rebuild.waits-backup', 'rebuild.key-wrong'],
+  [
+    'the entered key is cut off',
+    [entering(right), { input: { keys: { nas: '{"data": "k' } } }],
+    'waiting rebuild.waits-backup',
+    'storage-add.key-unusable',
+  ],
   ['the storage has another key', [addedWrongly], 'waiting rebuild.waits-key', 'rebuild.key-missing'],
   ['that key is entered again', [addedWrongly, entering(wrong)], 'waiting rebuild.waits-key', 'rebuild.key-wrong'],
   ['that key is replaced', [addedWrongly, entering(right)], 'backup', 'storage-remove.key'],

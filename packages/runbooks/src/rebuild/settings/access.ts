@@ -14,6 +14,7 @@ import {
 } from '../../access/model/config.ts'
 import { readAccess } from '../../access/model/read.ts'
 import { moveStep, type PoolMove } from '../../access/pool-moves.ts'
+import type { PveReader } from '../../pve-reader.ts'
 import { withEdits, type Entry } from '../../resource/entries.ts'
 import { say } from '../../say.ts'
 import { testPool } from '../../shared/guest/test-copy.ts'
@@ -141,6 +142,16 @@ export const accessSteps = ({ entries, members }: AccessPlan): Step[] => [
   ...members.map((move) => {
     const id = `member-${move.to}-${move.member}`
     const title = say('setting.pool-join', { name: String(move.member), pool: move.to ?? '' })
-    return { ...moveStep(move, undefined), id, title, branch: id }
+    const { member } = move
+    return {
+      ...moveStep(move, undefined),
+      id,
+      title,
+      branch: id,
+      // PVE would accept a guest whose restore has failed, and the pool would get the next guest with its VMID.
+      ...(typeof member === 'number' && {
+        isNeeded: async (pve: PveReader) => (await pve.guest.find(member)) !== null,
+      }),
+    }
   }),
 ]

@@ -23,6 +23,8 @@ export function planKey(
       newKey: null,
       checks: listChecks(defined && warn(id, say('rebuild.key-missing', { storage, key }))),
     }
+  if (entered.isUnusable)
+    return { needsKey: true, newKey: null, checks: [warn(id, say('storage-add.key-unusable', { storage }))] }
   const { fingerprint: given = unknownFingerprint } = entered
   if (lacksKey(key, given))
     return { needsKey: true, newKey: null, checks: [warn(id, say('rebuild.key-wrong', { storage, key, given }))] }

@@ -102,6 +102,9 @@ function checksOf(input: AddStorageInput, readings: Readings): RunCheck[] {
       systemDirectory.test(directory) &&
       block('path', say('storage-add.system-directory', { path: directory })),
     type === 'dir' && !input.separateDisk && warn('mount', say('storage-add.root-disk')),
+    type === 'pbs' &&
+      input.key?.isUnusable &&
+      warn('key-unusable', say('storage-add.key-unusable', { storage: input.storage })),
     type === 'pbs' && input.key && warn('key', say('storage-add.key-warning')),
   )
 }

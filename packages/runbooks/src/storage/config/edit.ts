@@ -222,6 +222,7 @@ function checksOf(input: Input, readings: Readings): RunCheck[] {
     unsupported.length > 0 && block('type', say('storage-edit.unsupported', { type, keys: unsupported.join(', ') })),
     listed.length > 0 && nodeListChecks(nodes, listed),
     shorter !== null && warn('retention', say('storage-edit.keeps-less', { rules: shorter })),
+    input.key?.isUnusable && warn('key-unusable', say('storage-add.key-unusable', { storage })),
     readings.replacedKey && warn('key', say('storage-remove.key', { storage, key: readings.replacedKey })),
     type === 'pbs' && keys.includes('username') && warn('owner', say('backup.other-owner', { storage })),
     keys.includes('options') && warn('remount', say('storage-edit.remount')),

@@ -113,11 +113,12 @@ testWarnings('storage-edit', combine(existing, { input: { nodes: ['alder'] } }),
 ])
 
 test.each([
-  ['aa:bb', 'nas', ['storage-remove.key']],
-  [null, null, []],
-])('a new key for a storage that has %s asks to type %s', async (key, confirm, warnings) => {
+  ['aa:bb', 'nas', ['storage-remove.key'], '{"data": "key"}'],
+  [null, null, [], '{"data": "key"}'],
+  [null, null, ['storage-add.key-unusable'], '{"data": "key", "kdf": {}}'],
+])('a new key for a storage that has %s asks to type %s and warns of %j', async (key, confirm, warnings, file) => {
   const situation = {
-    input: { storage: 'nas', key: '{}' },
+    input: { storage: 'nas', key: file },
     storageConfigs: [{ id: 'nas', settings: { type: 'pbs' }, key }],
   }
   const { plan } = await planIn('storage-edit', situation)
