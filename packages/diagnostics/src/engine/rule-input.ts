@@ -244,6 +244,8 @@ export type RuleInput = {
   > & {
     /** The last shutdown that a run has sent to each node, also after that run has ended. */
     shutdowns?: readonly { run: number; node: string; user: string; since: number }[]
+    /** When the last of these reboots or shutdowns ended. */
+    endedAt?: number | undefined
     /** A shutdown of everything that could not bring everything back, and waits for a decision. */
     incomplete?: { guests: readonly string[]; since: number } | undefined
   }

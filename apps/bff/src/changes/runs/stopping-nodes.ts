@@ -63,6 +63,7 @@ export function createStoppingNodes(
     const now = {
       value,
       shutdowns,
+      endedAt: before?.value.length ? nowSec() : before?.endedAt,
       incomplete,
       readAt: Math.max(0, ...value.map(({ since }) => since)),
       call: 'sent by Steward',

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { CephStatus } from '../../engine/rule-input.ts'
-import { findingsOf, testReading } from '../../testing/inputs.ts'
+import { findingsOf, now, testReading } from '../../testing/inputs.ts'
 import { cephUnhealthy } from './ceph-unhealthy.ts'
 
 const status = (more: Partial<CephStatus> = {}): CephStatus => ({
@@ -10,7 +10,8 @@ const status = (more: Partial<CephStatus> = {}): CephStatus => ({
   osdsUp: 6,
   ...more,
 })
-const found = (value: CephStatus | null) => findingsOf(cephUnhealthy, { ceph: testReading(value) })
+const found = (value: CephStatus | null) =>
+  findingsOf(cephUnhealthy, { ceph: testReading(value), stoppingNodes: testReading([]) })
 const check = (name: string, message = '') => ({ name, severity: 'HEALTH_WARN', message })
 
 test('accepts a healthy Ceph, and none at all', () => {
@@ -37,4 +38,16 @@ test('shows "?" for a missing number of OSDs', () => {
 test('the flag noout alone is a notice', () => {
   const checks = [check('OSDMAP_FLAGS', 'noout flag(s) set')]
   expect(found(status({ health: 'HEALTH_WARN', checks }))).toMatchObject([{ severity: 'notice' }])
+})
+
+const rebooting = (since: number) => testReading([{ run: 1, node: 'alder', reboots: true, since }])
+test.each([
+  ['while a change reboots a node', 'OSD_DOWN', rebooting(now - 60), 'notice'],
+  ['when that node stays away', 'OSD_DOWN', rebooting(now - 900), 'warning'],
+  ['just after the reboot', 'PG_DEGRADED', { ...testReading([]), endedAt: now - 60 }, 'notice'],
+  ['long after the reboot', 'PG_DEGRADED', { ...testReading([]), endedAt: now - 600 }, 'warning'],
+  ['if data is unavailable during the reboot', 'PG_AVAILABILITY', rebooting(now - 60), 'warning'],
+])('the severity %s', (_, name, stoppingNodes, severity) => {
+  const ceph = testReading(status({ health: 'HEALTH_WARN', checks: [check(name)] }))
+  expect(findingsOf(cephUnhealthy, { ceph, stoppingNodes })).toMatchObject([{ severity }])
 })
