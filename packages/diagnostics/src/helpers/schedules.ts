@@ -6,6 +6,7 @@ export const scheduleFindings = (schedules: RuleInput['schedules'], wanted: 'fai
     .filter(({ state }) => state === wanted)
     .map(({ id, action, target, reason }) => ({
       subject: { kind: 'steward' as const, id: `schedules/${id}` },
-      params: { id, target, reason, context: action },
+      // A schedule for all guests has no names while there is no guest.
+      params: { id, target, reason, context: target === '' ? 'unnamed' : action },
       evidence: [evidenceFrom(schedules, 'result', reason)],
     }))

@@ -333,7 +333,7 @@ export type Secret = {
   readonly id: string
   /** Of a backup key. It is public, and lets a plan tell whether this is the right key. */
   readonly fingerprint?: string
-  /** Of a backup key that is no key file, or has a passphrase. */
+  /** Of a backup key that is no key file, is damaged, or has a passphrase. */
   readonly isUnusable?: true
 }
 
@@ -374,7 +374,10 @@ const Kept = z.strictObject({
     .regex(/^[\w-]{20,60}$/)
     .describe('Identifies the encrypted text.'),
   fingerprint: z.string().max(23).exactOptional().describe('Of an encryption key.'),
-  isUnusable: z.literal(true).exactOptional().describe('The encryption key is no key file, or has a passphrase.'),
+  isUnusable: z
+    .literal(true)
+    .exactOptional()
+    .describe('The encryption key is no key file, is damaged, or has a passphrase.'),
 })
 
 /**

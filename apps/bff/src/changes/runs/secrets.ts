@@ -2,6 +2,7 @@ import { isSecretValue, TypedSecret, type Json, type Secret } from '@steward/run
 import { hasMaskedCloudInit } from '@steward/pve-format'
 import type { SecretOwner, SecretStore } from '../../data/store/tables/secrets.ts'
 import { AppError } from '../../runtime/app-error.ts'
+import { isDamagedBackupKey } from '../../pve/storage/backup-key.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import { hasLostSecret } from '../../data/store/sealed-json.ts'
 
@@ -48,7 +49,8 @@ export function createRunSecrets({ clock, store, inputsInUse }: Deps): RunSecret
   async function sealed(owner: SecretOwner, { path, secret }: Found): Promise<Secret> {
     if (!(secret instanceof TypedSecret)) return secret
     const id = await store.keep(owner, secret.text(), unixSeconds(clock))
-    const { fingerprint, isUnusable } = secret
+    const { fingerprint } = secret
+    const isUnusable = secret.isUnusable ?? (fingerprint !== undefined && isDamagedBackupKey(secret.text()))
     return {
       secret: path.join('.') || 'secret',
       id,

@@ -1,5 +1,7 @@
 import { createHash, pbkdf2Sync, randomBytes } from 'node:crypto'
 import type { BackupKey } from '@steward/contracts'
+import { shortFingerprint } from '@steward/pve-format'
+import { z } from 'zod'
 
 /**
  * Generates an encryption key in the format of Proxmox Backup Server (pbs-key-config: src/lib.rs). PVE can generate one
@@ -21,4 +23,12 @@ function fingerprintOf(key: Buffer): string {
     .update(idKey)
     .digest('hex')
     .replaceAll(/..(?!$)/g, '$&:')
+}
+
+const KeyFile = z.object({ data: z.string(), fingerprint: z.coerce.string() })
+
+/** Whether a key file that names its fingerprint holds another key, as after a typing error. PVE does not notice. */
+export function isDamagedBackupKey(text: string): boolean {
+  const { data, fingerprint } = KeyFile.parse(JSON.parse(text))
+  return shortFingerprint(fingerprintOf(Buffer.from(data, 'base64'))) !== shortFingerprint(fingerprint)
 }

@@ -64,7 +64,7 @@ export const storageConfig = {
     'Without the key, no backup can be restored. Keep a copy away from the nodes, such as in a password manager.',
   'storage-add.key-missing': 'Generate a key or choose a key file',
   'storage-add.key-unusable':
-    'PVE cannot use the key that was entered for {{storage}}: it is not a whole key file, or it has a passphrase',
+    'PVE cannot use the key that was entered for {{storage}}: the key file is incomplete, has a typing error, or has a passphrase',
   'storage-add.key-warning':
     'Backups on this storage can only be restored with the key. Keep a copy away from the nodes.',
   'storage-add.id-help': 'The name of the storage in PVE. Cannot be changed later.',

@@ -63,7 +63,7 @@ export const storageConfig = translationOf<typeof english>()({
   'storage-add.key': '加密密钥',
   'storage-add.key-help': '没有密钥就无法还原任何备份。请在节点之外保存一份，例如存入密码管理器。',
   'storage-add.key-missing': '请生成密钥或选择密钥文件',
-  'storage-add.key-unusable': 'PVE 无法使用为 {{storage}} 输入的密钥：它不是完整的密钥文件，或带有口令',
+  'storage-add.key-unusable': 'PVE 无法使用为 {{storage}} 输入的密钥：密钥文件不完整、有输入错误或带有口令',
   'storage-add.key-warning': '此存储上的备份只能用该密钥还原。请在节点之外保存一份。',
   'storage-add.id-help': '存储在 PVE 中的名称，之后无法更改。',
   'storage-add.domain': '域',

@@ -1,6 +1,7 @@
 import { afterEach, describe, expect, test } from 'vitest'
 import { cluster, openWorldOf, type RunWorld } from '../../testing/world.ts'
 import { checkOf, failedChecksOf, gib, nas, thin } from './testing.ts'
+import { createBackupKey } from '../../../../pve/storage/backup-key.ts'
 import { pauseWhen } from '../../../../testing/steward.ts'
 
 let world: RunWorld
@@ -81,7 +82,7 @@ test('a removal names disks that no backup has, and keeps a file that another gu
 })
 
 test('neither an unfinished backup nor one with another key counts, until the storage gets that key', async () => {
-  const fingerprint = '8c:2f:5e:0d:41:7a:93:b6'
+  const { file, fingerprint } = createBackupKey(0, Buffer.alloc(32))
   const volumes = [{}, { encrypted: fingerprint }, { size: 1 }].map((fields, at) => ({
     name: `backup/vm/101/2026-12-2${at}T02:00:00Z`,
     age: (3 - at) * 3600,
@@ -100,7 +101,10 @@ test('neither an unfinished backup nor one with another key counts, until the st
   expect(failedChecksOf(await world.plan('backup-delete', good))).toContain('warning backup-file.last')
   await world.run('backup-delete', good, { confirm: 'files' })
   expect(failedChecksOf(await world.plan('guest-delete', { vmid: 101 }))).toContain('warning check.backup-other-key')
-  await world.run('storage-edit', { storage: 'pbs', key: JSON.stringify({ data: 'key', fingerprint }) })
+  const mistyped = { storage: 'pbs', key: file.replace('"data":"A', '"data":"B') }
+  expect(failedChecksOf(await world.plan('storage-edit', mistyped))).toContain('warning storage-add.key-unusable')
+  expect(failedChecksOf(await world.plan('storage-edit', { storage: 'pbs', key: file }))).toEqual([])
+  await world.run('storage-edit', { storage: 'pbs', key: file })
   expect(checkOf(await world.plan('guest-delete', { vmid: 101 }), 'check.backup')?.level).toBe('ok')
 })
 
