@@ -43,6 +43,10 @@ export const nodeUpdate = defineRunbook<UpdateInput, UpdateReadings>({
       target === null || allowed?.localDisks.length === 0 ? [guest.vmid] : [],
     ),
   confirm: ({ node }) => node,
+  alternatives: ({ node }, _, remarks) =>
+    remarks.has('update.cancelled-in-maintenance')
+      ? [{ runbook: 'node-maintenance', input: { node, on: false }, title: say('maintenance.title-end', { node }) }]
+      : [],
   permissions: [
     { privilege: 'Sys.Modify', on: nodeAclPath, beforeReading: true },
     ({ node }, { passengers: movingGuests }) => [

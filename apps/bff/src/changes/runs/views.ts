@@ -25,7 +25,7 @@ import {
 import type { RunStore } from '../../data/store/tables/runs.ts'
 import type { StoredRun } from '../../data/store/tables/stored-run.ts'
 import { canSeeChecks, canSeeRun, ownerOf, type Viewer } from '../../users/access/actor.ts'
-import { cancelledUpdateNotice } from '../guest-updates/cancel-notice.ts'
+import { cancelledUpdateNotice } from './cancel-notice.ts'
 import { countBatchStepsDone, isStepDone } from './batch/steps-done.ts'
 import { decisionsFor } from './decisions.ts'
 import { locateInterruptedGuests } from './interrupted-guests.ts'

@@ -45,6 +45,7 @@ export const update = {
   'update.type': 'Run this in a root shell of {{node}}, and keep changed configuration files',
   'update.left_one': '{{count}} package left to update on {{node}}',
   'update.left_other': '{{count}} packages left to update on {{node}}',
+  'update.cancelled-in-maintenance': 'The update was cancelled, and {{node}} is still in maintenance mode',
   'update.rest': 'Update the remaining nodes',
   'update.undo': 'Installed packages stay installed',
   'update.reboot': 'Reboot {{node}}, unless it runs the newest kernel',

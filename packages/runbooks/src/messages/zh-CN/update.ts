@@ -39,6 +39,7 @@ export const update = translationOf<typeof english>()({
   'update.kept': '已保留修改过的配置文件：{{files}}。新文件以 .dpkg-dist 结尾。',
   'update.type': '在 {{node}} 的 root Shell 中执行，并保留修改过的配置文件',
   'update.left_other': '{{node}} 还有 {{count}} 个软件包需要更新',
+  'update.cancelled-in-maintenance': '更新已取消，{{node}} 仍处于维护模式',
   'update.rest': '更新其余节点',
   'update.undo': '已安装的软件包会保留',
   'update.reboot': '重启 {{node}}（已运行最新内核时跳过）',

@@ -32,8 +32,8 @@ test.each([
 ])('a child run that was cancelled after a write counts as begun (batch cancelled: %s)', async (cancelling, state) => {
   const record = { id: 1, state: 'running', steps: [], cancelling } as unknown as RunRecord
   const children = [
-    { record: { state: 'cancelled', steps: [{ state: 'done', changed: true }] } },
-    { record: { state: 'cancelled', steps: [{ state: 'done', changed: false }] } },
+    { record: { state: 'cancelled', steps: [{ state: 'done', changed: false, tries: 1 }] } },
+    { record: { state: 'cancelled', steps: [{ state: 'done', changed: false, tries: 0 }] } },
   ] as unknown as StoredRun[]
   await finishBatch({ record, children, total: 2 }, deps)
   expect([record.state, record.problem && inEnglish(record.problem)]).toEqual([

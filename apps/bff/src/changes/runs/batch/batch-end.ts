@@ -1,4 +1,12 @@
-import { describeFailedReturn, findRunbook, say, transition, type RunRecord, type StopState } from '@steward/runbooks'
+import {
+  describeFailedReturn,
+  findRunbook,
+  mayHaveChanged,
+  say,
+  transition,
+  type RunRecord,
+  type StopState,
+} from '@steward/runbooks'
 import type { StoredRun } from '../../../data/store/tables/stored-run.ts'
 import { unixSeconds } from '../../../runtime/clock.ts'
 import type { BatchDeps } from './batch-deps.ts'
@@ -46,7 +54,7 @@ function verdictOf({ record, children, total }: Ended): { state: StopState; prob
 
 /** Cancelled, but what its first steps changed was kept. */
 const wasInterrupted = ({ state, steps }: RunRecord): boolean =>
-  state === 'cancelled' && steps.some((step) => step.state === 'done' && step.changed)
+  state === 'cancelled' && steps.some((step) => step.state !== 'undone' && mayHaveChanged(step))
 
 const isHalfMade = (problem: RunRecord['problem']) => problem?.key === 'engine.cancelled-made'
 
