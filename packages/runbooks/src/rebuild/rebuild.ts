@@ -45,7 +45,7 @@ function stepsOf(input: RebuildInput, { work, rejoin, saved }: Readings, known: 
       ...configSteps({ node, storages }, guests, saved.savedAt),
       ...guests.flatMap((guest) => survivorSteps({ node, storages }, guest)),
     ],
-    backups: guests.flatMap((guest) => restoreSteps({ node, storages }, guest)),
+    backups: guests.flatMap((guest) => restoreSteps({ node, storages }, guest, guests)),
     users: accessSteps(work.access),
     jobs: work.jobs.added.map((change) => ({ ...listStep(change, 'rebuild.step-job'), branch: `job ${change.id}` })),
     firewall: firewallSteps(node, work.firewall),

@@ -50,6 +50,8 @@ export const rebuild = {
     '{{node}} 尚不能运行 {{names}}，因此“迁回首选节点”保持关闭。请解决以下问题，然后重新计划剩余部分。',
   'rebuild.rebalance':
     'HA 会自动均衡负载，可能在 {{node}} 就绪前将客户机迁移过去。请在数据中心选项中关闭该功能，直到重建结束。',
+  'rebuild.little-room':
+    '备份包含 {{size}} 的文件，而 {{storage}} 只有 {{free}} 可用。请释放空间后重试。如果这些文件在那里占用的空间更少，请只为此客户机重新计划剩余部分。',
   'rebuild.no-room':
     '还原至少需要 {{storage}} 上的 {{size}}，但其可用空间只有 {{free}}。请释放空间后重试，或改用其他存储重新计划剩余部分。',
   'rebuild.beside-backups':

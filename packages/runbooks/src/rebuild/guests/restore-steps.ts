@@ -182,9 +182,10 @@ const restoreAgainStep = (step: Step, { node }: Place, guest: GuestPlan, planned
   },
 })
 
-export function restoreSteps(place: Place, guest: GuestPlan): Step[] {
+export function restoreSteps(place: Place, guest: GuestPlan, all: readonly GuestPlan[]): Step[] {
   const { restore, vmid, name, replacesUnproven } = guest
   if (!restore) return ofGuest(guest, [guest.lacksBackup && searchStep(place, guest)])
+  const isAlone = all.every((other) => other === guest || !other.restore)
   const archive = text`${output(`backups-choose-${vmid}`, 'volume', hasName(restore.backup) ? restore.backup.volid : undefined)}`
   const step = restoreStep(stoppedGuest(place.node, guest), archive, {
     contents: { ...restore, hasFolders: false, isForRoot: true },
@@ -201,7 +202,13 @@ export function restoreSteps(place: Place, guest: GuestPlan): Step[] {
           isAlreadyDone: (pve) => isRestored(pve, place, guest),
           guard: async (pve) =>
             (await step.guard?.(pve)) ??
-            whyNoRoom(pve, { ...restore, node: place.node, vmid: guest.formerVmid, volid: restore.backup.volid }),
+            whyNoRoom(pve, {
+              ...restore,
+              node: place.node,
+              vmid: guest.formerVmid,
+              volid: restore.backup.volid,
+              isAlone,
+            }),
         },
     ...finishSteps(place, guest),
   ])

@@ -21,9 +21,21 @@ test.each<[string, string, Situation, boolean]>([
 ])('a restore to a storage that %s', async (_, volid, change, isRefused) => {
   const pve = readerFor(combine(singleNode, listing(volid), change))
   const allocations = [{ storage: 'fast', bytes: 500 * mib }]
-  expect((await whyNoRoom(pve, { node, vmid: 101, volid, allocations }))?.key).toBe(
+  expect((await whyNoRoom(pve, { node, vmid: 101, volid, allocations, isAlone: false }))?.key).toBe(
     isRefused ? 'rebuild.no-room' : undefined,
   )
+})
+
+test.each<[string, Situation, boolean, string?]>([
+  ['are more than the free space', withFree(99), false, 'rebuild.little-room'],
+  ['fit', withFree(100), false],
+  ['are more, but it is restored alone', withFree(99), true],
+  ['are more, but ZFS compresses them', { ...withFree(99), 'storage.kind': () => 'zfspool' }, false],
+])('a container on a Backup Server whose files %s', async (_, change, isAlone, key) => {
+  const volid = snapshot.replace('/vm/', '/ct/')
+  const pve = readerFor(combine(singleNode, listing(volid), change))
+  const allocations = [{ storage: 'fast', bytes: 500 * mib }]
+  expect((await whyNoRoom(pve, { node, vmid: 101, volid, allocations, isAlone }))?.key).toBe(key)
 })
 
 testGuard('node-rebuild', 'backups-restore-101', combine(singleNode, listing(archive)), [

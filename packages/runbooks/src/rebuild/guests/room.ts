@@ -15,26 +15,25 @@ export async function whyFull(
   return doubt?.isFull ? say('restore.full', { storage: doubt.storage }) : null
 }
 
-/** A Backup Server lists the size of a VM's disks, and a storage may compress a plain archive, so neither says anything. */
-async function compressedBytesOf(pve: PveReader, node: string, vmid: number, volid: string): Promise<number> {
-  if (!/\.(?:zst|gz)$/.test(volid)) return 0
+async function listedBytesOf(pve: PveReader, node: string, vmid: number, volid: string): Promise<number> {
   const storage = parseVolume(volid)?.storage ?? ''
   const files = await pve.backup.files({ node, storage, vmid }).catch(nullIfRefused)
   return files?.find((file) => file.volid === volid)?.bytes ?? 0
 }
 
-type Restore = Pick<Placement, 'allocations'> & { node: string; vmid: number; volid: string }
+/** `isAlone`: the run restores no other guest. */
+type Restore = Pick<Placement, 'allocations'> & { node: string; vmid: number; volid: string; isAlone: boolean }
 
 /**
- * Refuses only a restore that certainly does not fit, because a guess could keep a guest from ever coming back. Free
- * space that is not known refuses nothing.
+ * Refuses a restore that certainly does not fit. One that probably does not is refused only beside others, whose room it
+ * would take, because a guess must not keep a guest from ever coming back. Unknown free space refuses nothing.
  */
 export async function whyNoRoom(
   pve: PveReader,
-  { node, vmid, volid, allocations }: Restore,
+  { node, vmid, volid, allocations, isAlone }: Restore,
 ): Promise<TranslatableMessage | null> {
-  const refusal = (storage: string, size: number, free: number) =>
-    say('rebuild.no-room', { storage, size: formatDisplaySize(size), free: formatDisplaySize(free) })
+  const refusal = (storage: string, size: number, free: number, key: 'no-room' | 'little-room' = 'no-room') =>
+    say(`rebuild.${key}`, { storage, size: formatDisplaySize(size), free: formatDisplaySize(free) })
   let freeInAll = 0
   for (const { storage, bytes } of allocations) {
     const free = (await pve.space.usage({ node, storage }).catch(nullIfRefused))?.free ?? Infinity
@@ -42,6 +41,12 @@ export async function whyNoRoom(
     if (pve.storage.kind(node, storage) === 'lvm' && free < bytes) return refusal(storage, bytes, free)
     freeInAll += free
   }
-  const least = allocations.length > 0 ? await compressedBytesOf(pve, node, vmid, volid) : 0
-  return freeInAll < least ? refusal(allocations.map(({ storage }) => storage).join(', '), least, freeInAll) : null
+  const storages = allocations.map(({ storage }) => storage)
+  const isCompressed = /\.(?:zst|gz)$/.test(volid)
+  // A Backup Server lists the size of a container's files, which ZFS compresses, but that of a VM's whole disks.
+  const listsFiles = volid.includes(':backup/ct/') && !storages.some((id) => pve.storage.kind(node, id) === 'zfspool')
+  if (storages.length === 0 || !(isCompressed || (listsFiles && !isAlone))) return null
+  const bytes = await listedBytesOf(pve, node, vmid, volid)
+  if (bytes <= freeInAll) return null
+  return refusal(storages.join(', '), bytes, freeInAll, isCompressed ? 'no-room' : 'little-room')
 }
