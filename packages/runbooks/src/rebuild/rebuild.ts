@@ -106,7 +106,14 @@ export const nodeRebuild = defineRunbook<RebuildInput, Readings>({
     ...(work?.guests ?? []).filter(returns).map(({ vmid }) => ({ kind: 'guest' as const, id: String(vmid) })),
   ],
   steps: stepsOf,
-  impact: () => ({ ...noImpact, says: say('rebuild.impact') }),
+  impact: (_, { work }) => ({
+    ...noImpact,
+    says: say(
+      work?.guests.some(({ restore, replacesUnproven }) => restore && replacesUnproven)
+        ? 'rebuild.impact-again'
+        : 'rebuild.impact',
+    ),
+  }),
   confirm: ({ node }) => node,
   declaration: ({ node }) => say('rebuild.declare', { node }),
   permissions: [{ privilege: 'Sys.Modify', on: '/', beforeReading: true }],

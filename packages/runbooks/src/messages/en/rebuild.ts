@@ -3,6 +3,8 @@ export const rebuild = {
   'done.rebuild.title': '{{node}} is rebuilt',
   'rebuild.impact':
     'No disk is formatted, and no existing volume or guest is overwritten. A restored guest lacks the changes since its backup.',
+  'rebuild.impact-again':
+    'No disk is formatted, and only the guests that a failed restore has left are overwritten. A restored guest lacks the changes since its backup.',
   'rebuild.declare': 'The former installation of {{node}} is not running, and the data on its boot disk is lost',
   'rebuild.no-undo': 'Removing the guests again would delete their surviving disks',
   'rebuild.needs-root': 'Sign in as root@pam: PVE lets no other user restore all settings of a guest',

@@ -2,6 +2,7 @@ export const rebuild = {
   'rebuild.title': '重建 {{node}}',
   'done.rebuild.title': '{{node}} 已重建',
   'rebuild.impact': '不会格式化任何磁盘，也不会覆盖现有的卷或客户机。从备份恢复的客户机不含备份之后的更改。',
+  'rebuild.impact-again': '不会格式化任何磁盘，只会覆盖还原失败后留下的客户机。从备份恢复的客户机不含备份之后的更改。',
   'rebuild.declare': '{{node}} 原先的系统已不在运行，其引导磁盘上的数据已丢失',
   'rebuild.no-undo': '再次移除客户机会删除其幸存的磁盘',
   'rebuild.needs-root': '请以 root@pam 登录：PVE 只允许该用户恢复客户机的全部设置',

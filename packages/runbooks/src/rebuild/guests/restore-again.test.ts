@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { disk, task } from '../../testing/samples.ts'
 import { combine, type Situation } from '../../testing/situation.ts'
-import { plannedCalls, testGuard } from '../../testing/tables.ts'
+import { planIn, plannedCalls, testGuard } from '../../testing/tables.ts'
 import { unprovenRestore } from '../../testing/unproven-restore.ts'
 import {
   formerly,
@@ -37,6 +37,8 @@ test.each<[string, Situation, string]>([
   expect((await summaryIn(situation, change)).guests).toMatchObject([{ vmid: 101, way }])
   const calls = await plannedCalls('node-rebuild', combine(situation, change))
   expect(calls.some((call) => call.includes('force=1'))).toBe(way === 'backup')
+  const { impact } = (await planIn('node-rebuild', combine(situation, change))).plan
+  expect(impact.says?.key === 'rebuild.impact-again').toBe(way === 'backup')
 })
 
 testGuard('node-rebuild', 'backups-restore-101', situation, [

@@ -85,7 +85,7 @@ export const rebuild = {
   notBack: 'Not back',
   notListed: 'Not in PVE’s list now',
   next: 'Next steps',
-  leftOver: 'A restore was interrupted',
+  leftOver: 'A restore has left an incomplete guest',
   jobsPaused: 'The jobs of this node are disabled',
   jobsPausedWhy: 'Check the guests first: new backups prune older ones',
   jobsResumed: 'The jobs were resumed',

@@ -83,7 +83,7 @@ export const rebuild = translationOf<typeof english>()({
   notBack: '未恢复',
   notListed: '当前不在 PVE 的列表中',
   next: '后续步骤',
-  leftOver: '一次恢复被中断',
+  leftOver: '一次还原留下了不完整的客户机',
   jobsPaused: '此节点的作业已禁用',
   jobsPausedWhy: '请先检查客户机：新备份会清理旧备份',
   jobsResumed: '作业已恢复',
