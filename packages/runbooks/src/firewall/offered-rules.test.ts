@@ -8,7 +8,8 @@ const dc = (settings: Record<string, string>) => firewallOf('datacenter', settin
 const off = (rules?: string) => dc({ enable: '0', ...(rules && { rules }) })
 const { nodes } = await readerFor(protectedCluster).firewall.hosts()
 const cephRule = 'IN Ceph(ACCEPT) -source 192.0.2.0/24,10.9.0.0/24'
-const publicOnly = off('IN Ceph(ACCEPT) -source 192.0.2.0/24')
+const replyRule = 'IN ACCEPT -source 192.0.2.0/24,10.9.0.0/24 -proto tcp -sport 6800:7300 -dport 32768:60999'
+const publicOnly = off(`IN Ceph(ACCEPT) -source 192.0.2.0/24\n${replyRule}`)
 const osdsOn = (...names: (string | null)[]): Situation => ({
   'safety.cephDaemons': names.map((node, id) => ({ kind: 'osd', id: String(id), node })),
 })
@@ -24,11 +25,12 @@ const withCeph = combine(protectedCluster, osdsOn('beech', 'cedar'), {
     })),
   },
 })
-const enabling = combine(withCeph, off(cephRule), { input: { enable: true } })
+const enabling = combine(withCeph, off(`${cephRule}\n${replyRule}`), { input: { enable: true } })
 const cutsDisks = 'firewall.cuts-disks'
 
 testChecks('firewall-switch', enabling, [
   ['Ceph has no rule', off(), cutsDisks],
+  ['the replies on its open connections have none', off(cephRule), 'firewall.cuts-open'],
   ['its cluster network has none', publicOnly, cutsDisks],
   ['its daemons are unknown', { ...publicOnly, 'safety.cephDaemons': null }, cutsDisks],
   ['an OSD may be anywhere', { ...publicOnly, ...osdsOn(null) }, cutsDisks],
@@ -37,6 +39,10 @@ testChecks('firewall-switch', enabling, [
   ['most ports of the OSDs are closed', off('IN ACCEPT -proto tcp -dport 3300,6789,6800'), cutsDisks],
   ['a host without a monitor is closed', off(`IN Ceph(DROP) -dest 192.0.2.3\n${cephRule}`), cutsDisks],
 ])
+test('the rule for replies can be removed once the firewall is on', async () => {
+  const situation = combine(withCeph, dc({ rules: `${replyRule}\n${cephRule}` }), { input: { id: idOf(replyRule) } })
+  expect((await planIn('firewall-rule-remove', situation)).plan.blocked).toBe(false)
+})
 testGuard('firewall-switch', 'trial', enabling, [['the rule for Ceph is gone', off(), cutsDisks]])
 
 const dropNfs = combine(protectedCluster, {
@@ -106,6 +112,12 @@ test.each<[string, Situation, string]>([
 const forCeph = { macro: 'Ceph', source: '192.0.2.0/24,10.9.0.0/24' }
 test.each<[string, RunbookId, Situation, object[]]>([
   ['Ceph', 'firewall-switch', combine(enabling, off()), [forCeph]],
+  [
+    'Ceph’s open connections',
+    'firewall-switch',
+    combine(enabling, off(cephRule)),
+    [{ proto: 'tcp', sport: '6800:7300', dport: '32768:60999', source: forCeph.source }],
+  ],
   [
     'Ceph behind a rule',
     'firewall-switch',

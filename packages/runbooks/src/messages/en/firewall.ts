@@ -2,6 +2,8 @@ export const firewall = {
   'firewall.cuts': '{{what}} would be cut ({{port}} from {{sender}}): {{why}}',
   'firewall.may-cut': '{{what}} might be cut ({{port}} from {{sender}}): {{why}}. Allow it with an earlier rule first.',
   'firewall.unchecked': '{{what}} could not be checked ({{port}} from {{sender}}): {{why}}',
+  'firewall.cuts-open':
+    'Ceph’s open connections would be cut, because the firewall does not know them yet and drops their replies. Guests with disks there would hang for many minutes. Allow the replies with a rule first.',
   'firewall.cuts-disks':
     '{{what}} would be cut ({{port}} from {{sender}}): {{why}}. Guests with disks there would hang. Allow it with a rule first.',
   'firewall.old-nftables':

@@ -5,6 +5,8 @@ export const firewall = translationOf<typeof english>()({
   'firewall.cuts': '{{what}}将被切断（来自 {{sender}} 的 {{port}}）：{{why}}',
   'firewall.may-cut': '{{what}}可能被切断（来自 {{sender}} 的 {{port}}）：{{why}}。请先在更靠前的位置添加允许规则。',
   'firewall.unchecked': '无法检查{{what}}（来自 {{sender}} 的 {{port}}）：{{why}}',
+  'firewall.cuts-open':
+    'Ceph 已建立的连接会被切断，因为防火墙尚不认识它们，会丢弃其应答。磁盘位于其上的客户机会卡住很长时间。请先用一条规则放行这些应答。',
   'firewall.cuts-disks':
     '{{what}}将被切断（来自 {{sender}} 的 {{port}}）：{{why}}。磁盘位于其上的客户机将卡住。请先添加允许规则。',
   'firewall.old-nftables':

@@ -94,8 +94,10 @@ function lockoutChecks(
   const isOff = ['datacenter', scope].some(
     (name) => before.configs[name] && !isSwitchOn(name, states.at(-1)?.configs[name] ?? null),
   )
+  // Until the firewall is on, the kernel tracks no connection, and so takes a later reply for a new one.
+  const isTracking = isSwitchOn('datacenter', before.configs['datacenter'] ?? null)
   return [...Map.groupBy(connections, ({ purpose }) => purpose)].flatMap(([purpose, all]) => {
-    const own = all.filter(({ isAssumed }) => !isAssumed)
+    const own = all.filter(({ isAssumed, isReply }) => !isAssumed && !isReply)
     const id = `firewall-${purpose}`
     const isEssential = essential.has(purpose)
     const disks = worstOf(
@@ -105,6 +107,15 @@ function lockoutChecks(
     )
     if (disks?.result === 'cut')
       return { ...block(id, sayWith('firewall.cuts-disks', disks.values)), ...offerRule(before, disks.outcomes) }
+    const replies = isTracking
+      ? null
+      : worstOf(
+          all.filter(({ isReply }) => isReply),
+          before,
+          states.slice(-1),
+        )
+    if (replies?.result === 'cut')
+      return { ...block(id, say('firewall.cuts-open')), ...offerRule(before, replies.outcomes) }
     // Between two steps, only what would keep the next one from being sent matters.
     const worst = worstOf(own, before, isEssential ? states : states.slice(-1))
     if (worst?.result === 'cut')

@@ -9,7 +9,7 @@ import {
   type FirewallModel,
   type Verdict,
 } from '@steward/verdicts/firewall'
-import type { RequiredConnection } from './required-connections.ts'
+import { cephDaemonPorts, clientPorts, type RequiredConnection } from './required-connections.ts'
 import { offering } from '../../define-runbook.ts'
 
 export type Cut = { connection: RequiredConnection; verdict: Verdict }
@@ -18,6 +18,11 @@ export type Cut = { connection: RequiredConnection; verdict: Verdict }
 export function networkAround({ nodes }: Pick<FirewallModel, 'nodes'>, address: string): string {
   const own = nodes.flatMap(({ interfaces }) => interfaces).find(({ cidr }) => rangeContains(cidr, address))
   return (own && canonicalNetwork(own.cidr)) ?? address
+}
+
+function serviceOf({ purpose, port, isCeph, isReply }: RequiredConnection): Record<string, string> {
+  if (isReply) return { proto: 'tcp', sport: cephDaemonPorts.join(':'), dport: clientPorts.join(':') }
+  return isCeph ? { macro: 'Ceph' } : { proto: 'tcp', dport: purpose === 'storage' ? String(port) : adminPorts }
 }
 
 /** The rule to add before a change, so that the first of these connections and those like it get through. */
@@ -49,9 +54,7 @@ export function offerRule(before: FirewallModel, cuts: readonly Cut[]): Pick<Run
     scope,
     type: direction,
     action: 'ACCEPT',
-    ...(connection.isCeph
-      ? { macro: 'Ceph' }
-      : { proto: 'tcp', dport: isStorage ? String(connection.port) : adminPorts }),
+    ...serviceOf(connection),
     [isIn ? 'source' : 'dest']: [...new Set(peers)].filter((other) => familyOf(other) === familyOf(peer)).join(),
     ...(by.kind === 'rule' && top && { above: ruleId(top, 0) }),
   }

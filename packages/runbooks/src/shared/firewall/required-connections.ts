@@ -33,6 +33,8 @@ export type RequiredConnection = Connection & {
   /** Running guests, or the cluster's own Ceph, hang without it. */
   carriesDisks?: boolean
   isCeph?: boolean
+  /** The way back of a connection that is already open. */
+  isReply?: true
 }
 
 const tcp = (purpose: Purpose, name: string, from: Endpoint, to: Endpoint, port: number): RequiredConnection => ({
@@ -156,7 +158,9 @@ type Server = {
 
 const cephPorts = [3300, 6789, 6800]
 /** The ends of the range from which Ceph's other daemons pick their ports. */
-const cephDaemonPorts = [6800, 7300]
+export const cephDaemonPorts = [6800, 7300]
+/** Linux's default range for the near end of a connection. */
+export const clientPorts = [32_768, 60_999]
 const storagePorts: Readonly<Record<string, readonly number[]>> = {
   nfs: [2049],
   cifs: [445],
@@ -232,16 +236,23 @@ async function readServerConnections(
     }
   }
   const own = servers.find(({ ceph }) => ceph === 'own')
-  if (own && !scope.startsWith('guest/'))
-    for (const { from, to } of await readCephLinks(pve, hosts))
-      all.push(
-        ...cephDaemonPorts.map((port) => ({
-          ...tcp('storage', own.name, from, to, port),
-          carriesDisks: true,
-          isCeph: true,
-        })),
-      )
-  return all
+  if (!own || scope.startsWith('guest/')) return all
+  const links = await readCephLinks(pve, hosts)
+  const traits = { carriesDisks: true, isCeph: true }
+  return [
+    ...all,
+    ...links.flatMap(({ from, to }) =>
+      cephDaemonPorts.map((port) => ({ ...tcp('storage', own.name, from, to, port), ...traits })),
+    ),
+    ...links.flatMap(({ from, to }) =>
+      clientPorts.map((port, at) => ({
+        ...tcp('storage', own.name, to, from, port),
+        ...traits,
+        sourcePort: cephDaemonPorts[at] ?? 0,
+        isReply: true as const,
+      })),
+    ),
+  ]
 }
 
 /** Each page makes the plan read its guest's firewall. */

@@ -41,6 +41,7 @@ export const access = {
   'firewall.bad-lines': [manual],
   'firewall.changed': [page('firewall')],
   'firewall.cuts': [instead('way.add-rule'), page('firewall')],
+  'firewall.cuts-open': [instead('way.add-rule'), page('firewall')],
   'firewall.cuts-disks': [instead('way.add-rule'), page('firewall')],
   'firewall.in-trial': [temporary],
   'firewall.in-use': [page('firewall')],
