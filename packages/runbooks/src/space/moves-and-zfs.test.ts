@@ -46,6 +46,19 @@ test.each<[string, Situation]>([
   expect((await proposed(full, change))?.join()).not.toContain('move')
 })
 
+test.each([
+  ['reserves its disks', {}, ['move ?']],
+  ['is thin', { sparse: '1' }, []],
+])('without SSH access, an empty disk on a pool that %s', async (_, settings, expected) => {
+  const change = {
+    fast: { kind: 'zfspool' },
+    storageConfigs: [{ id: 'fast', settings: { type: 'zfspool', pool: 'tank', ...settings }, key: null }],
+    'storage.volume': { used: 57_344 },
+    ...holding(volume(disk, 32)),
+  }
+  expect(await proposed(full, change)).toEqual(expected)
+})
+
 const besideSanoid = combine(
   zfs({ own: gib, snapshots: [`autosnap_daily=${30 * gib}`, 'own=73728'] }, { name: 'tank', own: 20 * gib }),
   { config: { parent: 'own' }, 'guest.snapshots': [snapshot('own')], 'guest.snapshotConfig': vmConfig },

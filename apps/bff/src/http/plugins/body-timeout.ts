@@ -3,15 +3,8 @@ import { routes } from '@steward/contracts'
 import type { FastifyInstance } from 'fastify'
 
 const limitMs = 60_000
-/** These make many calls to PVE, and the connection is silent meanwhile. */
-const slowRoutes = [
-  routes.planRun,
-  routes.startRun,
-  routes.saveNodeSettings,
-  routes.renewOwnAccess,
-  routes.finishSshSetup,
-]
-const slowLimitMs = 600_000
+/** A request may make many calls to a slow node, and its connection is silent meanwhile. */
+const handlingLimitMs = 600_000
 
 /** Closes connections whose request body takes too long to arrive. File uploads have no time limit. */
 export function installBodyTimeout(app: FastifyInstance) {
@@ -23,8 +16,10 @@ export function installBodyTimeout(app: FastifyInstance) {
     const end = () => clearTimeout(timer)
     raw.once('end', end).once('close', end)
   })
-  app.addHook('preHandler', async ({ socket, method, routeOptions: { url } }) => {
-    const isSlow = slowRoutes.some((route) => route.method === method && route.path === url)
-    if (isSlow && socket instanceof Socket) socket.setTimeout(slowLimitMs)
+  app.addHook('preHandler', async ({ socket }) => {
+    if (socket instanceof Socket) socket.setTimeout(handlingLimitMs)
+  })
+  app.addHook('onSend', async ({ socket }) => {
+    if (socket instanceof Socket) socket.setTimeout(app.server.timeout)
   })
 }

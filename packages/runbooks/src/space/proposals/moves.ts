@@ -1,4 +1,4 @@
-import { ownerOfVolume } from '@steward/pve-format'
+import { isPveTrue, ownerOfVolume } from '@steward/pve-format'
 import { hasContainerSnapshots } from '../../hardware/move-disk.ts'
 import { contentFor, needsRestart } from '../../hardware/relocate.ts'
 import type { GuestNow, PveReader, SpaceUsage, StorageWithUsage } from '../../pve-reader.ts'
@@ -56,9 +56,13 @@ export async function proposeMoves(pve: PveReader, inventory: Inventory, usage: 
     if (kind === 'zfspool' && (await pve.guest.replication(guest)).length > 0) continue
     const relocation = { guest, disks, to: { storage: target.storage, kind: target.kind } }
     const isUnlisted = kind === 'zfspool' && zfs.length === 0
+    // PVE reports only what was written to a disk, not what ZFS has reserved for it.
+    const mayBeReserved = isUnlisted && guest.kind === 'qemu' && !isPveTrue(inventory.settings['sparse'])
     proposals.push(
       propose('move', {
-        gain: sumIfKnown(disks.map(({ volume }) => volumes.find(({ volid }) => volid === volume)?.used ?? null)),
+        gain: mayBeReserved
+          ? null
+          : sumIfKnown(disks.map(({ volume }) => volumes.find(({ volid }) => volid === volume)?.used ?? null)),
         title: say('space.move', { count: disks.length, name: guest.name, target: target.storage }),
         detail: say('space.move-why', {
           names: listNames(disks.map(({ key }) => key)),
