@@ -33,6 +33,19 @@ export async function checkCeph(node: string, pve: PveReader): Promise<EffectRes
     : unknown(node)
 }
 
+/** Ceph still counts on a node whose shutdown has begun, for as long as that waits for its guests. */
+export async function checkOthersStopping(node: string, pve: PveReader): Promise<EffectResult | null> {
+  const stopping = (await pve.safety.votes())?.stopping?.filter((name) => name !== node) ?? []
+  const ceph = stopping.length > 0 ? await pve.safety.ceph(node) : null
+  if (ceph === null || ceph === 'none' || !ceph.hosts.includes(node)) return null
+  const names = listNames(stopping.filter((name) => ceph.hosts.includes(name)))
+  if (names === '') return null
+  return {
+    ...only(overridableBlock('ceph', node, say('ceph.others-stopping', { node, names }), cephRules)),
+    impact: { downtime: 'paused', data: 'none', says: null },
+  }
+}
+
 /** PVE asks Ceph about one OSD at a time, which says nothing about a pool with several copies on one node. */
 async function checkAllowedStop(node: string, { osds, degraded }: CephNow, pve: PveReader): Promise<EffectResult> {
   const pools = osds.length > 1 ? await readPoolsByOsd(node, pve).catch(nullIfUnreadable) : []

@@ -18,6 +18,8 @@ const withHaAndCeph = combine(shutdown, haOn('beech'), ceph({}), {
   'safety.cephMayStop': { reason: null },
 })
 
+const beechStopping: Situation = { 'safety.votes': { present: 5, needed: 3, ofNode: {}, stopping: ['beech'] } }
+
 const nodeStopRows: Row[] = [
   ['quorum needs the node’s vote', votes(2), 'safety.ha-resets'],
   ['quorum needs its two votes', votes(3, { alder: 2 }), 'safety.ha-resets'],
@@ -47,6 +49,8 @@ const nodeStopRows: Row[] = [
   ['both are unknown on a single node', { 'safety.votes': null, 'safety.ha': null, beech: null, cedar: null }, null],
   ['the votes are unknown without HA', { 'safety.votes': null, 'safety.ha': { resources: [], watched: [] } }, null],
   ['the votes are unknown without quorum', { 'safety.votes': null, quorate: false }, null],
+  ['another node of Ceph is stopping', beechStopping, 'ceph.others-stopping'],
+  ['a node without Ceph is stopping', { ...beechStopping, ...ceph({ hosts: ['alder', 'cedar'] }) }, null],
   ['Ceph needs its OSDs', objects, 'safety.ceph-unsafe'],
   ['Ceph needs its monitor', { ...objects, ...ceph({ osds: [], monitors: ['alder'] }) }, 'safety.ceph-unsafe'],
   [

@@ -3,7 +3,7 @@ import { block, listChecks, warn } from '../define-runbook.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { InstallsPackages, StopsNode } from '../effect.ts'
-import { cephRules, checkCeph } from './ceph.ts'
+import { cephRules, checkCeph, checkOthersStopping } from './ceph.ts'
 import { checkDisarmedHa, withHaGuests } from './disarmed-ha.ts'
 import { checkNextBoot } from './next-boot.ts'
 import { checkQuorum, quorumRules } from './quorum.ts'
@@ -12,12 +12,14 @@ import type { SafetyContext, EffectResult } from './result.ts'
 export async function checkNodeStop(effect: StopsNode, { pve }: SafetyContext): Promise<EffectResult> {
   const { node, ownGuestMoves = false } = effect
   if (effect.withAllNodes) return checkStopWithAllNodes(node, pve)
-  const [quorum, ceph, boot, disarmed] = await Promise.all([
-    checkQuorum(node, pve),
+  const [asked, boot, disarmed] = await Promise.all([
     checkCeph(node, pve),
     checkNextBoot(node, pve),
     checkDisarmedHa(effect, pve),
   ])
+  // Last, because another change may have begun to stop a node during those slow calls.
+  const quorum = await checkQuorum(node, pve)
+  const ceph = (await checkOthersStopping(node, pve)) ?? asked
   const stopsSteward = pve.self.node === node && !(ownGuestMoves && pve.self.vmid !== null)
   return {
     ...quorum,

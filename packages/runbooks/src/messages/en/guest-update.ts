@@ -58,7 +58,7 @@ export const guestUpdate = {
   'guest-update.step-restart-off': 'If a reboot has left it off: start it',
   'guest-update.will-snapshot': 'A snapshot is taken first, and deleted after {{days}} d',
   'guest-update.will-back-up':
-    'This guest cannot have a snapshot, so it is backed up to {{storage}} first. No other backup is pruned, and this one is deleted after {{days}} d.',
+    'This guest cannot have a snapshot, so it is backed up to {{storage}} first. No other backup is pruned. This one is deleted after {{days}} d, if the storage allows that.',
   'guest-update.no-way-back':
     'This guest cannot have a snapshot, and no backup storage is available for it. Choose one in its Updates tab.',
   'guest-update.will-check':

@@ -81,6 +81,7 @@ export const safety = {
   'safety.major-upgrade':
     'This would upgrade {{node}} from PVE {{from}} to PVE {{to}}. Follow the upgrade guide of Proxmox in the node’s shell, starting with its checklist.',
   'ceph.unavailable': 'Some of Ceph’s data is not available, and disks on it hang',
+  'ceph.others-stopping': 'A shutdown has begun on {{names}}. Without {{node}} too, Ceph may stop the disks of guests.',
   'ceph.no-manager':
     'No Ceph manager is running, so Ceph cannot tell whether disks stay available without {{node}}. Start or create one in PVE, under Ceph › Monitor.',
   'ceph.copies-on-one-node':

@@ -70,6 +70,7 @@ export const safety = translationOf<typeof english>()({
   'safety.major-upgrade':
     '这会把 {{node}} 从 PVE {{from}} 升级到 PVE {{to}}。请在节点的 Shell 中按照 Proxmox 的升级指南操作，先运行其检查清单。',
   'ceph.unavailable': 'Ceph 的部分数据不可用，其上的磁盘会卡住',
+  'ceph.others-stopping': '{{names}} 已开始关机。如果再缺少 {{node}}，Ceph 可能会停止客户机的磁盘。',
   'ceph.no-manager':
     '没有正在运行的 Ceph 管理器，因此 Ceph 无法判断 {{node}} 停机后磁盘是否仍然可用。请在 PVE 的“Ceph › 监视器”中启动或创建一个。',
   'ceph.copies-on-one-node':

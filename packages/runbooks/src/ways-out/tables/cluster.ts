@@ -160,6 +160,7 @@ export const cluster = {
   'safety.boot-loses-address': [discardNetwork, page('node-network')],
   'safety.ceph-errors': [manual],
   'safety.ceph-unsafe': [manual],
+  'ceph.others-stopping': [temporary],
   'safety.ha-hangs': [armHa],
   'safety.ha-kills': [armHa],
   'safety.ha-resets': [either(instead('way.wake-offline'), page('quorum')), disarmHa, shutDownEverything],

@@ -81,10 +81,17 @@ export const zfsHealthRound: PollingRound = {
     for (const { node: of, storage, kind, fault } of context.clusterState.storages.values())
       if (of === node && kind === 'zfspool' && fault?.reason === 'pool-missing' && fault.error === null)
         context.gathered.storageChecks.noteFailure({ node, text: `storage '${storage}' is not online` })
-    if (healthOf(await listPools(node, context)) === healthOf(nodeZfs.read.get(node)?.value ?? [])) return
-    const value = await readZfs(node, context)
-    recordReading(nodeZfs, node, { value, readAt: context.nowSec(), call: `GET /nodes/${node}/disks/zfs` })
-    context.showNow?.()
+    const known = nodeZfs.read.get(node)?.value ?? []
+    const listed = await listPools(node, context)
+    if (healthOf(listed) === healthOf(known)) return
+    function record(value: readonly ZfsPoolStatus[]) {
+      recordReading(nodeZfs, node, { value, readAt: context.nowSec(), call: `GET /nodes/${node}/disks/zfs` })
+      context.showNow?.()
+    }
+    // The details of the other pools may time out, which must not hide that one has gone.
+    const remaining = known.filter(({ name }) => listed.some((pool) => pool.name === name))
+    if (remaining.length < known.length) record(remaining)
+    record(await readZfs(node, context))
   },
 }
 
