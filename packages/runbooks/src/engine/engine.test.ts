@@ -292,6 +292,15 @@ describe('a write without an answer', () => {
     expect(toy.sent).toHaveLength(2)
   })
 
+  test.each([
+    [{ continuesAfterFailure: true as const }, 'succeeded'],
+    [{}, 'needs-attention'],
+  ])('that is lost twice, in a step %j that the state alone does not prove, ends as %s', async (more, state) => {
+    open(step(1, { provenByTask: true, ...more }))
+    toy.answers = [() => ((toy.value = 1), lost), () => lost]
+    expect(await toy.go()).toMatchObject({ state })
+  })
+
   test('needs a user if it must not be sent twice, and resuming the run sends nothing', async () => {
     open(step(1, { neverRepeat: toySays('once') }))
     toy.answers = [() => lost]

@@ -231,6 +231,12 @@ async function settleDoubt(
     return null
   }
   if (once || record.tries >= maxTries) {
+    // No task can prove such a write, and the steps that follow find out what it has done.
+    const isTaskless = act.kind !== 'pve' || act.task === null
+    if (step.continuesAfterFailure && isTaskless && (await step.verify(ports.proof, record.before)) === null) {
+      await commitStep(context, { kind: 'effect-seen' })
+      return null
+    }
     // A failed command may have had an effect, but its output can still say why it failed.
     const end: TaskEndNow = { outcome: 'failed', words: record.words ?? '', warnings: 0 }
     const reason = act.kind === 'shell' ? step.explainFailure?.(end) : null

@@ -21,7 +21,7 @@ export const guestUpdate = {
     'The guest agent may not run commands. To allow it, edit /etc/sysconfig/qemu-ga in the VM and restart the agent.',
   'guest-update.not-running': 'The guest is not running',
   'guest-update.root-only': 'Containers are updated over SSH access, which only root@pam can use',
-  'guest-update.no-ssh': 'Containers are updated over SSH access, and {{node}} has none that works',
+  'guest-update.no-ssh': 'Containers are updated over SSH access, which is not set up for {{node}} or did not respond',
   'guest-update.old-dispatcher': 'The SSH script on {{node}} is too old for container updates',
   'guest-update.not-enabled': 'Container updates are not enabled in the SSH access of {{node}}',
   'guest-update.no-answer': 'The guest did not answer in time',

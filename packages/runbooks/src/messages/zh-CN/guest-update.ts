@@ -21,7 +21,7 @@ export const guestUpdate = translationOf<typeof english>()({
     'Guest Agent 不允许运行命令。如需允许，请在虚拟机中编辑 /etc/sysconfig/qemu-ga 并重启代理。',
   'guest-update.not-running': '客户机未运行',
   'guest-update.root-only': '容器通过 SSH 访问进行更新，只有 root@pam 可以使用',
-  'guest-update.no-ssh': '容器通过 SSH 访问更新，但 {{node}} 没有可用的 SSH 访问',
+  'guest-update.no-ssh': '容器通过 SSH 访问更新，但 {{node}} 的 SSH 访问未设置或没有响应',
   'guest-update.old-dispatcher': '{{node}} 上的 SSH 脚本过旧，不支持容器更新',
   'guest-update.not-enabled': '{{node}} 的 SSH 访问未启用容器更新',
   'guest-update.no-answer': '客户机未及时响应',
@@ -50,7 +50,7 @@ export const guestUpdate = translationOf<typeof english>()({
   'guest-update.step-restart-off': '如重启后未运行：启动它',
   'guest-update.will-snapshot': '先创建快照，{{days}} 天后删除',
   'guest-update.will-back-up':
-    '此客户机无法创建快照，因此先备份到 {{storage}}。不会清理其他备份，此备份在 {{days}} 天后删除。',
+    '此客户机无法创建快照，因此先备份到 {{storage}}。不会清理其他备份。如果存储允许，此备份在 {{days}} 天后删除。',
   'guest-update.no-way-back': '此客户机无法创建快照，也没有可用的备份存储。请在其“更新”标签页中选择一个。',
   'guest-update.will-check': '更新前后会比较服务、端口、Docker 容器、地址、默认路由以及常见 Web 端口的 HTTP 状态',
   'guest-update.will-check-page':
