@@ -134,12 +134,12 @@ export const snapshots: readonly CauseDefinition[] = [
     en: [
       'this storage only rolls back to the newest snapshot',
       'Newer snapshots exist, possibly made by another tool.',
-      'Restore a backup, or remove the newer snapshots, whose states are then lost.',
+      'Plan the rollback again to delete them first; their states are then lost. Or restore a backup.',
     ],
     zh: [
       '此存储只能回滚到最新的快照',
       '存在更新的快照，可能由其他工具创建。',
-      '请从备份还原。也可删除较新的快照，但其状态将丢失。',
+      '请重新计划回滚，先删除这些快照，但其状态将丢失。也可从备份还原。',
     ],
     repairs: [showSnapshots],
     examples: [
