@@ -71,6 +71,23 @@ test('proposes another tool’s snapshots, and none of PVE’s that free nothing
   expect(plan.checks.map(({ says }) => says.params?.['names'])).toContain('autosnap_daily')
 })
 
+const withOwn: Situation = {
+  config: { parent: 'own' },
+  'guest.snapshots': [snapshot('own')],
+  'guest.snapshotConfig': vmConfig,
+}
+test.each<[string, string[], Situation, string[]]>([
+  ['one snapshot holds alone', ['a', `b=${30 * gib}`, 'c'], {}, ['30: b']],
+  ['several hold together', ['a', 'b'], {}, ['30: a,b']],
+  ['one of PVE holds too', ['a', 'b', 'own'], withOwn, ['30: a,b own']],
+  ['one with a hold may hold too', ['a', 'b', 'c!'], {}, []],
+  ['several hold besides what one holds alone', [`a=${gib}`, 'b', 'c'], {}, ['30: a,b,c', '1: a']],
+])('what is proposed for deleted files that %s', async (_, snapshots, change, expected) => {
+  const survey = await surveyOf('fast', zfs({ snapshots, snapshotBytes: 30 * gib }), change)
+  const deleted = ({ actions }) => actions.map(({ names, name }) => names ?? name).join(' ')
+  expect(survey?.proposals.map((proposal) => `${Number(proposal.gain) / gib}: ${deleted(proposal)}`)).toEqual(expected)
+})
+
 test('leaves snapshots with a hold, and the base of a replication', async () => {
   const survey = await surveyOf('fast', zfs({ snapshots: [`held!=${gib}`, `syncoid_1=${gib}`, `syncoid_2=${gib}`] }))
   expect(survey?.proposals.flatMap(({ actions }) => actions)).toMatchObject([{ names: ['syncoid_1'] }])

@@ -99,6 +99,11 @@ export const space = {
   'space.move-live': '{{name}} is not interrupted',
   'space.foreign-snapshots_one': 'Delete another tool’s snapshot of {{name}}',
   'space.foreign-snapshots_other': 'Delete {{count}} snapshots of {{name}} by another tool',
+  'space.all-snapshots': 'Delete all {{count}} snapshots of a disk of {{name}}',
+  'space.all-snapshots-why':
+    'Those of another tool on {{dataset}} may hold the same data as these of PVE, which go too: {{names}}',
+  'space.all-snapshots-named':
+    'These snapshots of {{dataset}} are deleted, those of PVE on all disks of the guest: {{names}}',
   'space.foreign-why': 'From {{first}} on. All snapshots of {{dataset}} hold {{size}}.',
   'space.foreign-return': 'The tool takes new ones: lower its retention too',
   'space.held-by-snapshots': 'Held by snapshots of {{volume}}',

@@ -1,8 +1,9 @@
 import { isAgentEnabled, isPveTrue, ownerOfVolume, type Disk } from '@steward/pve-format'
 import { snapshotsContainingVolume } from '../../hardware/remove-disk.ts'
-import type { GuestNow, PveReader } from '../../pve-reader.ts'
+import type { GuestNow, PveReader, SnapshotNow } from '../../pve-reader.ts'
 import { say, timeParameter } from '../../say.ts'
 import { savePointOf } from '../../shared/save-point-name.ts'
+import { foreignSnapshotsOf } from '../../shared/zfs/datasets.ts'
 import type { GuestOnStorage } from '../guests-on.ts'
 import type { Inventory } from '../inventory.ts'
 import { maxFilesInProposal, maxProposalsOfKind, mebibyte, sum, sumIfKnown } from '../limits.ts'
@@ -73,7 +74,7 @@ export async function proposeSnapshots(pve: PveReader, { residents, datasets }: 
       const day = timeParameter(snapshots.at(-1)?.takenAt ?? null)
       proposals.push(
         propose('snapshots', {
-          gain: sumIfKnown(disks.map((disk) => heldBySnapshots(datasets, fileNameOf(disk.volume), names))),
+          gain: sumIfKnown(disks.map((disk) => heldBySnapshots(datasets, fileNameOf(disk.volume), names, complete))),
           title: say(isOld ? 'space.old-snapshots' : 'space.new-snapshots', { count: names.length, name: guest.name }),
           detail: say('space.names', { names: labels }),
           loss: say('space.snapshot-loss', { count: names.length, day }),
@@ -88,12 +89,19 @@ export async function proposeSnapshots(pve: PveReader, { residents, datasets }: 
 }
 
 /** ZFS reports what one snapshot holds alone, and what all hold together, but nothing about a part of them. */
-function heldBySnapshots(datasets: Inventory['datasets'], disk: string, names: readonly string[]): number | null {
+function heldBySnapshots(
+  datasets: Inventory['datasets'],
+  disk: string,
+  names: readonly string[],
+  own: readonly SnapshotNow[],
+): number | null {
   const { snapshots = [], snapshotBytes = null } = datasets.get(disk) ?? {}
   // If all together hold next to nothing, so does any part of them.
   if (snapshots.every(({ name }) => names.includes(name)) || (snapshotBytes ?? mebibyte) < mebibyte)
     return snapshotBytes
-  return names.length === 1 ? (snapshots.find(({ name }) => name === names[0])?.bytes ?? null) : null
+  // Beside another tool's frequent snapshots, little more than what each holds alone comes back.
+  const isKnown = names.length === 1 || foreignSnapshotsOf(snapshots, own).length > 0
+  return isKnown ? sumIfKnown(names.map((name) => snapshots.find((one) => one.name === name)?.bytes ?? null)) : null
 }
 
 export const hasDiscard = ({ options }: Disk): boolean => options['discard'] === 'on'
