@@ -98,7 +98,7 @@ function listPools({ node }: ApiCall): Row[] {
 
 function poolStatus(call: ApiCall): Row {
   const pool = importedPools(call.node.hardware).find(({ name }) => name === call.text('name'))
-  if (!pool) throw serverError(`cannot open '${call.needed('name')}': no such pool`)
+  if (!pool) throw serverError(`command '/sbin/zpool status -P ${call.needed('name')}' failed: exit code 1`)
   const { name, health, status, action, errors = 'No known data errors' } = pool
   return {
     name,

@@ -1,3 +1,4 @@
+import { disksOfPool } from '../../disks/storages.ts'
 import { isMountPoint, poolOfStorage } from '../../disks/storages.ts'
 import type { ApiCall } from '../../protocol/context.ts'
 import {
@@ -53,10 +54,15 @@ export function activationError(call: ApiCall, storage: Storage, node: Node): st
 }
 
 /** PVE passes on only the last line of what ZFS prints. */
-export const poolError = (storage: Storage, { hardware }: Node): string | null =>
-  poolOfStorage(hardware, storage)?.state === 'foreign'
-    ? `could not activate storage '${storage.id}', zfs error: The pool can be imported, use 'zpool import -f' to import the pool.`
+export function poolError(storage: Storage, { hardware }: Node): string | null {
+  const pool = poolOfStorage(hardware, storage)
+  if (!pool || pool.state === 'imported') return null
+  const failure = `could not activate storage '${storage.id}', zfs error:`
+  if (disksOfPool(hardware, pool).length === 0) return `${failure} cannot import '${pool.name}': no such pool available`
+  return pool.state === 'foreign'
+    ? `${failure} The pool can be imported, use 'zpool import -f' to import the pool.`
     : null
+}
 
 function mountPointOf({ is_mountpoint: mount = '', path = '' }: Storage['config']): string | null {
   if (['', '0', 'no', 'false'].includes(String(mount))) return null
