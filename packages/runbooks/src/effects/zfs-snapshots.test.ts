@@ -4,6 +4,7 @@ import { rawAct } from '../testing/raw-act.ts'
 import { archive, disk, printed, snapshot, stopped } from '../testing/samples.ts'
 import { combine, readerFor, type Situation } from '../testing/situation.ts'
 import { planIn, plannedStep } from '../testing/tables.ts'
+import { withDatasets } from '../testing/zfs.ts'
 import { consequencesOf } from './calls/lookup.ts'
 import { checkEffects } from './check.ts'
 
@@ -87,4 +88,20 @@ test.each<[string, 'POST' | 'DELETE', string, Record<string, string>, Situation,
   const { effects } = consequencesOf(rawAct(method, `/nodes/alder/${path}`, { parameters }), guest)
   const { confirm } = await checkEffects(effects, readerFor(combine(onZfs, change)))
   expect(confirm !== null).toBe(loses)
+})
+
+const outdated: Situation = {
+  'node.runCommand': ({ name }) => (name === 'zfs-datasets' ? { ...printed('refused'), status: 126 } : printed('')),
+}
+test.each<[string, Situation, string]>([
+  [
+    'are named',
+    withDatasets({ name: 'tank/base-101-disk-0', snapshots: ['__base__', 'daily'] }),
+    'safety.zfs-destroys',
+  ],
+  ['are unknown to an outdated script', outdated, 'safety.zfs-may-destroy'],
+])('the snapshots of a template’s disk %s', async (_, change, key) => {
+  const template = { config: { template: '1', scsi0: 'fast:base-101-disk-0,size=32G' } }
+  const { plan } = await planIn('guest-delete', combine(onZfs, template, change))
+  expect(plan.checks.map(({ says }) => says.key)).toContain(key)
 })

@@ -10,11 +10,14 @@ import { shellLine } from '../shell-words.ts'
 import type { EffectResult } from './result.ts'
 import { isZfs, storagesOfDisks, type StoredDisk } from './stored-disks.ts'
 
-/** null for a pool on another host, and for a name that SSH access does not accept. */
-export function datasetOf({ traits, volume }: StoredDisk): string | null {
-  // The name of a linked clone begins with its base.
-  const dataset = `${traits?.pool ?? ''}/${volume.split(/[:/]/).at(-1) ?? ''}`
-  return traits?.kind === 'zfspool' && isDataset(dataset) ? dataset : null
+/** null for a pool on another host. The name of a linked clone begins with its base. */
+const zfsNameOf = ({ traits, volume }: StoredDisk): string | null =>
+  traits?.kind === 'zfspool' ? `${traits.pool ?? ''}/${volume.split(/[:/]/).at(-1) ?? ''}` : null
+
+/** Also null for a name that the command for a disk's snapshots does not accept, such as a template's. */
+export function datasetOf(disk: StoredDisk): string | null {
+  const dataset = zfsNameOf(disk)
+  return dataset !== null && isDataset(dataset) ? dataset : null
 }
 
 export const listSnapshotsCommand = (dataset: string): string => commandText({ name: 'zfs-snapshots', dataset })
@@ -25,7 +28,7 @@ export async function readZfsVolume(
   node: string,
   pve: PveReader,
 ): Promise<(Partial<ZfsDataset> & Pick<ZfsDataset, 'name' | 'snapshots'>) | null> {
-  const of = datasetOf(disk)
+  const of = zfsNameOf(disk)
   const listed = of === null ? null : await readDatasets(pve, { node, of, withSnapshots: true })
   return of === null || !listed ? null : (listed.find(({ name }) => name === of) ?? { name: of, snapshots: [] })
 }

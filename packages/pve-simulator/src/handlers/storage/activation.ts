@@ -1,5 +1,4 @@
-import { disksOfPool } from '../../disks/storages.ts'
-import { isMountPoint, poolOfStorage } from '../../disks/storages.ts'
+import { disksOfPool, isMountPoint, poolOfStorage } from '../../disks/storages.ts'
 import type { ApiCall } from '../../protocol/context.ts'
 import {
   acceptsPassword,

@@ -1,4 +1,4 @@
-import { parseZfsDatasets, type ZfsDataset, type ZfsSnapshot } from '@steward/pve-format'
+import { guestVolumeIn, parseZfsDatasets, type ZfsDataset, type ZfsSnapshot } from '@steward/pve-format'
 import { isDataset, isZfsName, type ShellCommand } from '../../channel/commands.ts'
 import type { PveReader, SnapshotNow } from '../../pve-reader.ts'
 
@@ -18,7 +18,9 @@ export async function readDatasets(pve: PveReader, { node, of, withSnapshots }: 
   const older: ShellCommand = isDataset(of)
     ? { name: 'zfs-snapshots', dataset: of }
     : { name: 'space-report', of: 'zfs' }
-  if (printed?.status === refused) printed = await pve.node.runCommand(older, node)
+  // The second has no snapshots, which must not pass for a template's disk without any.
+  const hasOlder = isDataset(of) || guestVolumeIn(of) === null
+  if (printed?.status === refused && hasOlder) printed = await pve.node.runCommand(older, node)
   if (printed?.status !== 0) return null
   return parseZfsDatasets(printed.output).filter(({ name }) => `${name}/`.startsWith(`${of}/`))
 }
