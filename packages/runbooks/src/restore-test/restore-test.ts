@@ -33,7 +33,7 @@ export const restoreTest = defineRunbook<TestInput, TestReadings>({
   subject: () => restoreTestLock,
   read: readForTest,
   title: ({ vmid }, { guest }) => say('restore-test.title', guestTitleParams(vmid, guest)),
-  checks({ vmid, volume }, readings) {
+  checks({ vmid, volume, storage }, readings) {
     const { guest, backup, copy } = readings
     if (!guest) return [block('guest', say('schedule.guest-unknown', { vmid }))]
     if (!backup || !copy)
@@ -45,7 +45,7 @@ export const restoreTest = defineRunbook<TestInput, TestReadings>({
       backupCheck(backup, readings.readAt),
       !copy.isFromBackup && warn('config', say('restore-test.config-unreadable')),
       inform('isolated', say('restore-test.isolated', { pool: testPool })),
-      resourceChecks(guest, copy, readings),
+      resourceChecks(guest, copy, readings, storage),
       backupHourChecks(backup, readings),
       proofCheck(guest, copy),
       copy.isAltered && inform('altered', say('restore-test.altered')),
@@ -68,13 +68,19 @@ function backupCheck({ takenAt }: FileNow, now: number): RunCheck {
   return ok('backup', say(`restore.age-${unit}`, { count }))
 }
 
-function resourceChecks({ node }: GuestNow, copy: CopyPlan, { memoryFree }: TestReadings): RunCheck[] {
+function resourceChecks(
+  { node }: GuestNow,
+  copy: CopyPlan,
+  { memoryFree }: TestReadings,
+  storage?: string,
+): RunCheck[] {
   const size = formatDisplaySize(copy.diskBytes)
   const memory = { node, needed: formatDisplaySize(copy.memoryBytes), free: formatDisplaySize(memoryFree ?? 0) }
   const noMemory = say(memoryFree === null ? 'restore-test.memory-unknown' : 'restore-test.no-memory', memory)
   return listChecks(
     copy.unlimited.length > 0 && block('size', say('restore-test.no-size', { names: copy.unlimited.join(', ') })),
-    copy.storage === null && block('space', say('restore-test.no-space', { node, size })),
+    copy.storage === null &&
+      block('space', say('restore-test.no-space', { node, size, ...(storage && { storage, context: 'chosen' }) })),
     isStartable(copy) && !hasMemoryFor(copy, memoryFree) && block('memory', noMemory),
   )
 }

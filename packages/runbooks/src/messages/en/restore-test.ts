@@ -9,6 +9,7 @@ export const restoreTest = {
   'restore-test.altered': 'The copy runs unprivileged, and without raw LXC settings',
   'restore-test.no-size': 'The copy could fill its storage, because these volumes have no size limit: {{names}}',
   'restore-test.no-space': 'No storage on {{node}} has {{size}} for the copy and 10 % to spare',
+  'restore-test.no-space_chosen': '{{storage}} does not have {{size}} for the copy and 10 % to spare',
   'restore-test.no-memory': 'The copy needs {{needed}} of memory, and {{node}} has {{free}} free',
   'restore-test.memory-unknown': 'The free memory of {{node}} is unknown',
   'restore-test.backup-running': 'A backup is running. Test when it has ended.',

@@ -71,7 +71,8 @@ export const schedule = {
   'schedule.title-guest-update-check_all': 'Check all guests for updates',
   'schedule.title-guest-update-check_tag': 'Check guests tagged {{target}} for updates',
   'schedule.title-guest-update-check_pool': 'Check the guests of pool {{target}} for updates',
-  'schedule.root-in-guests': 'The token may run any command as root inside these VMs',
+  'schedule.root-in-guests':
+    'The token may run any command as root inside the VMs that the schedule selects, now or later',
   'schedule.containers-root-only': 'Only root@pam can schedule updates in containers: {{names}}',
   'schedule.confirms-containers':
     'The schedule uses SSH access for these containers, and for no container added later: {{names}}',

@@ -11,6 +11,7 @@ export const restoreTest = translationOf<typeof english>()({
   'restore-test.altered': '副本以无特权方式运行，且不含原始 LXC 设置',
   'restore-test.no-size': '以下卷没有容量上限，副本可能占满存储：{{names}}',
   'restore-test.no-space': '{{node}} 上没有能容纳 {{size}} 副本且仍剩余 10% 空间的存储',
+  'restore-test.no-space_chosen': '{{storage}} 无法容纳 {{size}} 的副本且仍剩余 10% 空间',
   'restore-test.no-memory': '副本需要 {{needed}} 内存，而 {{node}} 的可用内存为 {{free}}',
   'restore-test.memory-unknown': '{{node}} 的可用内存未知',
   'restore-test.backup-running': '有备份正在运行，请在其结束后测试。',

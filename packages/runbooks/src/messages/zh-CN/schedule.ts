@@ -67,7 +67,7 @@ export const schedule = translationOf<typeof english>()({
   'schedule.title-guest-update-check_all': '检查所有客户机的更新',
   'schedule.title-guest-update-check_tag': '检查带有标签 {{target}} 的客户机的更新',
   'schedule.title-guest-update-check_pool': '检查资源池 {{target}} 中客户机的更新',
-  'schedule.root-in-guests': '此令牌可以在这些虚拟机中以 root 身份运行任何命令',
+  'schedule.root-in-guests': '此令牌可以在此计划任务现在或以后选中的虚拟机中以 root 身份运行任何命令',
   'schedule.containers-root-only': '只有 root@pam 可以为容器安排更新：{{names}}',
   'schedule.confirms-containers': '此计划任务对以下容器使用 SSH 访问，不包括之后添加的容器：{{names}}',
   'schedule.containers-unconfirmed': '在 root@pam 重新保存此计划任务之前将被跳过：{{names}}',

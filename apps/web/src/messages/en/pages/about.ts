@@ -47,6 +47,12 @@ export const about = {
     'Backup Server accounts that may not prune, or that are limited to a namespace, are recognised. Deleting with such an account is blocked, as is restoring over a guest from a backup that cannot be opened. A size that PVE reports as 0 is now “not known”, also in the API.',
   newRebuildRoom:
     'A rebuild keeps HA off the node until it is ready. It stops before a restore that cannot fit, and before a start on a full storage. Settings are saved even if the node’s report times out.',
+  newCephAvailability:
+    'Two blocks keep Ceph’s disks from hanging: enabling the firewall needs a rule for Ceph’s open connections, and no node of Ceph stops while another is stopping or Ceph does not respond. You can override the second. A Ceph that does not respond is a critical problem.',
+  newZfsSnapshotGains:
+    'Deleting or moving a template’s disk names the ZFS snapshots of other tools, and needs a typed confirmation if there are any. “Free up space” proposes such snapshots only if the gain is certain.',
+  newRebuildKeys:
+    'A rebuild notices a mistyped encryption key, checks the room for containers from a Backup Server, and forces no import of a pool whose disks another node may have.',
   newCephStops:
     'Stopping a node with OSDs is blocked while Ceph has no manager; you can override that. After “Shut down everything”, guests start once Ceph’s data is available.',
   newPve8Fixes:
