@@ -35,12 +35,12 @@ export const snapshots: readonly CauseDefinition[] = [
     ],
     en: [
       'the snapshot is in use',
-      'The snapshot is mounted, held, being sent, or the base of a clone.',
+      'The snapshot is mounted, held, being sent, or the base of a clone. PVE leaves the guest locked, which stops its backups and starts.',
       'Wait for running backups and replication, or release the hold or clone. Then remove the snapshot again.',
     ],
     zh: [
       '快照正在使用中',
-      '该快照已被挂载、保留、正在发送，或是某个克隆的基础。',
+      '该快照已被挂载、保留、正在发送，或是某个克隆的基础。PVE 会让客户机保持锁定，使其无法备份和启动。',
       '请等待正在运行的备份和复制完成，或解除保留、克隆，然后再次删除快照。',
     ],
     commands: ['zfs holds {{snapshot}}'],
