@@ -3,6 +3,7 @@ import { disk, gib, snapshot, vmConfig } from '../testing/samples.ts'
 import { combine, readerFor, type Situation } from '../testing/situation.ts'
 import { planIn, plannedSteps } from '../testing/tables.ts'
 import { withDatasets } from '../testing/zfs.ts'
+import type { Proposal } from './proposal.ts'
 import { reportSpace } from './survey.ts'
 import { filled, holding, surveyOf, ticking, volume } from './testing/situations.ts'
 
@@ -53,7 +54,7 @@ test.each([
   const change = {
     fast: { kind: 'zfspool' },
     storageConfigs: [{ id: 'fast', settings: { type: 'zfspool', pool: 'tank', ...settings }, key: null }],
-    'storage.volume': { used: 57_344 },
+    'storage.volume': { used: 57_344, bytes: 32 * gib, format: 'raw', path: '/dev/zvol/tank/vm-101-disk-0' },
     ...holding(volume(disk, 32)),
   }
   expect(await proposed(full, change)).toEqual(expected)
@@ -84,7 +85,8 @@ test.each<[string, string[], Situation, string[]]>([
   ['several hold besides what one holds alone', [`a=${gib}`, 'b', 'c'], {}, ['30: a,b,c', '1: a']],
 ])('what is proposed for deleted files that %s', async (_, snapshots, change, expected) => {
   const survey = await surveyOf('fast', zfs({ snapshots, snapshotBytes: 30 * gib }), change)
-  const deleted = ({ actions }) => actions.map(({ names, name }) => names ?? name).join(' ')
+  const deleted = ({ actions }: Proposal) =>
+    actions.map((action) => ('names' in action ? action.names : 'name' in action && action.name)).join(' ')
   expect(survey?.proposals.map((proposal) => `${Number(proposal.gain) / gib}: ${deleted(proposal)}`)).toEqual(expected)
 })
 
