@@ -1,5 +1,6 @@
 import type { RunbookId } from '@steward/contracts'
 import { expect, test } from 'vitest'
+import { describeRule } from '../shared/firewall/wording.ts'
 import { combine, readerFor, type Situation } from '../testing/situation.ts'
 import { planIn, testChecks, testGuard } from '../testing/tables.ts'
 import { accessFrom, firewallOf, idOf, protectedCluster } from './testing/situation.ts'
@@ -145,4 +146,9 @@ test.each<[string, RunbookId, Situation, object[]]>([
   expect(plan.checks.flatMap(({ instead }) => instead?.input ?? [])).toEqual(inputs)
   for (const input of inputs)
     expect((await planIn('firewall-rule-create', { ...situation, input })).plan.blocked).toBe(false)
+})
+
+test('the words of a rule have its source ports', () => {
+  const rule = { type: 'in', action: 'ACCEPT', proto: 'tcp', sport: '6800:7300', dport: '32768:60999' }
+  expect(JSON.stringify(describeRule(rule))).toContain('TCP 6800:7300 → 32768:60999')
 })

@@ -94,10 +94,10 @@ export function largestOf({ volumes, guests, datasets, zfs }: Inventory): SpaceR
   })
   const others = zfs
     .filter(({ name }) => guestVolumeIn(name) === null)
-    .map(({ name, mountPoint, ownBytes, snapshotBytes }) => ({
+    .map(({ name, mountPoint, ownBytes, snapshotBytes, reservedBytes }) => ({
       title: say('space.names', { names: mountPoint ?? name }),
       detail: say('space.other-dataset'),
-      bytes: ownBytes === null ? 0 : ownBytes + (snapshotBytes ?? 0),
+      bytes: ownBytes === null ? 0 : ownBytes + (snapshotBytes ?? 0) + (reservedBytes ?? 0),
     }))
   return [...ofGuests, ...others]
     .filter(({ bytes }) => bytes >= 16 * mebibyte)

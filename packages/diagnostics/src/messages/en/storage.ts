@@ -49,7 +49,7 @@ export const storage = {
   'ceph-unhealthy.says': 'Ceph is {{health}}',
   'ceph-unhealthy.detail_one': '{{up}} of {{osds, plural}} OSD is up. Ceph reports: {{checks}}',
   'ceph-unhealthy.detail': '{{up}} of {{osds}} OSDs are up. Ceph reports: {{checks}}',
-  'ceph-unhealthy.cost': 'Guests on Ceph can hang at their next write',
+  'ceph-unhealthy.cost': 'Guests on Ceph hang if too few copies of their data are available',
   'storage-gone-in-use.title': 'Removed storage in use',
   'storage-gone-in-use.says': '{{name}} needs storage {{storage}}, which was removed',
   'storage-gone-in-use.detail': '{{drive}} of {{name}} is on storage {{storage}}, which PVE no longer has',

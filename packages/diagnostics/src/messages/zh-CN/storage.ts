@@ -40,7 +40,7 @@ export const storage = {
   'ceph-unhealthy.title': 'Ceph 状态异常',
   'ceph-unhealthy.says': 'Ceph 状态为 {{health}}',
   'ceph-unhealthy.detail': '{{up}}/{{osds}} 个 OSD 在线。Ceph 报告：{{checks}}',
-  'ceph-unhealthy.cost': '位于 Ceph 上的客户机可能在下次写入时卡住',
+  'ceph-unhealthy.cost': '可用的数据副本过少时，位于 Ceph 上的客户机会卡住',
   'storage-gone-in-use.title': '使用了已移除的存储',
   'storage-gone-in-use.says': '{{name}} 需要已移除的存储 {{storage}}',
   'storage-gone-in-use.detail': '{{name}} 的 {{drive}} 位于存储 {{storage}}，PVE 中已没有该存储',

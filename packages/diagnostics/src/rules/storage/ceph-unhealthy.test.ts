@@ -46,7 +46,9 @@ test.each([
   ['when that node stays away', 'OSD_DOWN', rebooting(now - 900), 'warning'],
   ['just after the reboot', 'PG_DEGRADED', { ...testReading([]), endedAt: now - 60 }, 'notice'],
   ['long after the reboot', 'PG_DEGRADED', { ...testReading([]), endedAt: now - 600 }, 'warning'],
-  ['if data is unavailable during the reboot', 'PG_AVAILABILITY', rebooting(now - 60), 'warning'],
+  ['if data is unavailable during the reboot', 'PG_AVAILABILITY', rebooting(now - 60), 'critical'],
+  ['if requests hang', 'SLOW_OPS', testReading([]), 'critical'],
+  ['if something else is wrong during the reboot', 'POOL_NEARFULL', rebooting(now - 60), 'warning'],
 ])('the severity %s', (_, name, stoppingNodes, severity) => {
   const ceph = testReading(status({ health: 'HEALTH_WARN', checks: [check(name)] }))
   expect(findingsOf(cephUnhealthy, { ceph, stoppingNodes })).toMatchObject([{ severity }])

@@ -4,8 +4,8 @@ import { evidenceFrom } from '../../engine/evidence.ts'
 import { isMissingInput } from '../../engine/rule-input.ts'
 import { joinSorted } from '../../helpers/numbers.ts'
 
-/** Ceph stops all writes to a full pool or OSD, although it may only call that a warning. */
-const full = /^(POOL_FULL|OSD_FULL)$/
+/** With these, disks hang already, although Ceph may only call them warnings. */
+const blocking = /^(POOL_FULL|OSD_FULL|PG_AVAILABILITY|SLOW_OPS)$/
 
 /** What Ceph reports while a node is away, and until its copies are up to date again. */
 const ofMissingNode = /^(OSD_DOWN|OSD_HOST_DOWN|MON_DOWN|MGR_DOWN|PG_DEGRADED|OSDMAP_FLAGS)$/
@@ -28,7 +28,7 @@ export const cephUnhealthy = defineRule({
   check: ({ ceph, stoppingNodes }, { passed }) => {
     const status = ceph.value
     if (status === null || 'error' in status || status.health === 'HEALTH_OK') return []
-    const isGrave = status.health === 'HEALTH_ERR' || status.checks.some(({ name }) => full.test(name))
+    const isGrave = status.health === 'HEALTH_ERR' || status.checks.some(({ name }) => blocking.test(name))
     // `noout` is set on purpose for maintenance, including by a rolling update.
     const isOnlyNoout =
       status.checks.length > 0 && status.checks.every(({ message }) => message === 'noout flag(s) set')

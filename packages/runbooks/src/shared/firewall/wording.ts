@@ -53,10 +53,10 @@ export function describeVerdict(model: FirewallModel, { answer, by, action, dire
 
 export function describeRule({ type, action = '', macro, proto, dport, source, dest, ...rule }: FirewallEntry): Phrase {
   if (type === 'group') return phrase('rule-group', { name: action })
+  const ports = rule.sport ? `${rule.sport} → ${dport ?? '*'}` : (dport ?? rule['icmp-type'] ?? '')
   return phrase(type === 'in' && !dest ? 'rule-in' : type === 'out' && !source ? 'rule-out' : 'rule-both', {
     action: action === 'ACCEPT' || action === 'DROP' || action === 'REJECT' ? phrase(`rule-${action}`) : action,
-    service:
-      macro ?? (proto ? `${proto.toUpperCase()} ${dport ?? rule['icmp-type'] ?? ''}`.trim() : phrase('all-traffic')),
+    service: macro ?? (proto ? `${proto.toUpperCase()} ${ports}`.trim() : phrase('all-traffic')),
     source: source ?? phrase('anywhere'),
     dest: dest ?? phrase('anywhere'),
   })

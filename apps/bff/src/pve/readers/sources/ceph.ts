@@ -14,11 +14,13 @@ const isUnanswered = (error: unknown): error is PveError =>
 
 const absentForSec = 600
 const retryAfterSec = 15
+/** Checks that can end within seconds, unlike most. */
+const passing = /^(OSD_DOWN|MON_DOWN|PG_AVAILABILITY|SLOW_OPS)$/
 
-/** Where there was no Ceph a moment ago, it is looked for less often. One that does not respond is asked more often. */
+/** Where there was no Ceph a moment ago, it is looked for less often. One in trouble is asked more often. */
 export function cephPollTargets({ gathered, nowSec }: Pick<RoundContext, 'gathered' | 'nowSec'>): PollTarget[] {
   const known = gathered.inputs.ceph.read.get(clusterWideKey)
-  if (known?.value && 'error' in known.value)
+  if (known?.value && ('error' in known.value || known.value.checks.some(({ name }) => passing.test(name))))
     return [{ id: clusterWideKey, due: String(Math.floor(nowSec() / retryAfterSec)) }]
   return known?.value === null && nowSec() - known.readAt < absentForSec ? [] : [{ id: clusterWideKey }]
 }
