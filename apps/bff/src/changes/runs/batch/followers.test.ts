@@ -12,6 +12,7 @@ const whole: PermissionMap = { '/': all, '/vms': all, '/nodes': all, '/storage':
 function clusterWith(permissions: PermissionMap, token: string | null = 'one') {
   const call = async (name: string) => {
     if (name === 'accessPermissions') return { data: permissions, via: 'alder' }
+    if (name === 'storageContent') return { data: [], via: 'alder' }
     throw new PveError({ kind: 'forbidden', reason: 'Permission check failed', call: name, path: '/' })
   }
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion
@@ -42,4 +43,11 @@ test('another token is checked for its own permissions', async () => {
 test('data that only the user may read waits for them', async () => {
   const api = await createReadOnlyFollowers(clock)(runAt('doing'), clusterWith(whole))
   await expect(api?.call('clusterTasks', {})).rejects.toBeInstanceOf(TicketExpired)
+})
+
+test('a list of disks or backups waits for the user’s sign-in', async () => {
+  const follower = await createReadOnlyFollowers(clock)(runAt('doing'), clusterWith(whole))
+  const place = { node: 'alder', storage: 'local' }
+  await expect(follower?.call('storageContent', place)).rejects.toBeInstanceOf(TicketExpired)
+  await expect(follower?.call('storageContent', { ...place, content: 'iso' })).resolves.toMatchObject({ data: [] })
 })

@@ -1,3 +1,4 @@
+import { propertiesOf } from '@steward/contracts'
 import { PveError, type PveApi } from '@steward/pve-client'
 import { TicketExpired, type RunRecord } from '@steward/runbooks'
 import type { Cluster } from '../../../pve/clusters/cluster.ts'
@@ -7,6 +8,10 @@ import { accessFilterOf } from '../../../pve/permissions/visibility.ts'
 const lifeMs = 600_000
 
 const isUnderWay = ({ steps }: Pick<RunRecord, 'steps'>): boolean => steps.some(({ state }) => state === 'doing')
+
+/** PVE silently leaves out the disks and backups of a guest that the caller may only audit. */
+const mayOmitVolumes = (call: string, args: unknown): boolean =>
+  call === 'storageContent' && !['iso', 'vztmpl', 'import'].includes(String(propertiesOf(args).content))
 
 /**
  * After a restart, the read-only account follows the calls that were already sent, so that users need not sign in just
@@ -32,6 +37,7 @@ export function createReadOnlyFollowers(clock: Clock) {
     return {
       ...api,
       async call(...ids) {
+        if (mayOmitVolumes(ids[0], ids[1])) throw new TicketExpired('the reading account does not see all volumes')
         try {
           return await api.call(...ids)
         } catch (error) {
