@@ -180,12 +180,12 @@ export const space: readonly CauseDefinition[] = [
     en: [
       'the backup storage is full',
       'The backup did not fit. The unfinished file is removed, so the storage may show free space again.',
-      'Remove old backups, keep fewer, or use a larger storage. Old backups are only pruned after a new one has succeeded.',
+      'Remove old backups, keep fewer, or use a larger storage. Old backups are only pruned after a new one has succeeded. A Backup Server frees space only with its own pruning and garbage collection.',
     ],
     zh: [
       '备份存储已满',
       '空间不足以容纳备份。未完成的文件会被删除，因此存储可能再次显示有空闲空间。',
-      '请删除旧备份、减少保留数量，或使用更大的存储。旧备份只会在新备份成功后才被清理。',
+      '请删除旧备份、减少保留数量，或使用更大的存储。旧备份只会在新备份成功后才被清理。备份服务器只有在其自身执行清理和垃圾回收后才会释放空间。',
     ],
     repairs: [freeStorageSpace, backUpNow, showJobs],
     examples: [

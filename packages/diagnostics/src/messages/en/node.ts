@@ -138,6 +138,7 @@ export const node = {
   'node-kernel-not-running.cost': 'Security fixes of the new kernel are not active',
   'node-version-end-of-life.title': 'PVE release near or past end of support',
   'node-version-end-of-life.says': 'PVE {{release}} is supported until {{ends}}',
+  'node-version-end-of-life.says_ended': 'Support for PVE {{release}} ended in {{ends}}',
   'node-version-end-of-life.detail': 'This release runs on {{nodes}}',
   'node-version-end-of-life.cost': 'No security updates after that date',
   'node-cpu-models-differ-vendor.title': 'CPUs of different vendors',

@@ -125,6 +125,7 @@ export const node = translationOf<typeof english>()({
   'node-kernel-not-running.cost': '新内核的安全修复尚未生效',
   'node-version-end-of-life.title': 'PVE 版本即将或已停止支持',
   'node-version-end-of-life.says': 'PVE {{release}} 支持到 {{ends}}',
+  'node-version-end-of-life.says_ended': 'PVE {{release}} 已于 {{ends}} 停止支持',
   'node-version-end-of-life.detail': '{{nodes}} 正在运行该版本',
   'node-version-end-of-life.cost': '此后没有安全更新',
   'node-cpu-models-differ-vendor.title': 'CPU 厂商不一致',

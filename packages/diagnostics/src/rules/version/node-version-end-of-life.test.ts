@@ -29,7 +29,7 @@ test('is a notice in the last two months, and not reported earlier', () => {
   const end = Date.UTC(2026, 8, 1) / 1000
   expect(at(end - 62 * 86_400).state).toBe('ok')
   expect(at(end - 60 * 86_400)).toMatchObject({ findings: [{ severity: 'notice' }] })
-  expect(at(end)).toMatchObject({ findings: [{ severity: 'warning' }] })
+  expect(at(end)).toMatchObject({ findings: [{ severity: 'warning', params: { context: 'ended' } }] })
 })
 
 test('reports nothing for unknown versions', () => {

@@ -27,7 +27,12 @@ export const nodeVersionEndOfLife = defineRule({
         {
           subject: { kind: 'cluster' as const, id: `release-${major}` },
           severity: now >= endsAt ? ('warning' as const) : ('notice' as const),
-          params: { release: major, ends, nodes: joinSorted(on.map((node) => node.name)) },
+          params: {
+            release: major,
+            ends,
+            nodes: joinSorted(on.map((node) => node.name)),
+            ...(now >= endsAt && { context: 'ended' }),
+          },
           evidence: on.map((node) =>
             evidenceFrom({ call: `GET /nodes/${node.name}/status`, readAt: nodes.readAt }, 'pveversion', node.version),
           ),
