@@ -94,7 +94,7 @@ test.each<[string, Situation[], string]>([
   ],
   [
     'has them on a server with all credentials',
-    [onServer, { input: { passwords: { nas: password }, keys: { nas: '{}' } } }],
+    [onServer, { input: { passwords: { nas: password }, keys: { nas: '{"data": "key"}' } } }],
     'backup starts',
   ],
   [
