@@ -43,6 +43,13 @@ const notWanted = [
   'nodeStatus.cpuinfo user_hz',
   'nodeStorage format',
   'nodeStorage formats',
+  // The list of pools has the name and state, and a leaf is what has no children.
+  'nodeZfsPool leaf',
+  'nodeZfsPool name',
+  'nodeZfsPool state',
+  'nodeZfsPool.children leaf',
+  'nodeZfsPool.children.children leaf',
+  'nodeZfsPool.children.children.children leaf',
   'qemuStatus proxmox-support',
 ]
 

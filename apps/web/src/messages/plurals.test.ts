@@ -33,6 +33,7 @@ const several = new Set([
   'rules:qdevice-with-odd-nodes.detail',
   'rules:sockets-many.says',
   'rules:vcpus-over-node.says',
+  'runs:space.all-snapshots',
   'runs:config.too-many-cores',
   'runs:firewall.name-rule',
   'runs:firewall.too-many',

@@ -21,6 +21,8 @@ export function WakeStep({ nodes, wakes, isPassed, note }: Props) {
     wakes.length < nodes.length
   const names = joinNames(t, nodes)
   const [first] = wakes
+  // Without a MAC address, nothing was sent, and no answer is to be expected.
+  const failure = wakes.find(({ state }) => state === 'failed')?.told
   const title = t(first ? 'quorum:wakeTried' : 'quorum:wakeStep', { names })
   if (isPassed)
     return first ? (
@@ -28,7 +30,9 @@ export function WakeStep({ nodes, wakes, isPassed, note }: Props) {
         number={1}
         state="done"
         title={title}
-        note={t('quorum:wakeNoAnswer', { time: formatClock(first.startedAt) })}
+        note={
+          failure ? translateRunMessage(t, failure) : t('quorum:wakeNoAnswer', { time: formatClock(first.startedAt) })
+        }
       />
     ) : (
       <RepairStep number={1} state="wait" title={t('quorum:wakeSkipped', { names })} />

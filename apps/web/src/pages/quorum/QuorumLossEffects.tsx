@@ -2,7 +2,7 @@ import type { HaManagerStatus } from '@steward/pve-format'
 import { useQuery } from '@tanstack/react-query'
 import { useMemo } from 'react'
 import { pveQuery } from '../../api/index.ts'
-import { useClusterId, useGuests } from '../../cluster/index.ts'
+import { useClusterId, useGuests, useNodes } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { StatusListItem, StatusList, Section } from '../../ui/index.ts'
 import { listNames } from './names.ts'
@@ -14,6 +14,7 @@ type Props = { split: boolean; isBlind: boolean }
 export function QuorumLossEffects({ split, isBlind }: Props) {
   const t = useT()
   const { rows } = useGuests()
+  const nodes = useNodes().rows
   const { running, managed } = useMemo(
     () => ({
       running: rows.filter((guest) => guest.state === 'running' && guest.unknown === null).length,
@@ -27,7 +28,9 @@ export function QuorumLossEffects({ split, isBlind }: Props) {
   const guarded = ha && nodesWithWatchdog(ha.data)
   // The agent of an offline node keeps its last state.
   const armed = (guarded ?? []).filter(
-    (name) => !rows.some(({ node, unknown }) => node === name && unknown === 'node-offline'),
+    (name) =>
+      !nodes.some((node) => node.name === name && node.state === 'offline') &&
+      !rows.some(({ node, unknown }) => node === name && unknown === 'node-offline'),
   )
   const side = split ? t('quorum:ofMinority') : undefined
   return (

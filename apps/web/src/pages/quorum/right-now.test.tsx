@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { QueryClientProvider } from '@tanstack/react-query'
 import { cleanup, render, screen } from '@testing-library/react'
-import { guestRow } from '@steward/contracts/testing'
+import { guestRow, nodeRow } from '@steward/contracts/testing'
 import { afterEach, expect, test, vi } from 'vitest'
 import { pveQuery, apiQuery, queryClient } from '../../api/index.ts'
 import { ClusterContext } from '../../cluster/index.ts'
@@ -47,4 +47,7 @@ test('without HA resources no node is called safe while its agent still holds a 
   expect(left?.textContent).toContain('birch had HA resources')
   const onOfflineNode = guestRow(101, { node: 'birch', ha: 'started', unknown: 'node-offline' })
   expect(renderWith({ birch: 'active' }, onOfflineNode)).toEqual({ isSafe: false, left: null })
+  const nodes = apiQuery('listNodes', { params: { cluster: 'home' } }).queryKey
+  queryClient.setQueryData(nodes, { version: 1, readAt: 1, rows: [nodeRow('birch', { state: 'offline' })] })
+  expect(renderWith({ birch: 'active' }).left).toBeNull()
 })

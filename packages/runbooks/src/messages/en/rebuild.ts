@@ -61,7 +61,7 @@ export const rebuild = {
   'rebuild.rebalance':
     'HA balances the load by itself, and may move guests to {{node}} before it is ready. Turn that off in the datacenter’s options until the rebuild has ended.',
   'rebuild.little-room':
-    'The backup holds {{size}} of files, and {{storage}} has {{free}} free. Free up space and retry. If the files take less room there, plan the rest again with this guest alone.',
+    'The files in the backup take {{size}}, and {{storage}} has {{free}} free. Free up space and retry. If the files take less room there, plan the rest again with this guest alone.',
   'rebuild.no-room':
     'The restore needs at least {{size}} on {{storage}}, which has {{free}} free. Free up space and retry, or plan the rest again with another storage.',
   'rebuild.beside-backups':
