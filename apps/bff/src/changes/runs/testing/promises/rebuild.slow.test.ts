@@ -32,7 +32,11 @@ const withHardware = (world: RandomWorld['world'], rebuilt: string): RandomWorld
   ...(world.nodes.length === 2 && { cluster: { name: 'clusterone', qdevice: { host: '192.168.1.5:5403' } } }),
   nodes: world.nodes.map((node) => ({
     ...node,
-    disks: [disk('sda', { used: 'LVM' }), disk('sdb', { group: 'thick' }), disk('sdc', { used: 'ZFS' })],
+    // With the same serial numbers on several nodes, the disks would be shared.
+    disks: [disk('sda', { used: 'LVM' }), disk('sdb', { group: 'thick' }), disk('sdc', { used: 'ZFS' })].map((one) => ({
+      ...one,
+      serial: `${node.name}-${one.serial}`,
+    })),
   })),
   guests: world.guests.map((guest) =>
     guest.node === rebuilt && mayNotStart(guest.config) ? { ...guest, run: 'stopped' } : guest,
