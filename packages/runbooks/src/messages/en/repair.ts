@@ -130,8 +130,8 @@ export const repair = {
   'expected.shared': 'If one of the offline nodes is still running, both sides write to the same disks on {{storages}}',
   'expected.ha-waits':
     'HA starts nothing on a node in maintenance mode. End that mode afterwards, or these stay off: {{names}}',
-  'expected.ha_one': 'HA resource of an offline node is started here after about 3 minutes: {{names}}',
-  'expected.ha_other': 'HA resources of offline nodes are started here after about 3 minutes: {{names}}',
+  'expected.ha_one': 'HA resource of an offline node is started here within about 3 minutes: {{names}}',
+  'expected.ha_other': 'HA resources of offline nodes are started here within about 3 minutes: {{names}}',
   'expected.watchdog':
     'HA resources here: {{names}}. Their node resets itself (fencing) one minute after it loses quorum.',
   'expected.costs': 'The cluster can be changed again, without the votes of the offline nodes',

@@ -73,7 +73,7 @@ export const safety = {
     'HA is disarmed and frozen, so it cannot shut down or migrate {{names}} before the node goes down. Arm HA first.',
   'safety.ha-reset-costs': 'A reset of {{nodes}} is the same as a power failure',
   'safety.ceph-unknown': 'Could not check whether Ceph keeps working without {{node}}',
-  'safety.ceph-safe': 'Ceph allows each OSD and monitor of {{node}} to stop',
+  'safety.ceph-safe': 'Ceph allows each OSD and monitor of {{node}} to stop. Writes can pause for some seconds.',
   'safety.ceph-degraded':
     'Ceph allows each OSD and monitor of {{node}} to stop, but some data already has too few copies',
   'safety.ceph-errors': 'Repair Ceph before {{node}} stops. Ceph reports: {{words}}',

@@ -104,7 +104,7 @@ export const repair = translationOf<typeof english>()({
   'expected.shared': '如果某个离线节点仍在运行，双方会写入 {{storages}} 上的相同磁盘',
   'expected.ha-waits':
     'HA 不会在处于维护模式的节点上启动任何资源。请随后结束维护模式，否则以下资源将保持关闭：{{names}}',
-  'expected.ha_other': '约 3 分钟后，离线节点的 HA 资源会在此启动：{{names}}',
+  'expected.ha_other': '约 3 分钟内，离线节点的 HA 资源会在此启动：{{names}}',
   'expected.watchdog': '此处的 HA 资源：{{names}}。其节点失去仲裁一分钟后会被隔离。',
   'expected.costs': '集群可以再次更改，不再需要离线节点的票',
   'expected.step_other': '将预期票数设为 {{count}}',

@@ -63,7 +63,7 @@ export const safety = translationOf<typeof english>()({
   'safety.ha-kills': 'HA 已停用并冻结，无法在节点关闭前关闭或迁移 {{names}}。请先启用 HA。',
   'safety.ha-reset-costs': '重置 {{nodes}} 等同于断电',
   'safety.ceph-unknown': '无法检查 Ceph 在没有 {{node}} 时能否继续工作',
-  'safety.ceph-safe': 'Ceph 允许停止 {{node}} 的每个 OSD 和监视器',
+  'safety.ceph-safe': 'Ceph 允许停止 {{node}} 的每个 OSD 和监视器。写入可能会暂停数秒。',
   'safety.ceph-degraded': 'Ceph 允许停止 {{node}} 的每个 OSD 和监视器，但部分数据的副本已经不足',
   'safety.ceph-errors': '请先修复 Ceph，再停止 {{node}}。Ceph 报告：{{words}}',
   'safety.ceph-unsafe': '没有 {{node}} 时，Ceph 会停止客户机的磁盘读写。Ceph 报告：{{words}}',
