@@ -80,17 +80,17 @@ test('a day of faults sends each message once to the right users, and then "reso
   await simulator.event('storage-fill', { storage: 'nas', percent: 50 })
   await expectMessages(...both('Resolved: Storage nas is 97 % full'))
 
-  // All nodes wait for the storage and are found one after the other. In the end PVE has no data of any of them.
+  // All nodes wait for the storage. In the end PVE has no data of any of them.
   await simulator.event('storage-hang', { storage: 'nas' })
   await forward(26)
   const before = received.length
   // The metrics must stand still for half a minute, and the problem then needs as long to be confirmed.
   await eventually(() => received.length === before + 2, 'the storage to be named', { withinSec: 120 })
-  expect(received.splice(before).toSorted()).toEqual(both('Storage nas unavailable on ash'))
+  expect(received.splice(before).toSorted()).toEqual(both('Storage nas unavailable on ash, beech, chestnut'))
   await expectMessages()
   await expectMessages()
   await simulator.event('storage-recover', { storage: 'nas' })
-  await expectMessages(...both('Resolved: Storage nas unavailable on ash'))
+  await expectMessages(...both('Resolved: Storage nas unavailable on ash, beech, chestnut'))
 
   await simulator.event('node-power-off', { node: 'chestnut' })
   await expectMessages(...both('chestnut is offline'))

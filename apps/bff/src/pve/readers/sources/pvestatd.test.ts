@@ -1,8 +1,9 @@
-import { PveError } from '@steward/pve-client'
+import { noEndpoint, PveError } from '@steward/pve-client'
 import { buildClusterState, emptyClusterState, type ClusterState } from '@steward/cluster-state'
 import { expect, test } from 'vitest'
 import { clusterWideKey } from '../reading-store.ts'
 import { emptyRoundResults } from '../round-results.ts'
+import { CallPausedError } from '../scheduler/hang-guard.ts'
 import type { RoundContext } from '../scheduler/round.ts'
 import { roundContext } from '../testing/round-context.ts'
 import { readPvestatd, restoreHangingStorages, stalledPvestatdTargets } from './pvestatd.ts'
@@ -11,9 +12,10 @@ type Reading = { at: number; uptimes: { alder: number; birch: number } }
 
 /**
  * Two nodes with a storage of their own and two shared ones, after two readings of their metrics. `took`: how long each
- * storage takes to answer (milliseconds).
+ * storage takes to answer (milliseconds). `blocked`: a node on which an earlier call hangs. Steward only has alder's
+ * address.
  */
-function contextAfter(first: Reading, last: Reading, took: Record<string, number> = {}): RoundContext {
+function contextAfter(first: Reading, last: Reading, took: Record<string, number> = {}, blocked = ''): RoundContext {
   const gathered = emptyRoundResults()
   const nothing = { status: null, tasks: null, ha: null, configNodes: null, qdevice: null }
   const resources = (uptimes: Record<string, number>) => [
@@ -24,19 +26,24 @@ function contextAfter(first: Reading, last: Reading, took: Record<string, number
       status: 'online',
       uptime,
     })),
-    ...['nas', 'tank', 'local'].map((storage) => ({
-      id: `storage/alder/${storage}`,
-      type: 'storage' as const,
-      node: 'alder',
-      storage,
-      status: 'available',
-      shared: storage === 'local' ? 0 : 1,
-    })),
+    ...Object.keys(uptimes).flatMap((node) =>
+      ['nas', 'tank', 'local'].map((storage) => ({
+        id: `storage/${node}/${storage}`,
+        type: 'storage' as const,
+        node,
+        storage,
+        status: 'available',
+        shared: storage === 'local' ? 0 : 1,
+      })),
+    ),
   ]
   const read = ({ at, uptimes }: Reading, before: ClusterState) =>
     buildClusterState({ now: at, resources: resources(uptimes), ...nothing, ...gathered, answers: [] }, before)
   const clusterState = read(last, read(first, emptyClusterState))
-  async function call(name: string, args: { storage?: string }, { answerMs = 8000 }) {
+  async function call(name: string, args: { node?: string; storage?: string }, { answerMs = 8000, via = 'alder' }) {
+    if (via !== 'alder') throw new PveError({ kind: 'unreachable', reason: noEndpoint, call: name, path: '/x' })
+    if (args.storage && args.node === blocked)
+      throw new CallPausedError({ node: blocked, about: 'storage', at: 0, tries: 1, movedAt: null })
     const ms = took[args.storage ?? ''] ?? 10
     if (ms > answerMs)
       throw new PveError({ kind: 'timeout', reason: 'no answer', call: name, path: '/x', retryable: true })
@@ -71,6 +78,21 @@ test('names the storage that pvestatd waits for', async () => {
   expect(await lookAt({ local: 1000, tank: never })).toEqual([{ node: 'alder', runs: true, waitsFor: ['tank'] }])
   expect(await lookAt({})).toEqual([])
 })
+
+test.each([
+  [{ nas: never }, '', ['alder nas', 'birch nas']],
+  [{ nas: never }, 'alder', ['alder nas', 'birch nas']],
+  [{ nas: never }, 'birch', ['alder nas', 'birch nas']],
+  [{}, 'alder', []],
+])(
+  'with all nodes silent, storages that take %o and a hanging call on "%s", one reading finds %j',
+  async (took, blocked, expected) => {
+    const uptimes = { alder: 5000, birch: 5000 }
+    const context = contextAfter({ at: 10_000, uptimes }, { at: 10_030, uptimes }, took, blocked)
+    const found = await readPvestatd(clusterWideKey, context)
+    expect(found.map(({ node, waitsFor }) => `${node} ${waitsFor.join()}`).toSorted()).toEqual(expected)
+  },
+)
 
 test('blames no shared storage on a node whose own storages are late too', async () => {
   expect(await lookAt({ local: 3000, nas: 3000, tank: 3000 })).toEqual([])

@@ -63,7 +63,7 @@ const knownOf = ({ gathered }: RoundContext) => gathered.inputs.pvestatd.read.ge
 
 export const pvestatdCalls = 'GET /nodes/…/services/pvestatd/state, …/storage/…/status'
 
-/** Nodes are checked one per round, so after a restart a hanging storage would seem to affect only the first. */
+/** After a restart, a hanging storage would otherwise seem to be gone until its nodes have been checked again. */
 export function restoreHangingStorages(
   { inputs }: RoundResults,
   saved: Iterable<Pick<StorageRow, 'node' | 'storage' | 'fault'>>,
@@ -80,22 +80,58 @@ export function stalledPvestatdTargets(context: RoundContext): PollTarget[] {
   return isSilent ? [{ id: clusterWideKey, due: 'silent' }] : [{ id: clusterWideKey }]
 }
 
-/** Whether the API works at all: without the cluster file system every call takes seconds. */
+/**
+ * Whether the API works at all: without the cluster file system every call takes seconds. The call names its node, so
+ * that another one forwards it if Steward has no address for this one.
+ */
 const answers = (node: string, { api, signal }: RoundContext) =>
-  api.call('clusterStatus', {}, { signal, via: node, answerMs: 3000 }).then(
+  api.call('nodeTime', { node }, { signal, answerMs: 3000 }).then(
     () => true,
     () => false,
   )
 
-/** Checks one node each time, however many are silent. Earlier results for the others stay while they are silent. */
+/** `blocked`: pvestatd runs, but no storage can be asked, because an earlier call that names none hangs on the node. */
+type Silence = PvestatdStatus | 'blocked' | null
+
+/** Earlier results stay while their nodes are silent. */
 export async function readPvestatd(_: string, context: RoundContext): Promise<readonly PvestatdStatus[]> {
   const silent = silentNodes(context)
   const known: PvestatdStatus[] = []
   for (const status of knownOf(context))
     if (silent.includes(status.node) || (await stillHangs(status, context))) known.push(status)
-  const next = silent.find((node) => !known.some((entry) => entry.node === node))
-  const found = next === undefined ? null : await whySilent(next, context)
-  return found ? [...known, found] : known
+  const checked = await checkSilentNodes(
+    silent.filter((node) => !known.some((entry) => entry.node === node)),
+    context,
+  )
+  const found = [...known, ...[...checked.values()].filter((silence) => silence !== null && silence !== 'blocked')]
+  // Silence and a hanging call are what such a storage causes on the others.
+  const hanging = [...new Set(found.flatMap(({ waitsFor }) => waitsFor))]
+  const blocked = [...checked].flatMap(([node, silence]) => {
+    const waitsFor = hanging.filter((storage) => context.clusterState.storages.get(`${node}/${storage}`)?.shared)
+    return silence === 'blocked' && waitsFor.length > 0 ? { node, runs: true, waitsFor } : []
+  })
+  return [...found, ...blocked]
+}
+
+/**
+ * Checks the first node that can be asked, however many are silent. If it waits for a storage, the others are checked
+ * too, so that the first notification names them all.
+ */
+async function checkSilentNodes(nodes: readonly string[], context: RoundContext): Promise<Map<string, Silence>> {
+  const checked = new Map<string, Silence>()
+  const check = async (node: string) => {
+    const silence = await whySilent(node, context)
+    checked.set(node, silence)
+    return silence
+  }
+  for (const [at, node] of nodes.entries()) {
+    const silence = await check(node)
+    if (silence === 'blocked') continue
+    // One that fails has its own turn later.
+    if (silence?.runs) await Promise.allSettled(nodes.slice(at + 1).map(check))
+    break
+  }
+  return checked
 }
 
 /**
@@ -118,19 +154,21 @@ async function stillHangs({ node, waitsFor: [storage] }: PvestatdStatus, context
  * Finds why a node's metrics have stalled: pvestatd has stopped, or waits for a storage. Storages are queried one by
  * one, up to the first that hangs.
  */
-async function whySilent(node: string, context: RoundContext): Promise<PvestatdStatus | null> {
+async function whySilent(node: string, context: RoundContext): Promise<Silence> {
   const { api, signal } = context
   const [{ data }, hanging] = await Promise.all([
     api.call('nodeServiceState', { node, service: 'pvestatd' }, { signal }),
-    hangingStorage(node, context).catch(storageOfEarlierCall),
+    hangingStorage(node, context).catch(orEarlierCall),
   ])
   if (isServiceDown(data)) return { node, runs: false, waitsFor: [] }
-  return hanging === null ? null : { node, runs: true, waitsFor: [hanging] }
+  // No storage of a node is asked while an earlier call hangs there, but that call may already name the one.
+  const storage = hanging instanceof CallPausedError ? hanging.storage : hanging
+  if (storage === undefined) return 'blocked'
+  return storage === null ? null : { node, runs: true, waitsFor: [storage] }
 }
 
-/** No storage of a node is asked while an earlier call hangs there, but that call already names the one. */
-function storageOfEarlierCall(error: unknown): string | null {
-  if (error instanceof CallPausedError) return error.storage ?? null
+function orEarlierCall(error: unknown): CallPausedError {
+  if (error instanceof CallPausedError) return error
   throw error
 }
 
