@@ -57,6 +57,8 @@ export type EnginePorts = {
   /** Resolves once the run is on disk, so that a crash right afterwards loses nothing. */
   save(run: RunRecord): Promise<void>
   note(run: RunRecord, line: LogLine): Promise<void>
+  /** Runs the work once no other run in this cluster is in its turn. */
+  inTurn<Result>(work: () => Promise<Result>): Promise<Result>
   /** Called right before each write. Returns what the run has to wait for, or null if the write may be sent. */
   gate(run: RunRecord, act: Act): PausedFor | null
   /**

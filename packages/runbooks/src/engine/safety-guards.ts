@@ -24,6 +24,11 @@ const checkedAgain: ReadonlySet<EffectKind> = new Set([
 const isCheckedAgain = (effect: Effect): boolean =>
   checkedAgain.has(effect.kind) && !(effect.kind === 'stops-node' && effect.withAllNodes)
 
+const lateEffectsOf = ({ act, effects = [] }: Step): Effect[] =>
+  [...effects, ...otherEffectsOf(act, effects)].filter(isCheckedAgain)
+
+export const stopsOneNode = (step: Step): boolean => lateEffectsOf(step).some(({ kind }) => kind === 'stops-node')
+
 type Guard = (pve: PveReader) => Promise<TranslatableMessage | null>
 
 type Run = Pick<RunRecord, 'overrides'> & Partial<Pick<RunRecord, 'steps'>>
@@ -53,8 +58,8 @@ export function withSafetyChecks(steps: readonly Step[], run: Run): Step[] {
       )
     }
   return steps.map((step) => {
-    const { id, act, effects = [], undo } = step
-    const late = [...effects, ...otherEffectsOf(act, effects)].filter(isCheckedAgain)
+    const { id, act, undo } = step
+    const late = lateEffectsOf(step)
     return {
       ...step,
       ...((late.length > 0 || step.guard !== undefined) && {

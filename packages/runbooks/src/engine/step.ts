@@ -22,6 +22,7 @@ import {
 import { checkBeforeSending, prepareWrite } from './step-start.ts'
 import { recordTargetAfterFailure, targetChangedReason } from './target-state.ts'
 import { retryOfRefusal, type Retry } from './retry.ts'
+import { stopsOneNode } from './safety-guards.ts'
 import { transitionStep } from './step-transition.ts'
 
 const verifySec = 20
@@ -46,9 +47,13 @@ export async function advanceStep(context: StepContext): Promise<StepResult> {
     const confirmation = await awaitConfirmation(context)
     if (confirmation) return confirmation
     const digest = await step.digest?.(ports.proof)
-    const ready = await prepareWrite(context, step.act)
+    const { act } = step
+    const prepare = () => prepareWrite(context, act)
+    // Two nodes that are checked at the same time would each count on the other. From its intent on, which follows
+    // without a wait, the next check counts this node as stopping.
+    const ready = await (stopsOneNode(step) ? ports.inTurn(prepare) : prepare())
     if (ready) return ready
-    const ended = await sendOnce(context, withDigest(step.act, digest))
+    const ended = await sendOnce(context, withDigest(act, digest))
     if (ended) return ended
   } else {
     const ended = await unlessCutOff(context, pickUp(context, step.act))

@@ -1,4 +1,4 @@
-import type { RunCheck, TranslatableMessage } from '@steward/contracts'
+import type { RunCheck, RunLock, TranslatableMessage } from '@steward/contracts'
 import { pveAct, type PveAct } from '../acts.ts'
 import { warn } from '../define-runbook.ts'
 import type { PveReader } from '../pve-reader.ts'
@@ -59,6 +59,12 @@ export const cephChecks = (ceph: CephBeforeReboot | null): RunCheck[] =>
   ceph && !ceph.noout && !ceph.maySetFlags
     ? [{ ...warn('noout', say('ceph.noout-by-hand')), command: 'ceph osd set noout' }]
     : []
+
+const setsNoout = (ceph: CephBeforeReboot | null): boolean => ceph !== null && ceph.maySetFlags && !ceph.noout
+
+/** There is one flag for all nodes, so the first of two runs to end would clear it for the other. */
+export const cephLocks = (ceph: CephBeforeReboot | null): RunLock[] =>
+  setsNoout(ceph) ? [{ kind: 'cluster', id: 'noout' }] : []
 
 export const nooutAct = ({ via, isPinned }: Pick<CephBeforeReboot, 'via' | 'isPinned'>, value: boolean): PveAct =>
   pveAct('PUT /cluster/ceph/flags/{flag}', {
@@ -128,9 +134,7 @@ export function cephSteps(
     undo: 'nothing-to-undo',
   }
   const recovery = recoveryStep(node, ceph)
-  return ceph.maySetFlags && !ceph.noout
-    ? { before: [set], after: [recovery, clear] }
-    : { before: [], after: [recovery] }
+  return setsNoout(ceph) ? { before: [set], after: [recovery, clear] } : { before: [], after: [recovery] }
 }
 
 /** HEALTH_OK is not required: warnings about slow operations can stay for a day. */

@@ -12,7 +12,7 @@ import type { WithOptional } from '../stored-readings.ts'
 import { type Json } from '../text.ts'
 import { hasBootedSince } from './boot.ts'
 import { startsAtBoot } from './cluster-shutdown/acts.ts'
-import { cephChecks, cephSteps, readCephBefore, upgradeCeph, type CephBeforeReboot } from './ceph.ts'
+import { cephChecks, cephLocks, cephSteps, readCephBefore, upgradeCeph, type CephBeforeReboot } from './ceph.ts'
 import { readShutdownPolicy, type ShutdownPolicy } from '../shared/node/shutdown-policy.ts'
 
 const Input = z.object({
@@ -92,6 +92,7 @@ export const nodePower = defineRunbook<Input, Readings>({
       readings.node?.online && forecast(input, readings),
       cephChecks(readings.ceph),
     ),
+  locks: (_, { ceph }) => cephLocks(ceph),
   steps(input, readings) {
     const { before, after } = cephSteps(input.node, readings.ceph)
     return [...before, nodePowerStep(input, readings), ...after]

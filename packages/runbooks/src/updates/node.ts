@@ -7,7 +7,7 @@ import type { GuestNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { quorateCheck } from '../shared/quorum.ts'
 import type { WithOptional } from '../stored-readings.ts'
-import { cephChecks, readCephBefore, upgradeCeph } from '../node/ceph.ts'
+import { cephChecks, cephLocks, readCephBefore, upgradeCeph } from '../node/ceph.ts'
 import { UpdateForm, type UpdateReadings, type UpdateInput } from './readings.ts'
 import { updateSteps } from './steps.ts'
 
@@ -32,6 +32,7 @@ export const nodeUpdate = defineRunbook<UpdateInput, UpdateReadings>({
   },
   title: ({ node }) => say('update.title-node', { node }),
   checks: checksOf,
+  locks: (_, { ceph }) => cephLocks(ceph),
   steps: updateSteps,
   impact: (_, { passengers: movingGuests }) => {
     const stops = movingGuests.some(({ guest, target }) => target === null || guest.kind === 'lxc')

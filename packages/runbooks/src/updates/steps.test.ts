@@ -5,6 +5,7 @@ import {
   testCalls,
   testChildRuns,
   testFailureHandling,
+  testLocks,
   testSkipping,
   testSteps,
   testVerify,
@@ -41,6 +42,11 @@ testSteps('node-update', update, [
   ],
   ['the node has OSDs', { guest: null, ...ceph() }, 'refresh packages upgrade noout reboot healthy ceph noout-end'],
   ['noout was set before', { guest: null, ...ceph({ noout: true }) }, 'refresh packages upgrade reboot healthy ceph'],
+])
+
+testLocks('node-update', update, [
+  ['it will set noout', ceph(), ['cluster noout']],
+  ['noout was set before', ceph({ noout: true }), []],
 ])
 
 testCalls('node-update', shutdown, [

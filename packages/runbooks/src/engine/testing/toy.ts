@@ -107,6 +107,7 @@ export function openToy(steps: readonly Step[], make: (known: OutputLookup) => r
       return toy.go()
     },
     ports: {
+      inTurn: (work) => work(),
       pve: noReader,
       proof: noReader,
       now: () => toy.now,

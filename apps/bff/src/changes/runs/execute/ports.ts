@@ -71,6 +71,7 @@ export type PortDeps = {
   /** PVE's API for a run's actor. `run` may have a sign-in that was kept for it. */
   apiOf(owner: RunOwner, run: number): PveApi
   sharedOf(parent: number, owner: RunOwner): SharedGuests
+  inTurn: EnginePorts['inTurn']
   isStopping(): boolean
   /** Whether another run is using the same subject. */
   isBusy(): boolean
@@ -132,6 +133,7 @@ export function createPorts(deps: PortDeps, taken: Taken): EnginePorts {
       }
       publishRun()
     },
+    inTurn: (work) => deps.inTurn(() => (endPhase(), work())),
     gate: (run, act) => gateOf(deps, cluster, run, act) ?? (deps.isBusy() ? 'busy' : null),
     send: (run, act) => send(deps, cluster, { run, act, taken, ways }).finally(forget),
     async findTask(intent) {

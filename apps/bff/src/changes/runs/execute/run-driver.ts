@@ -9,6 +9,7 @@ import {
   type Batch,
   type Runbook,
 } from '@steward/runbooks'
+import PQueue from 'p-queue'
 import type { AuditLog } from '../../../data/store/tables/audit.ts'
 import type { RunStore } from '../../../data/store/tables/runs.ts'
 import type { StoredPlan, StoredRun } from '../../../data/store/tables/stored-run.ts'
@@ -67,6 +68,8 @@ export function createRunDriver(deps: ExecutorDeps) {
   const shared = new Map<string, SharedGuests>()
   /** By batch. */
   const childStops = new Map<number, AbortController>()
+  /** By cluster. */
+  const turns = new Map<string, PQueue>()
   let stopping = false
 
   async function advanceBatch({ record, plan, overtaken }: DrivenRun, batch: Batch) {
@@ -102,6 +105,7 @@ export function createRunDriver(deps: ExecutorDeps) {
         watch,
         apiOf,
         sharedOf,
+        inTurn: (work) => turnsOf(record.cluster).add(work),
         isStopping: () => stopping,
         isBusy,
         onEnd: (run) => auditEnd(run, plan),
@@ -109,6 +113,12 @@ export function createRunDriver(deps: ExecutorDeps) {
       { record, plan, secrets, overtaken: overtaken.signal, follower },
     )
     await advanceRun(record, book, ports)
+  }
+
+  function turnsOf(cluster: string): PQueue {
+    const queue = turns.get(cluster) ?? new PQueue({ concurrency: 1 })
+    turns.set(cluster, queue)
+    return queue
   }
 
   /** A child run that needs an offline node is left out: the run must not wait for a node that may never return. */

@@ -192,6 +192,7 @@ function portsFor({ rig, pve, reach, one, trial, disk, counts, secrets }: PortsF
       if (counts.saves === trial.killAfterSave) throw new Killed()
     },
     note: () => Promise.resolve(),
+    inTurn: (work) => work(),
     gate: () => null,
     async send(_, act) {
       const api = await apiAt(callTargetOf(act))

@@ -198,6 +198,32 @@ describe('Ceph', () => {
     expect(await hasNoout()).toBe(false)
   })
 
+  /** Both plans are made before either is started. */
+  async function rebootTogether() {
+    const nodes = ['pve2', 'pve3']
+    const plans = await Promise.all(nodes.map((node) => world.plan('node-power', reboot(node))))
+    expect(plans.map(({ blocked }) => blocked)).toEqual([false, false])
+    return Promise.allSettled(nodes.map((node) => world.start('node-power', reboot(node), { confirm: node })))
+  }
+
+  test('loses only one node to two reboots that start at the same moment', async () => {
+    await withCeph({ flags: ['noout'] })
+    // A step reads the node's uptime between its last check and its call.
+    for (const node of ['pve2', 'pve3'])
+      await world.simulator.event('latency', { path: `/nodes/${node}/status`, ms: 1000 })
+    const ids = (await rebootTogether()).flatMap((start) => (start.status === 'fulfilled' ? start.value.id : []))
+    const runs = await eventually(async () => {
+      const now = await Promise.all(ids.map((id) => world.read(id)))
+      return now.every(({ steps }) => steps[0]?.state !== 'waiting') && now
+    }, 'both checks')
+    expect(runs.map(({ steps }) => steps[0]?.state).toSorted()).toEqual(['doing', 'failed'])
+  })
+
+  test('lets one change own noout, so that no other clears it', async () => {
+    await withCeph()
+    expect((await rebootTogether()).map(({ status }) => status).toSorted()).toEqual(['fulfilled', 'rejected'])
+  })
+
   test('keeps a noout that was set before', async () => {
     await withCeph({ flags: ['noout'] })
     expect(await rebooted('pve2')).toMatchObject({ state: 'succeeded' })
