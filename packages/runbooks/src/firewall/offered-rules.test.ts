@@ -9,7 +9,7 @@ const dc = (settings: Record<string, string>) => firewallOf('datacenter', settin
 const off = (rules?: string) => dc({ enable: '0', ...(rules && { rules }) })
 const { nodes } = await readerFor(protectedCluster).firewall.hosts()
 const cephRule = 'IN Ceph(ACCEPT) -source 192.0.2.0/24,10.9.0.0/24'
-const replyRule = 'IN ACCEPT -source 192.0.2.0/24,10.9.0.0/24 -proto tcp -sport 6800:7300 -dport 32768:60999'
+const replyRule = 'IN ACCEPT -source 192.0.2.0/24,10.9.0.0/24 -proto tcp -sport 3300,6789,6800:7300 -dport 32768:60999'
 const publicOnly = off(`IN Ceph(ACCEPT) -source 192.0.2.0/24\n${replyRule}`)
 const osdsOn = (...names: (string | null)[]): Situation => ({
   'safety.cephDaemons': names.map((node, id) => ({ kind: 'osd', id: String(id), node })),
@@ -32,6 +32,7 @@ const cutsDisks = 'firewall.cuts-disks'
 testChecks('firewall-switch', enabling, [
   ['Ceph has no rule', off(), cutsDisks],
   ['the replies on its open connections have none', off(cephRule), 'firewall.cuts-open'],
+  ['the monitors’ replies have none', off(`${cephRule}\n${replyRule.replace('3300,6789,', '')}`), 'firewall.cuts-open'],
   ['its cluster network has none', publicOnly, cutsDisks],
   ['its daemons are unknown', { ...publicOnly, 'safety.cephDaemons': null }, cutsDisks],
   ['an OSD may be anywhere', { ...publicOnly, ...osdsOn(null) }, cutsDisks],
@@ -117,7 +118,7 @@ test.each<[string, RunbookId, Situation, object[]]>([
     'Ceph’s open connections',
     'firewall-switch',
     combine(enabling, off(cephRule)),
-    [{ proto: 'tcp', sport: '6800:7300', dport: '32768:60999', source: forCeph.source }],
+    [{ proto: 'tcp', sport: '3300,6789,6800:7300', dport: '32768:60999', source: forCeph.source }],
   ],
   [
     'Ceph behind a rule',

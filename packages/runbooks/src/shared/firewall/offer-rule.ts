@@ -9,7 +9,7 @@ import {
   type FirewallModel,
   type Verdict,
 } from '@steward/verdicts/firewall'
-import { cephDaemonPorts, clientPorts, type RequiredConnection } from './required-connections.ts'
+import { cephDaemonPorts, cephMonitorPorts, clientPorts, type RequiredConnection } from './required-connections.ts'
 import { offering } from '../../define-runbook.ts'
 
 export type Cut = { connection: RequiredConnection; verdict: Verdict }
@@ -21,7 +21,8 @@ export function networkAround({ nodes }: Pick<FirewallModel, 'nodes'>, address: 
 }
 
 function serviceOf({ purpose, port, isCeph, isReply }: RequiredConnection): Record<string, string> {
-  if (isReply) return { proto: 'tcp', sport: cephDaemonPorts.join(':'), dport: clientPorts.join(':') }
+  const sport = [...cephMonitorPorts, cephDaemonPorts.join(':')].join()
+  if (isReply) return { proto: 'tcp', sport, dport: clientPorts.join(':') }
   return isCeph ? { macro: 'Ceph' } : { proto: 'tcp', dport: purpose === 'storage' ? String(port) : adminPorts }
 }
 

@@ -156,7 +156,8 @@ type Server = {
   ceph?: 'own' | 'external'
 }
 
-const cephPorts = [3300, 6789, 6800]
+export const cephMonitorPorts = [3300, 6789]
+const cephPorts = [...cephMonitorPorts, 6800]
 /** The ends of the range from which Ceph's other daemons pick their ports. */
 export const cephDaemonPorts = [6800, 7300]
 /** Linux's default range for the near end of a connection. */
@@ -239,21 +240,22 @@ async function readServerConnections(
   if (!own || scope.startsWith('guest/')) return all
   const links = await readCephLinks(pve, hosts)
   const traits = { carriesDisks: true, isCeph: true }
-  return [
-    ...all,
-    ...links.flatMap(({ from, to }) =>
-      cephDaemonPorts.map((port) => ({ ...tcp('storage', own.name, from, to, port), ...traits })),
-    ),
-    ...links.flatMap(({ from, to }) =>
-      clientPorts.map((port, at) => ({
-        ...tcp('storage', own.name, to, from, port),
-        ...traits,
-        sourcePort: cephDaemonPorts[at] ?? 0,
-        isReply: true as const,
-      })),
-    ),
-  ]
+  const toDaemons = links.flatMap(({ from, to }) =>
+    cephDaemonPorts.map((port) => ({ ...tcp('storage', own.name, from, to, port), ...traits })),
+  )
+  const isToMonitor = ({ name, port }: RequiredConnection) => name === own.name && cephMonitorPorts.includes(port)
+  return [...all, ...toDaemons, ...[...toDaemons, ...all.filter(isToMonitor)].flatMap(repliesOf)]
 }
+
+const repliesOf = (request: RequiredConnection): RequiredConnection[] =>
+  clientPorts.map((port) => ({
+    ...request,
+    from: request.to,
+    to: request.from,
+    sourcePort: request.port,
+    port,
+    isReply: true,
+  }))
 
 /** Each page makes the plan read its guest's firewall. */
 const maxPages = 20
