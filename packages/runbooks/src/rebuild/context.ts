@@ -1,5 +1,5 @@
 import type { RunCheck, TranslatableMessage } from '@steward/contracts'
-import { getOwnProperty, savedReplyKey, type NodeReport, type SavedSettings } from '@steward/pve-format'
+import type { NodeReport, SavedSettings } from '@steward/pve-format'
 import type { PveReader } from '../pve-reader.ts'
 import { ReadRefused } from '../reader/errors.ts'
 import type { RebuildInput } from './input.ts'
@@ -23,16 +23,6 @@ export type Context = {
 export type StoredCheck = Pick<RunCheck, 'id' | 'level' | 'says'>
 /** `todo` is what the rebuild leaves to the user. */
 export type Part<Plan> = { plan: Plan; checks?: StoredCheck[]; todo?: (TranslatableMessage | false)[] }
-
-export const savedReader = ({ replies }: SavedSettings): Pick<PveReader, 'get'> => ({
-  async get(path, ...[args]) {
-    const key = savedReplyKey(path, args)
-    const reply = getOwnProperty(replies, key)
-    if (reply === undefined) throw new ReadRefused(`${key} was not saved`)
-    // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- it was validated when it was read from PVE
-    return reply as never
-  },
-})
 
 /** Unlike `nullIfUnreadable`, this lets a run wait for a node that does not respond. */
 export function nullIfRefused(error: unknown): null {

@@ -1,7 +1,9 @@
 import { editCorosync } from '../cluster/corosync-text.ts'
+import { formerly } from '../rebuild/testing/situations.ts'
 import { guestLeft, isTemplate, noGuest, noQuorum } from '../testing/rows.ts'
 import { corosyncText, disk, file, managed, printed, stopped } from '../testing/samples.ts'
 import { combine, readerFor, type Situation } from '../testing/situation.ts'
+import { testWarnings } from '../testing/step-tables.ts'
 import { testChecks, testGuard, testUndoGuard, type Row } from '../testing/tables.ts'
 
 const failed = (input: object): Situation => ({ input: { ...input }, alder: { online: false } })
@@ -26,7 +28,13 @@ const takeOverRows: Row[] = [
   ['HA manages the guest', { guest: managed('fence') }, 'elsewhere.ha'],
 ]
 
-testChecks('node-wake', failed({ node: 'alder' }), alive)
+const savedConfig = (config: object) => formerly({ answers: { 'GET /nodes/{node}/config': config } })
+const wake = { ...failed({ node: 'alder' }), ...savedConfig({ wakeonlan: 'mac=BC:24:11:00:00:01' }) }
+testChecks('node-wake', wake, alive)
+testWarnings('node-wake', wake, [
+  ['the node had no MAC address', savedConfig({}), 'wake.no-saved-address'],
+  ['its settings are not known', { 'node.savedSettings': null }, 'wake.address-unknown'],
+])
 
 const elsewhere: Situation = { ...failed({ vmid: 101, target: 'beech' }), files: [file(disk)] }
 testChecks('guest-start-elsewhere', elsewhere, [

@@ -212,6 +212,7 @@ function nodeAnswers(situation: Situation): Answers {
     'node.report': reportWithMounts(),
     'node.uptime': 9000,
     'node.runCommand': null,
+    'node.savedSettings': null,
     'GET /nodes/{node}/status': {},
     'GET /nodes/{node}/dns': { dns1: '192.0.2.53' },
     'safety.votes': { present: online.length, needed: Math.floor(nodes.length / 2) + 1, ofNode: {} },

@@ -320,6 +320,10 @@ export const repair = {
   'corosync-repair.unheard': '{{node}} is still offline for the other nodes',
   'wake.title': 'Start {{node}} by Wake-on-LAN',
   'wake.silent': '{{node}} does not answer',
+  'wake.no-saved-address':
+    'PVE had no MAC address for {{node}} when its settings were last saved. Without one, it cannot send the packet, and you have to power on {{node}} by hand.',
+  'wake.address-unknown':
+    'This only works if PVE has the MAC address of {{node}}, which cannot be checked while the node is off.',
   'wake.step': 'Send the Wake-on-LAN packet',
   'wake.not-yet': '{{node}} is not online yet. Wake-on-LAN must be enabled in its firmware.',
   'wake.no-address':

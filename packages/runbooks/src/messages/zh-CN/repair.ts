@@ -268,6 +268,9 @@ export const repair = translationOf<typeof english>()({
   'corosync-repair.unheard': '对其他节点而言 {{node}} 仍离线',
   'wake.title': '通过 Wake-on-LAN 启动 {{node}}',
   'wake.silent': '{{node}} 没有响应',
+  'wake.no-saved-address':
+    '上次保存 {{node}} 的设置时，PVE 中没有它的 MAC 地址。没有该地址就无法发送数据包，只能手动为 {{node}} 开机。',
+  'wake.address-unknown': '只有 PVE 中有 {{node}} 的 MAC 地址时才能唤醒；节点关机期间无法检查这一点。',
   'wake.step': '发送 Wake-on-LAN 数据包',
   'wake.not-yet': '{{node}} 尚未上线。其固件中必须启用 Wake-on-LAN。',
   'wake.no-address': 'PVE 不知道 {{node}} 的 MAC 地址，请手动开机。之后可在 PVE 的节点选项中填写该地址。',
