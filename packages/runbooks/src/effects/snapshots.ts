@@ -1,9 +1,10 @@
 import { isPveTrue, parseProperty, type ConfigValues } from '@steward/pve-format'
 import { listChecks, warn } from '../define-runbook.ts'
+import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { takesSpace, type DeletesSnapshot, type EffectGuest, type TakesSnapshot, type TakesSpace } from '../effect.ts'
 import { readReservation } from './reservations.ts'
-import type { SafetyContext, EffectResult } from './result.ts'
+import { createSafetyContext, type SafetyContext, type EffectResult } from './result.ts'
 import {
   usesVolumeChain,
   isInSnapshot,
@@ -76,17 +77,31 @@ async function spaceFor(
     : takesSpace(place, 'snapshot', null)
 }
 
+/** The guest's ZFS volumes that its snapshots include, as far as they can be listed. */
+async function readSnapshotVolumes(guest: EffectGuest, context: SafetyContext) {
+  const values = (await context.pve.safety.config(guest)) ?? {}
+  const volumes = []
+  for (const disk of (await storedDisks(values, context, isInSnapshot)).filter(isZfs))
+    volumes.push(await readZfsVolume(disk, guest.node, context.pve))
+  return volumes.filter((volume) => volume !== null)
+}
+
+/** The names of the guest's snapshots that have a ZFS hold on any disk. */
+export const readHeldSnapshots = async (guest: EffectGuest, pve: PveReader): Promise<string[]> =>
+  (await readSnapshotVolumes(guest, createSafetyContext(pve))).flatMap(({ snapshots }) =>
+    snapshots.flatMap(({ name, isHeld }) => (isHeld ? name : [])),
+  )
+
 export async function checkSnapshotDeletion(
   { guest, name }: DeletesSnapshot,
   context: SafetyContext,
 ): Promise<EffectResult> {
-  const { values, disks } = await readDisks(guest, context)
+  const { disks } = await readDisks(guest, context)
   const pause = pauseOf(guest, disks)
   const checks = [...pause.checks]
-  for (const disk of name === undefined ? [] : (await storedDisks(values, context, isInSnapshot)).filter(isZfs)) {
-    const volume = await readZfsVolume(disk, guest.node, context.pve)
-    const destroyed = volume?.snapshots.filter((snapshot) => snapshot.name === name) ?? []
-    checks.push(...holdChecks(volume?.name ?? '', destroyed))
+  for (const volume of name === undefined ? [] : await readSnapshotVolumes(guest, context)) {
+    const destroyed = volume.snapshots.filter((snapshot) => snapshot.name === name)
+    checks.push(...holdChecks(volume.name, destroyed))
   }
   return { ...pause, checks, storages: storagesOfDisks(disks) }
 }

@@ -2,7 +2,8 @@ import { expect, test } from 'vitest'
 import { frozen, guestRows } from '../../testing/rows.ts'
 import { now, printed, snapshot } from '../../testing/samples.ts'
 import type { Situation } from '../../testing/situation.ts'
-import { plannedCalls, testChecks, testGuard, type Row } from '../../testing/tables.ts'
+import { planIn, plannedCalls, testChecks, testGuard, type Row } from '../../testing/tables.ts'
+import { withDatasets } from '../../testing/zfs.ts'
 
 const take: Situation = { input: { vmid: 101, name: 'before', memory: true, within: 60 } }
 const template: Row = ['the guest is a template', { guest: { template: true } }, 'snapshot.template']
@@ -104,6 +105,17 @@ test('a rotation takes the new snapshot first, and then deletes only the expired
     `POST /nodes/alder/qemu/101/snapshot snapname=auto-abcd-2 description=${expired.description}`,
     'DELETE /nodes/alder/qemu/101/snapshot/auto-abcd-1',
   ])
+})
+
+test('an expired snapshot with a ZFS hold stays, and does not hold up the others', async () => {
+  const situation = {
+    ...rotate,
+    'guest.snapshots': [expired, { ...expired, name: 'auto-abcd-0' }],
+    ...withDatasets({ snapshots: ['auto-abcd-0!', 'auto-abcd-1'] }),
+  }
+  const { plan } = await planIn('guest-snapshot-rotate', situation)
+  expect(plan.steps.map(({ id }) => id).slice(1)).toEqual(['delete-auto-abcd-1'])
+  expect(plan.checks.find(({ id }) => id === 'held')?.says.params).toEqual({ names: 'auto-abcd-0' })
 })
 
 testChecks('guest-snapshot-rotate', rotate, [

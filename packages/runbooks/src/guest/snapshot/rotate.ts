@@ -1,9 +1,11 @@
 import * as z from 'zod'
-import { defineRunbook, listChecks, noImpact, inform } from '../../define-runbook.ts'
+import { advise, defineRunbook, listChecks, noImpact, inform } from '../../define-runbook.ts'
+import { readHeldSnapshots } from '../../effects/snapshots.ts'
 import { guestAclPath } from '../../permissions.ts'
 import type { PveReader, SnapshotNow } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import { requireGuest, guestTitleParams, Vmid } from '../../shared/guest/read-guest.ts'
+import { upgradeWithDefaults } from '../../stored-readings.ts'
 import { deleteStep, readForSnapshot, takeSnapshotChecks, takeStep, type SnapshotReadings } from './snapshot.ts'
 
 const Input = z
@@ -18,7 +20,8 @@ const Input = z
   })
   .refine(({ keepCount, keepDays }) => keepCount !== null || keepDays !== null, { path: ['keepCount'] })
 type Input = z.infer<typeof Input>
-type Readings = SnapshotReadings & { expired: readonly string[] }
+/** `held`: expired too, but left for a later run because of a ZFS hold. */
+type Readings = SnapshotReadings & { expired: readonly string[]; held: readonly string[] }
 
 const nameOf = ({ series, label }: Pick<Input, 'series' | 'label'>): string => `auto-${series}-${label}`
 const descriptionOf = ({ series }: Pick<Input, 'series'>): string =>
@@ -60,17 +63,22 @@ export const guestSnapshotRotate = defineRunbook<Input, Readings>({
   input: Input,
   async read(input, pve) {
     const readings = await readForSnapshot(snapshotOf(input), pve)
-    return { ...readings, expired: expiredSnapshots(readings.snapshots, input, pve.now()) }
+    const due = expiredSnapshots(readings.snapshots, input, pve.now())
+    const held = readings.guest && due.length > 0 ? await readHeldSnapshots(readings.guest, pve) : []
+    const isHeld = (name: string) => held.includes(name)
+    return { ...readings, expired: due.filter((name) => !isHeld(name)), held: due.filter(isHeld) }
   },
+  stored: upgradeWithDefaults<Readings>(2, { held: [] }),
   title: (input, { guest }) =>
     say('snapshot.title-take', { ...guestTitleParams(input.vmid, guest), snapshot: nameOf(input) }),
   checks(input, readings) {
     // After Steward's data was restored, a schedule may repeat a time that it has already used.
     const snapshots = readings.snapshots.filter((snapshot) => !isInSeries(snapshot, input))
-    const { expired } = readings
+    const { expired, held } = readings
     return listChecks(
       takeSnapshotChecks(snapshotOf(input), { ...readings, snapshots }),
       expired.length > 0 && inform('expired', say('snapshot.expired', { names: expired.join(', ') })),
+      held.length > 0 && advise('held', say('snapshot.expired-held', { names: held.join(', ') })),
     )
   },
   steps(input, readings) {

@@ -12,6 +12,7 @@ export const snapshot = {
   'snapshot.memory-off': 'The VM is stopped, there is no memory to include',
   'snapshot.memory-devices': 'This snapshot cannot include memory: PVE cannot save the state of {{devices}}',
   'snapshot.memory-costs': 'The VM keeps running while its memory is saved, and pauses briefly at the end',
+  'snapshot.expired-held': 'Expired, but kept until another tool releases its ZFS hold: {{names}}',
   'snapshot.expired': 'Expired, and deleted after the new snapshot exists: {{names}}',
   'snapshot.step-expire': 'Delete the expired snapshot {{snapshot}}',
   'snapshot.step-take': 'Take snapshot',

@@ -14,6 +14,7 @@ export const snapshot = translationOf<typeof english>()({
   'snapshot.memory-off': '虚拟机已停止，没有内存可包含',
   'snapshot.memory-devices': '该快照不能包含内存：PVE 无法保存 {{devices}} 的状态',
   'snapshot.memory-costs': '保存内存期间虚拟机继续运行，仅在最后短暂暂停',
+  'snapshot.expired-held': '已过期，但在其他工具释放其 ZFS 保留（hold）之前不会删除：{{names}}',
   'snapshot.expired': '已过期，将在新快照创建后删除：{{names}}',
   'snapshot.step-expire': '删除过期快照 {{snapshot}}',
   'snapshot.step-take': '创建快照',

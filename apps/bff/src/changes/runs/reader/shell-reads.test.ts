@@ -19,3 +19,24 @@ test.each<[{ user?: string; actor?: object; node?: string; cut?: boolean }, stri
   const read = shellReads({ channel, user: 'root@pam', actor: { kind: 'user' }, ...run } as never)
   expect((await read({ name: 'pvecm-status' }, node))?.output).toBe(expected)
 })
+
+test.each([
+  ['root@pam', { name: 'zfs-datasets', of: 'tank', withSnapshots: true }, 'ash'],
+  ['root@pam', { name: 'pvecm-status' }, undefined],
+  ['ann@pve', { name: 'zfs-datasets', of: 'tank', withSnapshots: true }, undefined],
+  [undefined, { name: 'zfs-datasets', of: 'tank', withSnapshots: true }, undefined],
+] as const)(
+  'without confirmed nodes, a token that is a schedule of %s asks for %j at %s',
+  async (owner, command, expected) => {
+    const channel = {
+      provenNodes: async () => new Set(['ash']),
+      ask: async (_: string, output: string) => ({ output }),
+    }
+    const read = shellReads({
+      channel,
+      user: 'root@pam!nightly',
+      actor: { kind: 'token', scope: 'all', owner },
+    } as never)
+    expect((await read(command, 'ash'))?.output).toBe(expected)
+  },
+)
