@@ -1,4 +1,5 @@
 const entries = [
+  { version: '0.19.2', keys: ['newOneNodeAtATime', 'newHeldSnapshots', 'newWakeAddress'] },
   { version: '0.19.1', keys: ['newCephAvailability', 'newZfsSnapshotGains', 'newRebuildKeys'] },
   {
     version: '0.19.0',
