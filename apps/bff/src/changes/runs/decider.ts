@@ -101,7 +101,10 @@ export function createDecider({ clock, store, executor, tokens, scheduler, sched
 }
 
 export const runBusyError = (id: number) =>
-  new AppError('run-busy', `R-${id} is already changing this object. Wait for it, or open it and cancel it.`)
+  new AppError(
+    'run-busy',
+    `R-${id} is changing something that this change needs. Wait for it, or open it and cancel it.`,
+  )
 
 const tooLate = () => new AppError('run-decision-late', 'The run is no longer in a state that allows this. Reload it.')
 
