@@ -216,7 +216,7 @@ describe('Ceph', () => {
       const now = await Promise.all(ids.map((id) => world.read(id)))
       return now.every(({ steps }) => steps[0]?.state !== 'waiting') && now
     }, 'both checks')
-    expect(runs.map(({ steps }) => steps[0]?.state).toSorted()).toEqual(['doing', 'failed'])
+    expect(runs.map(({ steps }) => String(steps[0]?.state)).toSorted()).toEqual(['doing', 'failed'])
   })
 
   test('lets one change own noout, so that no other clears it', async () => {
