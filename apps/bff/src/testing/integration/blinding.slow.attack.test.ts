@@ -50,6 +50,8 @@ test("one user's plans for fifty guests and calls to agents do not stop the moni
 const guestsReadAt = async () => (await world.root.call('listGuests', { params })).readAt
 
 test('a user with many addresses has the same limit as with one', async () => {
+  // The faster the machine, the more of this minute's limit the flood above has used.
+  world.steward.clock.jump(60)
   const greedy = world.steward.browser()
   await greedy.signIn(cluster, 'lena@pve')
   const ask = (cookie: string, at: number) =>
