@@ -62,9 +62,12 @@ export const cephChecks = (ceph: CephBeforeReboot | null): RunCheck[] =>
 
 const setsNoout = (ceph: CephBeforeReboot | null): boolean => ceph !== null && ceph.maySetFlags && !ceph.noout
 
-/** There is one flag for all nodes, so the first of two runs to end would clear it for the other. */
+/**
+ * There is one flag for all nodes, so the run that sets it would clear it for any other. Runs that only rely on the
+ * administrator's flag share the lock.
+ */
 export const cephLocks = (ceph: CephBeforeReboot | null): RunLock[] =>
-  setsNoout(ceph) ? [{ kind: 'cluster', id: 'noout' }] : []
+  ceph ? [{ kind: 'cluster', id: 'noout', ...(!setsNoout(ceph) && { shared: true }) }] : []
 
 export const nooutAct = ({ via, isPinned }: Pick<CephBeforeReboot, 'via' | 'isPinned'>, value: boolean): PveAct =>
   pveAct('PUT /cluster/ceph/flags/{flag}', {

@@ -46,7 +46,8 @@ testSteps('node-update', update, [
 
 testLocks('node-update', update, [
   ['it will set noout', ceph(), ['cluster noout']],
-  ['noout was set before', ceph({ noout: true }), []],
+  ['noout was set before', ceph({ noout: true }), ['cluster noout shared']],
+  ['the node has no OSDs', {}, []],
 ])
 
 testCalls('node-update', shutdown, [

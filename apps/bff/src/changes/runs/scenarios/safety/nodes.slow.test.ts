@@ -224,6 +224,15 @@ describe('Ceph', () => {
     expect((await rebootTogether()).map(({ status }) => status).toSorted()).toEqual(['fulfilled', 'rejected'])
   })
 
+  test('lets no reboot rely on a noout that another change is going to clear', async () => {
+    await withCeph()
+    const { id } = await world.start('node-power', reboot('pve2'), { confirm: 'pve2' })
+    await eventually(hasNoout, 'noout')
+    const { mayOverride: override = [] } = await world.plan('node-power', reboot('pve3'))
+    const body = { runbook: 'node-power' as const, input: reboot('pve3'), override }
+    expect(await world.root.call('planRun', { params, body })).toMatchObject({ busyWith: id })
+  })
+
   test('keeps a noout that was set before', async () => {
     await withCeph({ flags: ['noout'] })
     expect(await rebooted('pve2')).toMatchObject({ state: 'succeeded' })
