@@ -114,8 +114,8 @@ export async function readPvestatd(_: string, context: RoundContext): Promise<re
 }
 
 /**
- * Checks the first node that can be asked, however many are silent. If it waits for a storage, the others are checked
- * too, so that the first notification names them all.
+ * Checks the first node that can be asked, however many are silent. If it waits for a storage, the other silent ones are
+ * checked at once, because they probably wait for the same one.
  */
 async function checkSilentNodes(nodes: readonly string[], context: RoundContext): Promise<Map<string, Silence>> {
   const checked = new Map<string, Silence>()

@@ -48,11 +48,11 @@ export const about = {
   newRebuildRoom:
     'A rebuild keeps HA off the node until it is ready. It stops before a restore that cannot fit, and before a start on a full storage. Settings are saved even if the node’s report times out.',
   newOneNodeAtATime:
-    'Two nodes can no longer be stopped at the same instant without either check seeing the other. While a reboot or node update manages Ceph’s noout flag, a second one is refused, because it could clear that flag. Before the firewall is enabled, the rule for Ceph’s open connections has to include the monitors.',
+    'Two reboots or shutdowns that start at the same moment are checked one after the other. While a reboot or node update manages Ceph’s noout flag, a second one on a node with OSDs is refused, because one would clear the flag for the other. Before the firewall is enabled, the rule for Ceph’s open connections has to include the monitors.',
   newHeldSnapshots:
     'With SSH access, a snapshot schedule of root@pam leaves an expired snapshot with a ZFS hold alone, so its guest is no longer left locked. For this, the schedules of root@pam may list ZFS datasets.',
   newWakeAddress:
-    'The plan of Wake-on-LAN warns if PVE had no MAC address for the node. A storage that hangs on several nodes is reported for all of them at once.',
+    'The plan of Wake-on-LAN warns if PVE had no MAC address for the node. A hanging storage is also found on nodes for which Steward has no address.',
   newCephAvailability:
     'Two blocks keep Ceph’s disks from hanging: enabling the firewall needs a rule for Ceph’s open connections, and no node of Ceph stops while another is stopping or Ceph does not respond. You can override the second. A Ceph that does not respond is a critical problem.',
   newZfsSnapshotGains:

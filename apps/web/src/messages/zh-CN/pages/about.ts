@@ -44,11 +44,11 @@ export const about = translationOf<typeof english>()({
   newRebuildRoom:
     '重建期间，HA 会等到节点就绪后才使用它。重建会在放不下的还原之前，以及在已满的存储上启动客户机之前停止。即使节点的报告超时，设置也会保存。',
   newOneNodeAtATime:
-    '同一时刻停止两个节点时，两项检查不会再互相遗漏。一次重启或节点更新正在管理 Ceph 的 noout 标志时，第二个此类操作会被拒绝，因为它可能清除该标志。启用防火墙之前，放行 Ceph 已建立连接的规则必须包含监视器。',
+    '同时开始的两次重启或关机会依次检查。一次重启或节点更新正在管理 Ceph 的 noout 标志时，针对带有 OSD 的节点的第二个此类操作会被拒绝，因为其中一个会清除另一个仍需要的标志。启用防火墙之前，放行 Ceph 已建立连接的规则必须包含监视器。',
   newHeldSnapshots:
     '配置了 SSH 访问时，root@pam 的快照计划任务不会删除设有 ZFS 保留（hold）的过期快照，客户机因此不再被锁定。为此，root@pam 的计划任务可以列出 ZFS 数据集。',
   newWakeAddress:
-    '如果 PVE 中没有节点的 MAC 地址，Wake-on-LAN 的执行计划会给出警告。在多个节点上卡住的存储会一次性报告所有节点。',
+    '如果 PVE 中没有节点的 MAC 地址，Wake-on-LAN 的执行计划会给出警告。即使 Steward 没有某个节点的地址，也能发现该节点上卡住的存储。',
   newCephAvailability:
     '两项阻止可避免 Ceph 上的磁盘卡住：启用防火墙前需要一条放行 Ceph 已建立连接的规则；另一个 Ceph 节点正在停止或 Ceph 无响应时，不能停止 Ceph 节点（后者可覆盖）。Ceph 无响应会被报告为严重问题。',
   newZfsSnapshotGains:
