@@ -6,6 +6,7 @@ import SQLite from 'better-sqlite3'
 import { afterEach, describe, expect, test } from 'vitest'
 import { findRunbook, outputLookupFor, upgradeRun } from '@steward/runbooks'
 import type { Simulator } from '@steward/testing/start-simulator'
+import { freePort } from '../listen.ts'
 import { openSimulator } from '../simulator.ts'
 import { eventually, guestsOf, startSteward, testClock, type TestBrowser, type TestSteward } from '../steward.ts'
 import { advanceOneTick } from '../time.ts'
@@ -136,7 +137,8 @@ describe.each(releases)('since release %s', (name) => {
     simulator = await openSimulator(['--speed', '20'])
     const dataDir = mkdtempSync(join(tmpdir(), 'steward-earlier-'))
     for (const [file, text] of Object.entries(files)) writeFileSync(join(dataDir, file), Buffer.from(text, 'base64'))
-    const { stored, scheduled } = moved(dataDir, simulator)
+    // Another test's SSH server may listen on the recorded port, and would show another host key.
+    const { stored, scheduled } = moved(dataDir, simulator, await freePort())
     const clock = testClock()
     clock.jump(recordedAt + 600 - clock.now() / 1000)
     steward = await startSteward({}, dataDir, {}, clock)
@@ -230,7 +232,7 @@ type StoredRun = {
 }
 
 /** Adapts the data directory to the ports and certificates of the new simulated cluster. Returns the runs. */
-function moved(dataDir: string, { nodes }: Simulator): { stored: StoredRun[]; scheduled: number[] } {
+function moved(dataDir: string, { nodes }: Simulator, sshPort: number): { stored: StoredRun[]; scheduled: number[] } {
   const database = new SQLite(join(dataDir, 'steward.db'))
   const { endpoints } = database.prepare('select endpoints from connections').get() as { endpoints: string }
   const now = (JSON.parse(endpoints) as object[]).map((endpoint, at) => {
@@ -238,6 +240,7 @@ function moved(dataDir: string, { nodes }: Simulator): { stored: StoredRun[]; sc
     return { ...endpoint, host, port, fingerprint }
   })
   database.prepare('update connections set endpoints = ?').run(JSON.stringify(now))
+  database.prepare('update channels set port = ?').run(sshPort)
   const rows = database.prepare('select id, record from runs order by id').all() as { id: number; record: string }[]
   const stored: StoredRun[] = rows.map(({ id, record }) => ({ id, record: JSON.parse(record) }))
   // Earlier releases stored a scheduled change as a run.
