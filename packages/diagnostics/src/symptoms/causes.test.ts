@@ -18,6 +18,11 @@ const net = (options: string, bridge?: string) => ({ ct: { net0: card(options, b
 const eth0 = (addresses: string[], more = {}) => ({
   interfaces: [{ name: 'eth0', mac, isUp: true, addresses, ...more }],
 })
+const sandbox = (state: 'hidden' | 'read-only', inside = ['jellyfin'], outside: string[] = []) => ({
+  state,
+  inside,
+  outside,
+})
 const noRoute = { gateways: [], nameservers: null }
 const silent = { gateways: [{ address: '10.0.0.1', device: 'eth0', answers: false }], nameservers: null }
 const link = (name: string, more: object) => ({
@@ -297,8 +302,11 @@ const cases: Record<CauseId, [Situation, RegExp?]> = {
   'volume-wrong-owner': [bound({ line: 'local:100/vm-100-disk-1.raw,mp=/media', rights: closed }), /Console/],
   'entries-closed': [bound({ rights: { closedEntries: 2 } })],
   'subdirectories-unwritable': [bound({ rights: { unwritableDirectories: 2 } })],
-  'sandbox-read-only': [bound({ rights: { sandbox: 'read-only' }, inside: tried({ write: null }) }), /Console/],
-  'sandbox-hides': [withDevice(render, { rights: { sandbox: 'hidden' } }), /Console/],
+  'sandbox-read-only': [
+    bound({ rights: { sandbox: sandbox('read-only') }, inside: tried({ write: null }) }),
+    /Console/,
+  ],
+  'sandbox-hides': [withDevice(render, { rights: { sandbox: sandbox('hidden') } }), /Console/],
   'test-file-left': [bound({ inside: tried({ write: null, remove: 'Permission denied' }) })],
   'access-failed': [bound({ inside: tried({ write: 'Input/output error' }) })],
   'device-missing': [withDevice(render, { files: { [render]: { type: 'missing' } } }), /Choose/],
@@ -325,4 +333,17 @@ test.each(Object.entries(cases))('%s', (id, [situation, repair = /^$/]) => {
   expect(found.causes[0]?.id).toBe(id)
   expect(found.causes[0]?.repairs[0]?.label.en ?? '').toMatch(repair)
   expect(JSON.stringify(found)).not.toMatch(/undefined|NaN|\{\{/)
+})
+
+test.each([
+  [['ffmpeg'], ['bash'], 'failed'],
+  [['jellyfin'], ['exporter'], 'failed'],
+  [[], [], 'failed'],
+  [['exporter'], ['jellyfin'], 'ok'],
+  [['python3'], ['node'], 'ok'],
+])('with %j in a read-only sandbox and %j outside it, the write test is %s', (inside, outside, state) => {
+  const rights = { sandbox: sandbox('read-only', inside, outside) }
+  const { symptoms, causes } = diagnoseSymptoms(factsOf(bound({ rights, inside: tried({ write: null }) })))
+  expect(symptoms.find(({ symptom }) => symptom === 'attachment')?.checks.at(-1)?.state).toBe(state)
+  expect(JSON.stringify(causes[0])).toContain(`read-only for the program ${inside[0] ?? 'jellyfin'}`)
 })

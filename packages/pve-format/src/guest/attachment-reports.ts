@@ -33,9 +33,11 @@ export type PathRights = {
   closedEntries: number
   /** How many of them are directories that the user may read, but not write to. */
   unwritableDirectories: number
-  /** How a process of the user has the path, if it has less than the rest of the system. */
-  sandbox: 'hidden' | 'read-only' | null
+  sandbox: Sandbox | null
 }
+
+/** How the user's programs `inside` have a path. Those `outside` have it like the rest of the system. */
+export type Sandbox = { state: 'hidden' | 'read-only'; inside: string[]; outside: string[] }
 
 /** The error of each step of an access test; null if it has worked, and missing if it was not reached. */
 export type AccessTest = { file: string; isFinished: boolean } & {

@@ -212,7 +212,11 @@ export const inputNotes: Partial<Record<RunbookId, readonly [summary: string, fi
   ],
   'guest-delete': [
     'Remove a guest with its disks',
-    { halfMade: 'Only removes the guest if its creation was interrupted', stop: 'Stops a running guest first' },
+    {
+      halfMade: 'Only removes the guest if its creation was interrupted',
+      stop: 'Stops a running guest first',
+      replacedBy: 'Only removes the guest if this one exists and has taken its place',
+    },
   ],
   'guest-device-remove': [
     'Remove a USB, PCI or container device from a guest',

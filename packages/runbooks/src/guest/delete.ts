@@ -17,6 +17,7 @@ import { powerStep } from './power/step.ts'
 import { guestExistsCheck, lockFileChecks, unlockedChecks } from '../shared/guest/checks.ts'
 import { guestFingerprint, matchesFingerprint, type GuestFingerprint } from '../shared/guest/identity.ts'
 import { displayName, nameWithVmid, requireGuest, Vmid } from '../shared/guest/read-guest.ts'
+import { isOnStandby } from '../shared/guest/standby.ts'
 import { guestTargetState } from '../shared/guest/target-state.ts'
 import { storagesOfData } from './backup/full-storage.ts'
 import { readUnprovenRestore } from '../shared/guest/unproven-restore.ts'
@@ -28,6 +29,8 @@ const Input = z.object({
   halfMade: z.literal(true).optional(),
   /** Stops a running guest first. */
   stop: z.literal(true).optional(),
+  /** Only deletes the guest while it is the standby of this one. */
+  replacedBy: Vmid.optional(),
 })
 type Use = { id: string; says: TranslatableMessage }
 type Readings = LockReadings &
@@ -41,13 +44,14 @@ type Readings = LockReadings &
     uses?: readonly Use[]
     /** Set if a restore has left the guest incomplete, but without a lock. */
     remains?: { unusedVolumes: readonly string[] }
+    isReplaced?: boolean
   }
 
 /** Removes a guest with its disks. An incomplete guest is unlocked first, if its lock is proven to be left over. */
 export const guestDelete = defineRunbook<z.infer<typeof Input>, Readings>({
   id: 'guest-delete',
   input: Input,
-  async read({ vmid, halfMade }, pve) {
+  async read({ vmid, halfMade, replacedBy }, pve) {
     const readings = await readLock(vmid, pve)
     const { guest } = readings
     if (!guest) return { ...readings, doomed: null, protectedNow: false, tasks: [], neededBy: [], ...noStrayDisks }
@@ -61,6 +65,7 @@ export const guestDelete = defineRunbook<z.infer<typeof Input>, Readings>({
     return {
       ...readings,
       ...(isRemains && { remains: { unusedVolumes } }),
+      ...(replacedBy && { isReplaced: isOnStandby(values) && (await pve.guest.find(replacedBy)) !== null }),
       doomed: guestFingerprint(config),
       protectedNow: isSettingEnabled(values, 'protection'),
       tasks: [...tasks],
@@ -79,6 +84,8 @@ export const guestDelete = defineRunbook<z.infer<typeof Input>, Readings>({
         !readings.remains &&
         !creationLocks.has(readings.guest.lock ?? '') &&
         block('whole', say('delete.whole', { name: readings.guest.name })),
+      readings.isReplaced === false &&
+        block('replaced', say('delete.not-replaced', { vmid: input.vmid, other: input.replacedBy ?? '' })),
       readings.guest && checksFor(readings, readings.guest, input.stop),
       readings.uses?.map(({ id, says }) => inform(id, says)),
     ),

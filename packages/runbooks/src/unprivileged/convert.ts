@@ -18,11 +18,12 @@ import { say } from '../say.ts'
 import { notTemplateChecks, unprotectedChecks } from '../shared/guest/checks.ts'
 import { isExcludedFromBackup } from '../shared/guest/drive-line.ts'
 import { guestTitleParams, readGuest, requireGuest, type GuestReadings } from '../shared/guest/read-guest.ts'
+import { roleLinesOf } from '../shared/guest/standby.ts'
 import { stopTaskAct } from '../shared/stop-task.ts'
 import type { Step } from '../step.ts'
 import { output } from '../text.ts'
 import { compareStep, readBaseline } from './compare-step.ts'
-import { handOverChecks, roleLinesOf, standbyStep, untilDone } from './hand-over.ts'
+import { handOverChecks, standbyStep, untilDone } from './hand-over.ts'
 import { readDifferences, type Differences } from './losses.ts'
 import {
   noReferences,
@@ -98,10 +99,16 @@ export const containerUnprivileged = defineRunbook<Input, Readings>({
     onFailureOf: ['backup', 'restore', 'finish', 'start'],
     withinSec: 7 * 86_400,
   }),
-  next: ({ vmid }, _, remarks) =>
+  next: ({ vmid }, { newid }, remarks) =>
     [...remarks].some((key) => /broken|differs|unseen/.test(key))
       ? []
-      : [{ title: say('unprivileged.remove-original', { vmid }), runbook: 'guest-delete', input: { vmid } }],
+      : [
+          {
+            title: say('unprivileged.remove-original', { vmid }),
+            runbook: 'guest-delete',
+            input: { vmid, replacedBy: newid },
+          },
+        ],
   revertRun: ({ vmid }, { newid }) => ({
     title: say('hand-over.back', { vmid }),
     runbook: 'container-hand-over',

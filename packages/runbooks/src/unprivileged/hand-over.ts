@@ -10,6 +10,7 @@ import type { GuestNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { editableGuestChecks, haStateChecks, notOwnGuestChecks } from '../shared/guest/checks.ts'
 import { guestTitleParams, readGuest, requireGuest, type GuestReadings } from '../shared/guest/read-guest.ts'
+import { roleLinesOf, standbyLinesOf } from '../shared/guest/standby.ts'
 import type { Step } from '../step.ts'
 import {
   noReferences,
@@ -21,18 +22,11 @@ import {
   type References,
 } from './references.ts'
 
-/** The lines that differ between the guest in use and its twin on standby. */
-export const roleLinesOf = (config: ConfigValues): ConfigValues =>
-  Object.fromEntries(Object.entries(config).filter(([key]) => key === 'onboot' || key === 'tags' || isNetworkKey(key)))
-
-/** Both have the same addresses, so nothing may start the old one with a network: no boot, and no schedule by tag. */
-export function standbyStep(guest: GuestNow, role: ConfigValues): Step[] {
-  const cards = Object.entries(role).flatMap(([key, line]) =>
-    isNetworkKey(key) ? [[key, withOption(line, 'link_down', '1')]] : [],
-  )
-  const lines = { ...Object.fromEntries(cards), tags: null, ...(isPveTrue(role['onboot']) && { onboot: '0' }) }
-  return linesStep(guest, role, lines, { id: 'standby', title: say('hand-over.step-standby', { vmid: guest.vmid }) })
-}
+export const standbyStep = (guest: GuestNow, role: ConfigValues): Step[] =>
+  linesStep(guest, role, standbyLinesOf(role), {
+    id: 'standby',
+    title: say('hand-over.step-standby', { vmid: guest.vmid }),
+  })
 
 export const handOverChecks = (readings: GuestReadings): RunCheck[] =>
   listChecks(editableGuestChecks(readings), notOwnGuestChecks(readings), haStateChecks(readings))

@@ -105,3 +105,15 @@ testChecks(
     ],
   ],
 )
+
+const onStandby = {
+  guest: stopped,
+  config: { net0: `${net0},link_down=1`, onboot: '0' },
+  other: { kind: 'lxc' },
+} as const
+
+testChecks('guest-delete', combine(container, onStandby, { input: { vmid: 101, replacedBy: 102 } }), [
+  ['the original is connected again', { config: { net0 } }, 'delete.not-replaced'],
+  ['the original starts at boot again', { config: { onboot: '1' } }, 'delete.not-replaced'],
+  ['its copy is gone', { other: null }, 'delete.not-replaced'],
+])

@@ -1,4 +1,4 @@
-import type { GuestAttachments } from '@steward/pve-format'
+import type { GuestAttachments, Sandbox } from '@steward/pve-format'
 
 /** `name` is null for an ID without an account, as inside Docker. `program` is what it runs, if anything. */
 export type GuestUser = { uid: number; gid: number; groups: number[]; name: string | null; program: string | null }
@@ -32,13 +32,34 @@ export const userLabel = ({ name, uid }: Pick<GuestUser, 'name' | 'uid'>): strin
 
 const letters = (name: string | null): string => (name ?? '').toLowerCase().replaceAll(/[^a-z]/g, '')
 
+function areAlike(name: string | null, other: string | null): boolean {
+  const [a, b] = [letters(name), letters(other)]
+  return a.length >= 3 && b.length >= 3 && (a.includes(b) || b.includes(a))
+}
+
+/**
+ * The sandboxed program, and whether it is the service: a user may run several, of which only one needs the path. The
+ * service is the only program, or the only one that is named like the guest or its user.
+ */
+export function sandboxedProgramOf(
+  { inside, outside }: Sandbox,
+  user: GuestUser,
+  guestName: string,
+): { program: string | null; isService: boolean } {
+  const isProgram = (name: string) => !loginProgram.test(name)
+  const isNamesake = (name: string) => areAlike(name, guestName) || areAlike(name, user.name)
+  const namesake = inside.find(isNamesake)
+  return {
+    program: namesake ?? inside.find(isProgram) ?? inside[0] ?? user.program,
+    isService: !outside.filter(isProgram).some((name) => namesake === undefined || isNamesake(name)),
+  }
+}
+
 /** Root has 2, so it is the service's user unless another one runs more than a database or a proxy. */
 function scoreOf(user: GuestUser, guestName: string, { sockets }: GuestAttachments): number {
   if (user.uid === 0) return 2
   if (user.program === null) return 0
-  const guest = letters(guestName)
-  const names = [user.name, user.program].map(letters).filter((name) => name.length >= 3)
-  if (guest.length >= 3 && names.some((name) => guest.includes(name) || name.includes(guest))) return 5
+  if (areAlike(user.name, guestName) || areAlike(user.program, guestName)) return 5
   if (helper.test(user.program) || (user.uid !== 65_534 && helper.test(user.name ?? ''))) return 1
   return sockets.some(({ uid, port }) => uid === user.uid && !systemPorts.has(port)) ? 4 : 3
 }

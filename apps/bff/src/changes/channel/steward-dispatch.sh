@@ -1238,17 +1238,18 @@ look_at_all() {
     "$top"/dev/serial/by-*/* "$top"/dev/bus/usb/*/* "$top"/dev/nvidia[0-9c]* | head -n 80
   wait
 }
-# Prints "UID STATE PATH" if a process has less than the system, as in a sandbox of systemd. The input is "UID PROC" of
-# each process. One with a root of its own, as in Docker, has other paths.
+# Prints "UID runs NAMESPACE NAME" of a process, and "UID STATE NAMESPACE PATH" if it has less than the system, as in a
+# sandbox of systemd. The input is "UID PROC" of each process. One with a root of its own, as in Docker, has other paths.
 sandbox_script='while read -r uid proc; do
-  [ "$proc/root/etc/passwd" -ef "$0/etc/passwd" ] || continue
+  [ "$proc/root/etc/passwd" -ef "$0/etc/passwd" ] && space=$(readlink "$proc/ns/mnt") && read -r name <"$proc/comm" || continue
+  printf "%s\n" "$uid runs $space $name"
   for path; do
     if [ -e "$path" ] && [ ! -e "$proc/root$path" ]; then state=hidden
     elif [ -w "$path" ] && [ ! -w "$proc/root$path" ]; then state=read-only
     else continue
     fi
     # A process that has just ended has no paths at all.
-    [ ! -e "$proc/root/" ] || printf "%s\n" "$uid $state $path"
+    [ ! -e "$proc/root/" ] || printf "%s\n" "$uid $state $space $path"
   done
 done'
 list_sandboxed() {

@@ -133,13 +133,16 @@ export async function toRunReply(
   const waiting = waitingManualStep([record, ...children.map((child) => child.record)])
   // What an interrupted run has done is not known.
   const hasFailedAtOnce = children[0]?.record.state === 'failed' && !whereabouts
-  const offers = [
+  const revert = revertRunOf(record)
+  const suggested = [
     ...(whereabouts?.next ?? []),
     ...againOf(record, batch),
     ...(nextOf(batch && result.outcome ? { ...batch.origin.record, state: 'succeeded' } : record, hasFailedAtOnce) ??
       []),
-    ...revertRunOf(record),
+    ...revert,
   ]
+  // The suggestions of a reverted run are for a state that no longer exists.
+  const offers = revert[0] && (await store.isFollowedBy(record, revert[0])) ? [] : suggested
   return {
     ...(await toRunRow(stored, store)),
     ...(whereabouts && { guests: whereabouts.guests }),

@@ -7,6 +7,7 @@ import {
   isNfs,
   isSmb,
   modeAllows,
+  sandboxedProgramOf,
   settingOf,
   userLabel,
   userOf,
@@ -37,16 +38,19 @@ export const asUser = ({ user }: UserAccess): LocalizedText =>
   text(`as ${userLabel(user)}`, `以 ${userLabel(user)} 身份`)
 
 /** A test runs outside the service's sandbox, so its success says nothing about that. */
-export function checkSandbox(path: string, access: UserAccess, { guest, inside }: AttachmentFacts): Outcome | null {
-  const { sandbox } = access.rights
-  if (sandbox === null) return null
+export function withSandbox(passed: Outcome, path: string, access: UserAccess, facts: AttachmentFacts): Outcome {
+  const [{ guest, inside }, { user, rights }] = [facts, access]
+  if (rights.sandbox === null) return passed
+  const { program, isService } = sandboxedProgramOf(rights.sandbox, user, guest.name)
   const found = cause(
-    sandbox === 'hidden' ? 'sandbox-hides' : 'sandbox-read-only',
-    inside?.test ? 'certain' : 'aside',
-    { user: userLabel(access.user), path },
+    rights.sandbox.state === 'hidden' ? 'sandbox-hides' : 'sandbox-read-only',
+    inside?.test && isService ? 'certain' : 'aside',
+    { user: userLabel(user), program: program ?? userLabel(user), path },
     { repairs: repairsFor(guest, [openConsole]) },
   )
-  return { ...failed(text('not in its sandbox', '沙箱中不允许'), found), note: asUser(access) }
+  return isService
+    ? { ...failed(text('not in its sandbox', '沙箱中不允许'), found), note: asUser(access) }
+    : { ...passed, causes: [...(passed.causes ?? []), found] }
 }
 
 type Denial = UserAccess & { path: string; step: 'read' | 'write'; error: string; strength: Strength }
@@ -122,7 +126,7 @@ function checkStep(
   const { inside, guest } = facts
   const access = accessTo(path, facts)
   if (!inside || !access) return notChecked()
-  const { rights, user } = access
+  const { rights } = access
   const [{ test }, file, note] = [inside, fileInfoOf(inside.files[path]), asUser(access)]
   const isSetReadOnly = attachment?.isReadOnly ?? inside.mounts.findLast((mount) => mount.path === path)?.isReadOnly
   if (step === 'write' && isSetReadOnly) {
@@ -140,10 +144,21 @@ function checkStep(
     const shown = fileInfoOf(facts.node?.files[attachment?.source ?? '']) ?? file
     return { ...failed(test ? text(error) : text('not allowed', '不允许'), found), note: shown && describeOwner(shown) }
   }
+  const passed = describeSuccess(step, { ...access, path }, attachment, facts)
+  const isAffected = rights.sandbox?.state === (step === 'read' ? 'hidden' : 'read-only')
+  return isAffected ? withSandbox(passed, path, access, facts) : passed
+}
+
+function describeSuccess(
+  step: 'read' | 'write',
+  access: UserAccess & { path: string },
+  attachment: Attachment | null,
+  facts: AttachmentFacts,
+): Outcome {
+  const [{ inside, guest }, { path, rights, user }] = [facts, access]
+  const [test, file, note] = [inside?.test, fileInfoOf(inside?.files[path]), asUser(access)]
   const values = { user: userLabel(user), path }
   const uid = (attachment?.kind === 'directory' ? containerIdOnNode(guest.config, 'u', user.uid) : null) ?? user.uid
-  const sandboxed = (step === 'write' || rights.sandbox === 'hidden') && checkSandbox(path, access, facts)
-  if (sandboxed) return sandboxed
   if (step === 'read') {
     const { entries, closedEntries: count } = rights
     const isNotable = count > 0 && attachment?.kind !== 'volume'

@@ -34,7 +34,7 @@ import {
   type Outcome,
 } from '../result.ts'
 import { nameOf, text } from '../text.ts'
-import { asUser, checkSandbox, describeOwner } from './access.ts'
+import { asUser, describeOwner, withSandbox } from './access.ts'
 import { accessTo, type AttachmentFacts } from './facts.ts'
 import { grantAccess, rebootAffected, repairMissing } from './repairs.ts'
 
@@ -78,18 +78,10 @@ function checkOpening(path: string | undefined, attachment: Attachment | null, f
   const error = test ? test[onlyReads ? 'read' : 'write'] : isAllowed ? null : 'Permission denied'
   if (error === undefined) return notChecked(note)
   // A service may open its serial port exclusively.
-  if (error === null || (isAllowed && error.includes('busy')))
-    return (
-      checkSandbox(path, access, facts) ??
-      ok(
-        test
-          ? error
-            ? text('in use', '使用中')
-            : text('opened', '已打开')
-          : text('allowed, not tried', '允许，未实际尝试'),
-        note,
-      )
-    )
+  if (error === null || (isAllowed && error.includes('busy'))) {
+    const tried = error ? text('in use', '使用中') : text('opened', '已打开')
+    return withSandbox(ok(test ? tried : text('allowed, not tried', '允许，未实际尝试'), note), path, access, facts)
+  }
   const values = { user: userLabel(user), path, number: file.number, owner: describeOwner(file) }
   const source = attachment && `${attachment.source}${path.slice(attachment.path?.length)}`
   const more = {

@@ -211,10 +211,10 @@ export const attachmentTexts = {
   },
   'sandbox-read-only': {
     impact: 'storage',
-    title: ['{{path}} is read-only for the service of {{user}}', '{{path}} 对 {{user}} 的服务为只读'],
+    title: ['{{path}} is read-only for the program {{program}}', '{{path}} 对程序 {{program}} 为只读'],
     detail: [
-      'The user may write there, but the service runs in a sandbox, such as systemd’s ProtectSystem.',
-      '该用户可以写入，但服务运行在沙箱中，例如 systemd 的 ProtectSystem。',
+      'User {{user}} may write there, but this service runs in a sandbox, such as systemd’s ProtectSystem.',
+      '用户 {{user}} 可以写入，但该服务运行在沙箱中，例如 systemd 的 ProtectSystem。',
     ],
     remedy: [
       'Add ReadWritePaths={{path}} to the service with “systemctl edit”, and restart it.',
@@ -223,7 +223,7 @@ export const attachmentTexts = {
   },
   'sandbox-hides': {
     impact: 'other',
-    title: ['the service of {{user}} does not see {{path}}', '{{user}} 的服务看不到 {{path}}'],
+    title: ['the program {{program}} does not see {{path}}', '程序 {{program}} 看不到 {{path}}'],
     detail: [
       'The guest has it, but the service runs in a sandbox, such as systemd’s PrivateDevices or ProtectHome.',
       '客户机中存在该路径，但服务运行在沙箱中，例如 systemd 的 PrivateDevices 或 ProtectHome。',

@@ -5,6 +5,7 @@ import type {
   MountedShare,
   NodeAttachments,
   NodeDevice,
+  Sandbox,
 } from '@steward/pve-format'
 import { oneOf, readFrame, shortName, type Frame } from './frame.ts'
 
@@ -87,6 +88,21 @@ function parseTest(frame: Frame): AccessTest | null {
   }
 }
 
+/** The dispatcher of 0.20.0 names neither namespaces nor programs. */
+function parseSandboxes(frame: Frame): (uid: string, path: string) => Sandbox | null {
+  const limits = rowsOf(frame, 'rights', /^(\d{1,9}) (hidden|read-only) (?:(mnt:\S+) )?(\/.*)$/).slice(0, 200)
+  const programs = rowsOf(frame, 'rights', /^(\d{1,9}) runs (mnt:\S+) (.{1,64})$/).slice(0, 100)
+  return (uid, path) => {
+    const own = limits.filter((row) => row[0] === uid && row[3] === path)
+    const state = oneOf(['hidden', 'read-only'] as const, own[0]?.[1])
+    const namesOf = (isInside: boolean) =>
+      programs.flatMap(([user, namespace, name = '']) =>
+        user === uid && own.some((row) => row[2] === namespace) === isInside ? name : [],
+      )
+    return state ? { state, inside: namesOf(true), outside: namesOf(false) } : null
+  }
+}
+
 const numbersOf = (list: string): number[] => list.split(',').filter(Boolean).map(Number)
 /** 127.0.0.0/8 and ::1, as /proc/net has them. */
 const loopback = /^(?:0{16}F{4}0{4})?[\dA-F]{6}7F$|^0{24}01000000$/
@@ -95,7 +111,7 @@ const loopback = /^(?:0{16}F{4}0{4})?[\dA-F]{6}7F$|^0{24}01000000$/
 export function attachmentsIn(frame: Frame): GuestAttachments | null {
   if (!frame.section('mounts') || !frame.section('processes')) return null
   const rows = (section: string, pattern: RegExp) => rowsOf(frame, section, pattern)
-  const sandboxed = rows('rights', /^(\d{1,9}) (hidden|read-only) (\/.*)$/).slice(0, 200)
+  const sandboxOf = parseSandboxes(frame)
   return {
     accounts: rows('accounts', /^(\S{1,64}) (\d{1,9}) (\d{1,9})$/).map(([name = '', uid, gid]) => ({
       name,
@@ -130,7 +146,7 @@ export function attachmentsIn(frame: Frame): GuestAttachments | null {
       rows('files', new RegExp(`^(${statusPattern}) (/.*)$`)).map(([status = '', path]) => [path, parseStatus(status)]),
     ),
     rights: rows('rights', /^(\d{1,9}) ([e-]r?w?) (\d{1,9}) (\d{1,2}) (\d{1,2}) (\/.*)$/).map(
-      ([uid, bits = '', entries, closed, unwritable, path = '']) => ({
+      ([uid = '', bits = '', entries, closed, unwritable, path = '']) => ({
         uid: Number(uid),
         path,
         isReachable: bits.startsWith('e'),
@@ -139,9 +155,7 @@ export function attachmentsIn(frame: Frame): GuestAttachments | null {
         entries: Number(entries),
         closedEntries: Number(closed),
         unwritableDirectories: Number(unwritable),
-        sandbox:
-          oneOf(['hidden', 'read-only'] as const, sandboxed.find((row) => row[0] === uid && row[2] === path)?.[1]) ??
-          null,
+        sandbox: sandboxOf(uid, path),
       }),
     ),
     hardware: parseHardware(frame),

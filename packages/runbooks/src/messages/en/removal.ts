@@ -3,6 +3,7 @@ export const removal = {
   'delete.left-over': 'Remove the remains of {{name}}, then retry',
   'delete.older-volume':
     '{{volid}} existed before the restore, and would be deleted too. Restore over this guest instead.',
+  'delete.not-replaced': 'Guest {{vmid}} is needed again: it is back in use, or its copy {{other}} is gone',
   'delete.whole': '{{name}} is a complete guest and is not removed here',
   'delete.step': 'Remove guest and its disks',
   'delete.lost-quorum':

@@ -5,6 +5,7 @@ export const removal = translationOf<typeof english>()({
   'delete.title': '删除 {{name}}',
   'delete.left-over': '删除 {{name}} 的残留，然后重试',
   'delete.older-volume': '{{volid}} 在还原之前就已存在，也会被一并删除。请改为覆盖还原此客户机。',
+  'delete.not-replaced': '客户机 {{vmid}} 仍然需要：已重新投入使用，或其副本 {{other}} 已不存在',
   'delete.whole': '{{name}} 是完整的客户机，不会在此删除',
   'delete.step': '删除客户机及其磁盘',
   'delete.lost-quorum': '{{node}} 在删除过程中失去了仲裁。磁盘可能已被销毁，但配置仍然残留。请在仲裁恢复后重试。',

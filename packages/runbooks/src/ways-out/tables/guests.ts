@@ -51,6 +51,7 @@ export const guests = {
   'config.vcpus-over-cores': [field('cores'), page('guest-hardware')],
   'delete.disk-used': [page('guests')],
   'delete.needed': [page('guests'), form('way.move-disk', 'guest-disk-move')],
+  'delete.not-replaced': [page('guest')],
   'delete.older-volume': [page('guest-backups')],
   'delete.protected': [unprotect],
   'delete.runs': [shutDown, stopAndRemove],

@@ -236,11 +236,19 @@ describe.each(['/bin/sh', '/bin/bash'])('under %s', (shell) => {
     write('share/film', '')
     write('etc/passwd', 'root:x:0:0::/root:/bin/sh\n')
     write('proc/self/mountinfo', `1 1 0:1 / ${share} rw - cifs //nas/a rw\n`)
-    for (const uid of [107, 108]) write(`proc/${uid}/status`, `Uid:\t${uid}\t${uid}\t${uid}\t${uid}\n`)
-    mkdirSync(join(top, 'proc/107/root'))
-    symlinkSync(join(top, 'etc'), join(top, 'proc/107/root/etc'))
-    write('proc/108/root/etc/passwd', '')
-    expect(run(['attachments']).stdout.match(/\d+ hidden .*/g)).toEqual([`107 hidden ${share}`])
+    for (const [pid, name] of ['exporter', 'in-docker', 'jellyfin'].entries()) {
+      write(`proc/${pid}/status`, 'Uid:\t107\t107\t107\t107\n')
+      write(`proc/${pid}/comm`, `${name}\n`)
+      mkdirSync(join(top, `proc/${pid}/ns`))
+      symlinkSync(`mnt:[${pid}]`, join(top, `proc/${pid}/ns/mnt`))
+    }
+    write('proc/1/root/etc/passwd', '')
+    write(`proc/2/root${share}/film`, '')
+    mkdirSync(join(top, 'proc/0/root'))
+    for (const pid of [0, 2]) symlinkSync(join(top, 'etc'), join(top, `proc/${pid}/root/etc`))
+    // Only root could run the script as another user, so root's row stands for that user's.
+    const report = run(['attachments']).stdout.replace(/\b0 (erw \d)/, '107 $1')
+    expect(parseGuestAttachments(report)?.rights[0]?.sandbox).toEqual({ state: 'hidden', inside: ['exporter'], outside: ['jellyfin'] })
   })
 
   test('shares are listed with the user for whom they are mounted', () => {

@@ -15,6 +15,7 @@ export const dispatcherHistory: readonly (readonly [digest: string, ...adds: Ssh
   ['b76727089b1c', 'zfs-details'],
   ['87318f47adfb'],
   ['77925d2c2553', 'attachments'],
+  ['8089e9cf527f'],
 ]
 
 /** What the current dispatcher adds to the oldest of these. An unknown one counts as older than all others. */

@@ -76,6 +76,8 @@ test('the unprivileged container takes the original’s place, and can hand it b
 
   expect((await world.run('container-hand-over', { vmid: 120, to: 112 })).state).toBe('succeeded')
   expect(await scheduled()).toBe('110,112')
+  expect(run.next.map(({ runbook }) => runbook)).toEqual(['guest-delete', 'container-hand-over'])
+  expect((await world.read(run.id)).next).toEqual([])
 })
 
 test('a hand-over does not warn of the addresses that the twins share', async () => {

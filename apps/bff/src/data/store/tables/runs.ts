@@ -51,6 +51,8 @@ export type RunStore = {
   fromSchedules(since: number): Promise<StoredRun[]>
   /** True if a later run of the same runbook has succeeded on the same subject. */
   hasSucceededAfter(run: StoredRun, options?: { sameInput: true }): Promise<boolean>
+  /** True if this request has succeeded in a later run. */
+  isFollowedBy(run: RunRecord, request: { runbook: RunbookId; input: unknown }): Promise<boolean>
   /** All stored runs of these runbooks, in all clusters. */
   ofRunbooks(runbooks: readonly RunbookId[]): Promise<RunRecord[]>
   /** Appends a line to the run's log. */
@@ -90,6 +92,7 @@ const Record = z.custom<StoredRecord>((value) => typeof value === 'object' && va
 const Plan = z.custom<StoredPlan>((value) => typeof value === 'object' && value !== null && 'subject' in value)
 export const parseRunRecord = (database: Database, row: { id: number; record: string }): RunRecord =>
   upgradeRun({ ...Record.parse(parseSealedJson(database, row.record)), id: row.id })
+const hasInput = (input: unknown) => sql<boolean>`record -> '$.input' = json(${JSON.stringify(input)})`
 const listed = 300
 const listedChildRuns = 50
 
@@ -106,6 +109,13 @@ export function runStore(database: Database): RunStore {
   }
   const select = () => database.selectFrom('runs').select(['id', 'record', 'plan'])
   const idOf = async (query: Promise<{ id: number } | undefined>) => (await query)?.id ?? null
+  const successesAfter = ({ cluster, id }: RunRecord, runbook: RunbookId) =>
+    database
+      .selectFrom('runs')
+      .select('id')
+      .where('cluster', '=', cluster)
+      .where('id', '>', id)
+      .where(sql<boolean>`record ->> '$.runbook' = ${runbook} and record ->> '$.state' = 'succeeded'`)
   const byKey = (cluster: string, user: string, key: string) =>
     idOf(
       database
@@ -222,18 +232,13 @@ export function runStore(database: Database): RunStore {
       return rows.map(read)
     },
     async hasSucceededAfter({ record, plan }, options) {
-      const later = database
-        .selectFrom('runs')
-        .select('id')
-        .where('cluster', '=', record.cluster)
+      const later = successesAfter(record, record.runbook)
         .where('subject', '=', lockKey(plan.subject))
-        .where('id', '>', record.id)
-        .where(sql<boolean>`record ->> '$.runbook' = ${record.runbook} and record ->> '$.state' = 'succeeded'`)
-        .$if(options !== undefined, (query) =>
-          query.where(sql<boolean>`record -> '$.input' = json(${JSON.stringify(record.input)})`),
-        )
+        .$if(options !== undefined, (query) => query.where(hasInput(record.input)))
       return (await later.executeTakeFirst()) !== undefined
     },
+    isFollowedBy: async (run, { runbook, input }) =>
+      (await successesAfter(run, runbook).where(hasInput(input)).executeTakeFirst()) !== undefined,
     async ofRunbooks(runbooks) {
       const rows = await select()
         .where(sql<string>`record ->> '$.runbook'`, 'in', runbooks)
