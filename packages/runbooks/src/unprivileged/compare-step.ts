@@ -12,15 +12,17 @@ import type { Step } from '../step.ts'
 export async function readBaseline(
   guest: GuestNow,
   pve: PveReader,
-): Promise<{ baseline: Baseline | null; hasDocker: boolean }> {
-  if (guest.status !== 'running') return { baseline: null, hasDocker: false }
+): Promise<{ baseline: Baseline | null; hasDocker: boolean; wasAsked: boolean }> {
+  if (guest.status !== 'running') return { baseline: null, hasDocker: false, wasAsked: false }
   const url = pve.guestUpdate.workingWebPage(guest.vmid)
-  const health = (await accessObstacle(guest, pve)) ? null : await pve.guestUpdate.health(guest)
+  const wasAsked = (await accessObstacle(guest, pve)) === null
+  const health = wasAsked ? await pve.guestUpdate.health(guest) : null
   const sample = { health, page: url === null ? null : ({ url, state: 'up' } as const) }
   const baseline = baselineOf(sample, sample)
   return {
     baseline: isEmptyBaseline(baseline) ? null : baseline,
     hasDocker: baseline.units.some((unit) => unit.startsWith('docker')),
+    wasAsked,
   }
 }
 

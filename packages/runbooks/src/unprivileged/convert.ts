@@ -54,6 +54,8 @@ type Readings = GuestReadings &
     newid: number
     references: References
     baseline: Baseline | null
+    /** It was asked for its services, and named none. */
+    isSilent?: true
   }
 
 const volumesOf = (config: ConfigValues) =>
@@ -74,7 +76,7 @@ export const containerUnprivileged = defineRunbook<Input, Readings>({
     if (guest?.kind !== 'lxc') return { ...readings, ...unread, features: '', mounts: {}, checks: [] }
     const { values, pending } = await pve.guest.config(guest)
     const found = (await pve.storage.on(guest.node)).find((row) => row.storage === storage)
-    const { baseline, hasDocker } = await readBaseline(guest, pve)
+    const { baseline, hasDocker, wasAsked } = await readBaseline(guest, pve)
     const [newid = 0] = await pve.cluster.freeVmids(1, wanted, { isChosen: true })
     const needed = Object.entries(values).filter(([key]) => /^(?:rootfs|mp\d+|unprivileged|protection)$/.test(key))
     return {
@@ -86,6 +88,7 @@ export const containerUnprivileged = defineRunbook<Input, Readings>({
       references: await readReferences(guest, pve),
       newid,
       baseline,
+      ...(wasAsked && !baseline && { isSilent: true }),
     }
   },
   resolveInput: (input, { newid }) => (newid > 0 ? { ...input, newid } : input),
@@ -132,6 +135,7 @@ export const containerUnprivileged = defineRunbook<Input, Readings>({
 
 function ownChecks({ storage }: Input, readings: Readings, guest: GuestNow): RunCheck[] {
   const { config, newid, baseline } = readings
+  const whyUncompared = readings.isSilent ? 'silent' : 'uncompared'
   if (guest.kind !== 'lxc') return [block('kind', say('setting.only-containers'))]
   if (isPveTrue(config['unprivileged'])) return [block('state', say('unprivileged.already', { name: guest.name }))]
   return listChecks(
@@ -145,7 +149,7 @@ function ownChecks({ storage }: Input, readings: Readings, guest: GuestNow): Run
     inform('standby', say('hand-over.standby', { vmid: guest.vmid })),
     referenceChecks(readings.references, newid),
     !baseline && {
-      ...warn('compare', say(guest.status === 'running' ? 'unprivileged.uncompared' : 'unprivileged.stopped')),
+      ...warn('compare', say(`unprivileged.${guest.status === 'running' ? whyUncompared : 'stopped'}`)),
       unchecked: true,
     },
   )

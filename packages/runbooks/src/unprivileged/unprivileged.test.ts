@@ -51,6 +51,15 @@ testUndoGuard('container-unprivileged', 'shutdown', convert, [
 
 testWarnings('container-unprivileged', convert, [
   ['it mounts shares itself', { config: { features: 'mount=nfs' } }, 'unprivileged.own-mounts'],
+  [
+    'it does not answer',
+    {
+      'guestUpdate.mayEnterContainers': true,
+      'node.runCommand': { node: 'alder', status: 0, digest: '', output: 'yes' },
+      'guestUpdate.health': null,
+    },
+    'unprivileged.silent',
+  ],
   ['it has snapshots', { 'guest.snapshots': [snapshot('old')] }, 'unprivileged.snapshots'],
   ['it has a raw device line', { 'guest.lxcValues': ['/dev/dri dev/dri none bind'] }, 'unprivileged.entries'],
   [

@@ -26,6 +26,7 @@ export const unprivileged = {
   'unprivileged.general':
     'Programs that need the node’s root stop working, such as an NFS server or one that loads kernel modules',
   'unprivileged.uncompared': 'Services are not compared: that needs root@pam, and SSH access with container updates',
+  'unprivileged.silent': 'Services are not compared: the container has not listed any in time',
   'unprivileged.stopped': 'The container is stopped, so it is not started and its services are not compared',
   'unprivileged.rollback': 'If the backup, the restore or the start fails, the original goes back into use',
   'unprivileged.step-include': 'Include all volumes in the backup',

@@ -21,6 +21,7 @@ export const unprivileged = translationOf<typeof english>()({
   'unprivileged.replication': '其复制任务留在原容器上。之后请重新设置。',
   'unprivileged.general': '需要节点 root 权限的程序将无法运行，例如 NFS 服务器或需加载内核模块的程序',
   'unprivileged.uncompared': '不会比较其服务：这需要 root@pam，以及已启用容器更新的 SSH 访问',
+  'unprivileged.silent': '不会比较其服务：容器未能及时列出任何服务',
   'unprivileged.stopped': '容器已停止，因此不会启动，也不会比较其服务',
   'unprivileged.rollback': '若备份、还原或启动失败，将恢复使用原容器',
   'unprivileged.step-include': '将所有卷包含在备份中',

@@ -248,7 +248,11 @@ describe.each(['/bin/sh', '/bin/bash'])('under %s', (shell) => {
     for (const pid of [0, 2]) symlinkSync(join(top, 'etc'), join(top, `proc/${pid}/root/etc`))
     // Only root could run the script as another user, so root's row stands for that user's.
     const report = run(['attachments']).stdout.replace(/\b0 (erw \d)/, '107 $1')
-    expect(parseGuestAttachments(report)?.rights[0]?.sandbox).toEqual({ state: 'hidden', inside: ['exporter'], outside: ['jellyfin'] })
+    expect(parseGuestAttachments(report)?.rights[0]?.sandbox).toEqual({
+      state: 'hidden',
+      inside: ['exporter'],
+      outside: ['jellyfin'],
+    })
   })
 
   test('shares are listed with the user for whom they are mounted', () => {
