@@ -1,4 +1,11 @@
-import type { PlannedStep, RunCheck, RunLock, RunPlan, RunSubject } from '@steward/contracts'
+import {
+  propertiesOf,
+  type PlannedStep,
+  type RunCheck,
+  type RunLock,
+  type RunPlan,
+  type RunSubject,
+} from '@steward/contracts'
 import { isRiskyAct, alwaysManual, refsInAct, toPlannedAct, type ShellModeOf } from '../acts.ts'
 import { commandText } from '../channel/command-text.ts'
 import { block, noImpact, warn, type Permission, type Runbook } from '../define-runbook.ts'
@@ -163,7 +170,7 @@ export function planFromReadings(
     settled,
     identity: serializePlanIdentity([
       book.id,
-      settled,
+      book.resolveInput ? withSortedKeys(settled) : settled,
       lasting.map(({ id, act }) => [id, act]),
       deletedBy(steps),
       ...steps.flatMap(({ assumes }) => assumes ?? []),
@@ -172,6 +179,12 @@ export function planFromReadings(
     ]),
   }
 }
+
+/** A choice is added at the end of the input, but comes back in the order of its schema. */
+const withSortedKeys = (input: unknown) =>
+  Object.entries(propertiesOf(input))
+    .toSorted(([a], [b]) => (a < b ? -1 : 1))
+    .filter(([, value]) => value !== undefined)
 
 export const withoutBlock = (check: RunCheck): RunCheck =>
   check.level === 'block' ? { ...check, level: 'warning' } : check
