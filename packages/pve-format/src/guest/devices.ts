@@ -1,28 +1,13 @@
+import type * as z from 'zod'
+import type { PciDevice, UsbDevice } from '../api/schemas/node.ts'
 import { parseProperty } from '../property.ts'
 
 /**
  * A USB device as PVE lists it (pve-manager: PVE/API2/Hardware; pve-guest-common: src/PVE/Mapping). All names are
  * untrusted.
  */
-export type UsbRow = {
-  vendid: string
-  prodid: string
-  busnum?: number | undefined
-  usbpath?: string | undefined
-  class?: number | undefined
-  product?: string | undefined
-  manufacturer?: string | undefined
-}
-export type PciRow = {
-  id: string
-  class: string
-  /** -1: the node has no active IOMMU. */
-  iommugroup: number
-  vendor?: string | undefined
-  device?: string | undefined
-  vendor_name?: string | undefined
-  device_name?: string | undefined
-}
+export type UsbRow = z.output<typeof UsbDevice>
+export type PciRow = z.output<typeof PciDevice>
 export type MappingRow = { id: string; map?: readonly string[] | undefined }
 
 /** A device of a node that can be passed through to a VM. */

@@ -1,5 +1,5 @@
 const entries = [
-  { version: '0.20.1', steps: ['stepSshScript'], keys: ['newSandboxedPrograms', 'newOriginalInUse'] },
+  { version: '0.20.1', steps: ['stepSshScript'], keys: ['newPciInsideVm', 'newSandboxedPrograms', 'newOriginalInUse'] },
   {
     version: '0.20.0',
     steps: ['stepSshScript'],

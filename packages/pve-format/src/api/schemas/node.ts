@@ -231,7 +231,10 @@ export const UsbDevice = z.object({
 export const PciDevice = z.object({
   id: text,
   class: text,
+  /** -1: the node has no active IOMMU. */
   iommugroup: numeric,
+  vendor: optionalKey(text),
+  device: optionalKey(text),
   vendor_name: optionalKey(text),
   device_name: optionalKey(text),
 })

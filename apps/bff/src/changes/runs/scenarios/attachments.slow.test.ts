@@ -53,8 +53,15 @@ test.for([
   [110, 'pci:0000:00:02.0'],
   [110, 'usb:10c4:ea60'],
   [200, 'usb:10c4:ea60'],
+  [200, 'pci:0000:00:02.0'],
 ] as const)('the service of guest %d opens %s', async ([vmid, device]) => {
   expect(outcome(await world.run('guest-attach', { vmid, kind: 'device', device }))).toEqual(['succeeded', 'opens'])
+})
+
+test('a plan that has chosen the user starts with the input that it returns', async () => {
+  const plan = await world.plan('guest-attach', { vmid: 110, kind: 'device', device: 'usb:10c4:ea60' })
+  expect(plan.input).toMatchObject({ user: expect.any(String) })
+  expect((await world.plan('guest-attach', Object(plan.input))).hash).toBe(plan.hash)
 })
 
 test('a user who may only look at a container cannot run the test in it', async () => {

@@ -321,6 +321,7 @@ export const about = {
     '“Add share or device” gives a guest a NAS share, a directory of its node, a GPU or a USB device, and tests it from inside as the service’s user. In containers, the test has its own switch in SSH access.',
   newAttachmentDiagnosis:
     'Diagnose checks directories and devices, and one that a running guest has lost is a problem. A renamed GPU is corrected in all containers of its node.',
+  newPciInsideVm: 'The access test and Diagnose find a PCI device inside a VM, instead of calling it missing.',
   newSandboxedPrograms:
     'The access test names the program that is in a sandbox, and only fails if that is the service.',
   newOriginalInUse: 'After going back from “Make unprivileged”, the result no longer offers to remove the original.',
