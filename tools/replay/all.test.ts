@@ -33,11 +33,9 @@ const notWanted = [
   'nodeCertificates pem',
   'nodeDisks osdid-list',
   // Steward shows the names of these devices instead.
-  'nodePci device',
   'nodePci subsystem_device',
   'nodePci subsystem_vendor',
   'nodePci subsystem_vendor_name',
-  'nodePci vendor',
   'nodeStatus idle',
   'nodeStatus.cpuinfo family',
   'nodeStatus.cpuinfo user_hz',

@@ -34,7 +34,7 @@ const omittedFields: Partial<Record<RunbookId, Omissions>> = {
   'guest-attach': { required: ['protocol', 'server', 'share', 'source', 'device'], none: ['password', 'key'] },
   'guest-attachment-test': { required: ['key'], none: ['path'] },
   'guest-container-device': { none: ['type', 'group'] },
-  'guest-delete': { off: ['halfMade', 'stop'] },
+  'guest-delete': { off: ['halfMade', 'stop', 'replacedBy'] },
   'guest-disk-add': { required: ['path'] },
   'guest-disk-move': { off: ['keepSource'] },
   'guest-network': {
