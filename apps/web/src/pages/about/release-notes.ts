@@ -1,5 +1,9 @@
 const entries = [
-  { version: '0.20.1', steps: ['stepSshScript'], keys: ['newPciInsideVm', 'newSandboxedPrograms', 'newOriginalInUse'] },
+  {
+    version: '0.20.1',
+    steps: ['stepSshScript'],
+    keys: ['newPciInsideVm', 'newSteadyPlans', 'newSandboxedPrograms', 'newOriginalInUse'],
+  },
   {
     version: '0.20.0',
     steps: ['stepSshScript'],

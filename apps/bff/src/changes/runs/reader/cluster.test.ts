@@ -48,3 +48,9 @@ test.each([
 ])('if nobody may ask, the polled state %s counts as %s', async (state, expected) => {
   expect(await quorateNow('alder', refusing, { state })).toBe(expected)
 })
+
+test('nodes are listed by name, in whatever order PVE has sent them', async () => {
+  const nodes = new Map(names.toReversed().map((name) => [name, { name }]))
+  const reader = clusterReader({ unread: async () => ({ nodes }) } as never, { vmids: {} } as never)
+  expect((await reader.nodes()).map(({ name }) => name)).toEqual(names)
+})

@@ -27,7 +27,10 @@ export const clusterReader = (
 ): ClusterReader => ({
   readingToken: async () => cluster.record?.token?.split('=')[0] ?? null,
   async nodes(options) {
-    const polled = [...((await unread()) ?? clusterState()).nodes.values()]
+    // PVE lists them in another order each time, which would make a plan with a step for each one count as changed.
+    const polled = [...((await unread()) ?? clusterState()).nodes.values()].toSorted((a, b) =>
+      a.name < b.name ? -1 : 1,
+    )
     const lost =
       options?.fresh && polled.length > 1
         ? await readOfflineNodes(auditorApi({ api, cluster, may })).catch(nullIfForbiddenOrStopped)
