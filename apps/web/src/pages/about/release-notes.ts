@@ -2,7 +2,7 @@ const entries = [
   {
     version: '0.20.1',
     steps: ['stepSshScript'],
-    keys: ['newPciInsideVm', 'newSteadyPlans', 'newSandboxedPrograms', 'newOriginalInUse'],
+    keys: ['newPciInsideVm', 'newSteadyPlans', 'newSandboxedPrograms', 'newOriginalInUse', 'newMaskedServiceErrors'],
   },
   {
     version: '0.20.0',

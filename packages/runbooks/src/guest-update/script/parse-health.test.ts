@@ -60,3 +60,9 @@ test('only lasting Docker containers count, and a daemon that is down has none',
   ])
   expect(health('docker', [])?.containers).toEqual([])
 })
+
+test('a secret in a service’s log is masked, because the line goes into notifications', () => {
+  const text = health('errors', ['db FATAL: cannot use DB_PASSWORD=hunter2'])?.errors?.[0]?.text
+  expect(text).toContain('FATAL: cannot use DB_PASSWORD=')
+  expect(text).not.toContain('hunter2')
+})

@@ -1,4 +1,5 @@
 import { readFrame, shortName, type Frame } from './frame.ts'
+import { maskLogLine } from './mask-log.ts'
 import { parseNetwork, parseWebPorts } from './parse-network.ts'
 import type { GuestHealth } from '../../reader/guest-reports.ts'
 
@@ -107,7 +108,7 @@ const errorsOf = (frame: Frame): GuestHealth['errors'] =>
     ?.slice(-maxEntries)
     .flatMap((line) => {
       const [, source, text] = /^(\S+) (.+)$/.exec(line) ?? []
-      return source && text ? [{ source: shortName(source), text: text.slice(0, 300).toWellFormed() }] : []
+      return source && text ? [{ source: shortName(source), text: maskLogLine(text).slice(0, 300).toWellFormed() }] : []
     })
 
 /** Reads the output of the verb `health`, without what comes and goes by itself; null if it is no whole report. */

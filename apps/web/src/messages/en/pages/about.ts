@@ -323,6 +323,7 @@ export const about = {
     'Diagnose checks directories and devices, and one that a running guest has lost is a problem. A renamed GPU is corrected in all containers of its node.',
   newPciInsideVm: 'The access test and Diagnose find a PCI device inside a VM, instead of calling it missing.',
   newSteadyPlans: 'Adding a share is no longer refused with “The state has changed” when nothing has.',
+  newMaskedServiceErrors: 'When an update breaks a service, what looks like a password in its error is masked.',
   newSandboxedPrograms:
     'The access test names the program that is in a sandbox, and only fails if that is the service.',
   newOriginalInUse: 'After going back from “Make unprivileged”, the result no longer offers to remove the original.',

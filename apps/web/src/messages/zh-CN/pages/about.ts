@@ -270,6 +270,7 @@ export const about = translationOf<typeof english>()({
     '诊断会检查目录和设备；运行中的客户机丢失目录或设备时会报告问题。GPU 改名后，会在其节点的所有容器中一并更正。',
   newPciInsideVm: '访问测试和诊断现在能找到虚拟机内的 PCI 设备，不再误报其缺失。',
   newSteadyPlans: '添加共享时，不会再在状态未变的情况下因“状态已变化”而被拒绝。',
+  newMaskedServiceErrors: '更新导致服务故障时，其错误信息中疑似密码的内容会被隐藏。',
   newSandboxedPrograms: '访问测试会指出处于沙箱中的程序，且仅当该程序就是服务时才判定失败。',
   newOriginalInUse: '从“转为非特权”退回后，结果页不再提供删除原容器的操作。',
   newUnprivileged: '特权容器可以转为非特权容器。其副本会接管 HA、备份作业、计划任务、磁贴和权限，原容器保留。',
