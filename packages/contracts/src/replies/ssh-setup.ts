@@ -14,6 +14,7 @@ export const SshScriptFeature = z
     'container-inspection',
     'attachments',
     'zfs-details',
+    'applications',
   ])
   .describe('Something that a release has added to the script on the nodes.')
 export type SshScriptFeature = z.infer<typeof SshScriptFeature>

@@ -35,6 +35,7 @@ export function reinstallNode(world: World, node: Node, { renamesCards = false }
   node.guestUpdates = false
   node.guestInspection = false
   node.guestTests = false
+  node.guestApplications = false
   node.vzdumpDefaults = {}
   node.hanging.clear()
   node.services.set('corosync', 'dead')

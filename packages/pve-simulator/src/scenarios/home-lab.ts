@@ -160,6 +160,7 @@ export const homeLab: Scenario = () => ({
       guestUpdates: true,
       guestInspection: true,
       guestTests: true,
+      guestApplications: true,
     }),
     homeNode('birch', {
       ...homeLabDisks.birch,
@@ -169,6 +170,7 @@ export const homeLab: Scenario = () => ({
       guestUpdates: true,
       guestInspection: true,
       guestTests: true,
+      guestApplications: true,
     }),
     homeNode('cedar', {
       ...homeLabDisks.cedar,
@@ -178,6 +180,7 @@ export const homeLab: Scenario = () => ({
       guestUpdates: true,
       guestInspection: true,
       guestTests: true,
+      guestApplications: true,
       directories: { '/media/films': { uid: 1000, gid: 1000 }, '/media/music': { uid: 1000, gid: 1000 } },
       cpus: 4,
       memory: 24 * gib,

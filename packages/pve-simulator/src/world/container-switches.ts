@@ -8,4 +8,10 @@ export const containerSwitches = [
     label: 'diagnosis',
   },
   { field: 'guestTests', file: '/etc/ssh/steward_guest_tests', option: 'guest-tests', label: 'access tests' },
+  {
+    field: 'guestApplications',
+    file: '/etc/ssh/steward_guest_applications',
+    option: 'guest-applications',
+    label: 'applications',
+  },
 ] as const

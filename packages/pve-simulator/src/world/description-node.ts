@@ -205,6 +205,8 @@ export const Node = z.strictObject({
   guestInspection: z.boolean().exactOptional(),
   /** The same for testing their directories and devices. */
   guestTests: z.boolean().exactOptional(),
+  /** The same for their Docker Compose projects. */
+  guestApplications: z.boolean().exactOptional(),
   /** The owners of directories, by path. Any other exists too, and belongs to root. */
   directories: z
     .record(z.string(), z.strictObject({ uid: z.int(), gid: z.int(), mode: z.int().exactOptional() }))

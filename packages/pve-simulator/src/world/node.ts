@@ -176,6 +176,7 @@ export interface Node {
   guestUpdates: boolean
   guestInspection: boolean
   guestTests: boolean
+  guestApplications: boolean
   /** True from the start, so that tests and the demo need no installation. */
   acceptsStewardKey: boolean
   /** Whether the node is unable to reach any package repository. */
@@ -296,6 +297,7 @@ export function makeNode(given: NodeDescription, place: NodePlacement): Node {
     guestUpdates: given.guestUpdates ?? false,
     guestInspection: given.guestInspection ?? false,
     guestTests: given.guestTests ?? false,
+    guestApplications: given.guestApplications ?? false,
     acceptsStewardKey: true,
     isOffline: false,
     kernel,

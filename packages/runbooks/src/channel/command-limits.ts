@@ -17,6 +17,9 @@ const slow: Partial<Record<ShellCommand['name'], number>> = {
   'packages-preview': 300,
   'packages-upgrade': 150,
   'guest-updates-count': 290,
+  'guest-applications-list': 150,
+  'guest-applications-count': 290,
+  'guest-applications-restart': 150,
 }
 /** How long to wait for the command's response, in seconds: longer than the dispatcher lets the command run. */
 export const commandTimeoutSec = (command: ShellCommand): number => slow[command.name] ?? 90
@@ -25,6 +28,6 @@ export const commandTimeoutSec = (command: ShellCommand): number => slow[command
 export const commandOutputBytes = (command: ShellCommand): number =>
   command.name === 'zfs-datasets'
     ? 4 * 1024 ** 2
-    : /^guest-(?:updates|inspection|tests)-|^node-attachments$/.test(command.name)
+    : /^guest-(?:updates|inspection|tests|applications)-|^node-attachments$/.test(command.name)
       ? guestReportMaxBytes
       : 64 * 1024

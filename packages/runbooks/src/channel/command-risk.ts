@@ -35,6 +35,8 @@ const writes = new Set<ShellCommand['name']>([
   'interfaces-return',
   'apt-sources-replace',
   'guest-updates-start',
+  'guest-applications-start',
+  'guest-applications-restart',
   'snippet-write',
   'snippet-remove',
 ])

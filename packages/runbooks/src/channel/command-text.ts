@@ -54,6 +54,13 @@ export function commandText(command: ShellCommand): string {
     case 'guest-inspection-attachments':
     case 'guest-tests-enabled':
     case 'guest-tests-run':
+    case 'guest-applications-enabled':
+    case 'guest-applications-list':
+    case 'guest-applications-count':
+    case 'guest-applications-health':
+    case 'guest-applications-start':
+    case 'guest-applications-state':
+    case 'guest-applications-restart':
       return `SSH_ORIGINAL_COMMAND='${words.join(' ')}' /usr/local/sbin/steward-dispatch`
     case 'node-attachments':
       return `${printCommand(command.content)} | SSH_ORIGINAL_COMMAND='${words.join(' ')}' /usr/local/sbin/steward-dispatch`

@@ -22,6 +22,9 @@ const Digest = z.string().regex(/^[0-9a-f]{64}$/)
 const DigestOrNone = z.union([Digest, z.literal('none')])
 /** Names one installation of updates in a guest. */
 const UpdateId = z.string().regex(/^[0-9a-f]{16}$/)
+const ComposeProject = z.string().regex(/^[a-z0-9][a-z0-9_-]{0,99}$/)
+const ComposeService = z.string().regex(/^\w[\w.-]{0,99}$/)
+const ApplicationAction = z.enum(['pull', 'up', 'revert', 'clean'])
 const CorosyncText = z.string().refine(isSafeCorosyncText, 'holds a line that has no place in corosync.conf here')
 /** A storage id as PVE accepts it (pve-common: src/PVE/JSONSchema.pm, pve-storage-id). */
 const StorageId = z.string().regex(/^[A-Za-z][A-Za-z0-9._-]{0,98}[A-Za-z0-9]$/)
@@ -224,6 +227,31 @@ export const ShellCommand = z.discriminatedUnion('name', [
     vmid: Vmid,
     uid: z.int().min(0).max(999_999_999),
     key: AttachmentKey,
+  }),
+  /** Prints `yes` if root has enabled the next six commands on this node, and otherwise `no`. */
+  z.object({ name: z.literal('guest-applications-enabled') }),
+  /** A container's Compose projects and other Docker containers, for `parseApplicationListing`. */
+  z.object({ name: z.literal('guest-applications-list'), vmid: Vmid }),
+  /** The same, with each registry's answer. Nothing is pulled. */
+  z.object({ name: z.literal('guest-applications-count'), vmid: Vmid }),
+  /** The containers of one project, for `parseApplicationHealth`. */
+  z.object({ name: z.literal('guest-applications-health'), vmid: Vmid, project: ComposeProject }),
+  /** Starts an action of an update, once for each ID. It continues without a connection. */
+  z.object({
+    name: z.literal('guest-applications-start'),
+    vmid: Vmid,
+    id: outputOrValue('mark', UpdateId),
+    project: ComposeProject,
+    action: ApplicationAction,
+  }),
+  /** The state of that action, for `parseApplicationJob`. */
+  z.object({ name: z.literal('guest-applications-state'), vmid: Vmid, id: UpdateId, action: ApplicationAction }),
+  /** Restarts or starts the containers of one service, and prints the project for `parseApplicationHealth`. */
+  z.object({
+    name: z.literal('guest-applications-restart'),
+    vmid: Vmid,
+    project: ComposeProject,
+    service: ComposeService,
   }),
   /** The node's mounts and devices, and the owner of each path in `content`, for `parseNodeAttachments`. */
   z.object({ name: z.literal('node-attachments'), content: AttachmentQueries }),

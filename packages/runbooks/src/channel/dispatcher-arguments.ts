@@ -130,6 +130,20 @@ export function dispatcherArguments(given: ShellCommand): readonly string[] {
       return ['guest-tests', 'enabled']
     case 'guest-tests-run':
       return ['guest-tests', 'run', String(command.vmid), String(command.uid), command.key]
+    case 'guest-applications-enabled':
+      return ['guest-applications', 'enabled']
+    case 'guest-applications-list':
+      return ['guest-applications', 'list', String(command.vmid)]
+    case 'guest-applications-count':
+      return ['guest-applications', 'count', String(command.vmid)]
+    case 'guest-applications-health':
+      return ['guest-applications', 'health', String(command.vmid), command.project]
+    case 'guest-applications-start':
+      return ['guest-applications', 'start', String(command.vmid), wordOf(command.id), command.project, command.action]
+    case 'guest-applications-state':
+      return ['guest-applications', 'state', String(command.vmid), command.id, command.action]
+    case 'guest-applications-restart':
+      return ['guest-applications', 'restart', String(command.vmid), command.project, command.service]
     case 'node-attachments':
       return ['attachments', bytesOf(command.content)]
     case 'snippet-read':

@@ -30,6 +30,12 @@ export const containerSwitches: Record<ContainerAccess, ContainerSwitch> = {
     label: 'access tests inside containers',
     query: { name: 'guest-tests-enabled' },
   },
+  applications: {
+    file: '/etc/ssh/steward_guest_applications',
+    option: 'guest-applications',
+    label: 'applications inside containers',
+    query: { name: 'guest-applications-enabled' },
+  },
 }
 
 export const enableGuestUpdatesCommand = `touch ${containerSwitches.updates.file}`

@@ -18,6 +18,7 @@ const inGuest = (['count', 'health', 'start', 'state'] as const).flatMap((verb) 
 test('nothing runs in a container until root has enabled it', () => {
   expect(node.send({ name: 'guest-updates-enabled' })).toMatchObject({ status: 0, out: 'yes\n' })
   rmSync(join(node.root, 'etc/ssh/steward_guest_updates'))
+  rmSync(join(node.root, 'etc/ssh/steward_guest_applications'))
   expect(node.send({ name: 'guest-updates-enabled' })).toMatchObject({ status: 0, out: 'no\n' })
   for (const command of inGuest)
     expect(node.send(command)).toEqual({
@@ -40,6 +41,28 @@ test('looking inside has its own switch', () => {
   expect(node.calls()).toEqual(
     ['inspect', 'inspect localhost:80'].map((args) => `pct exec 108 -- /bin/sh -s -- ${args}`),
   )
+})
+
+test('applications have their own switch, which also allows the check of the guest', () => {
+  const commands = (['list', 'count', 'health', 'start', 'state', 'restart'] as const).flatMap((verb) => [
+    ...sampleCommands[`guest-applications-${verb}`],
+  ])
+  rmSync(join(node.root, 'etc/ssh/steward_guest_applications'))
+  expect(node.send({ name: 'guest-applications-enabled' }).out).toBe('no\n')
+  for (const command of commands)
+    expect(node.send(command).err).toBe('steward-dispatch refuses: applications are not enabled\n')
+  node.write('/etc/ssh/steward_guest_applications', '')
+  rmSync(join(node.root, 'etc/ssh/steward_guest_updates'))
+  for (const command of [...commands, ...inGuest]) node.send(command)
+  expect(node.calls().map((call) => call.replace('pct exec 108 -- /bin/sh -s -- ', ''))).toEqual([
+    'apps',
+    'apps-count',
+    'app 2fa_web-1',
+    'app-start 0123456789abcdef wiki pull',
+    'app-state 0123456789abcdef up',
+    'app-restart wiki _Db.1',
+    'health',
+  ])
 })
 
 test('a container gets the same script as a VM, and none of the caller’s input', () => {

@@ -111,6 +111,15 @@ update_id() {
   case $1 in *[!0-9a-f]*) refuse 'the ID of an update is wanted' ;; esac
   [ ${#1} -eq 16 ] || refuse 'the ID of an update is wanted'
 }
+project() {
+  case $1 in '' | [!a-z0-9]* | *[!a-z0-9_-]*) refuse 'the name of a Compose project is wanted' ;; esac
+  [ ${#1} -le 100 ] || refuse 'the name of a Compose project is wanted'
+}
+compose_service() {
+  case $1 in '' | [!A-Za-z0-9_]* | *[!A-Za-z0-9._-]*) refuse 'the name of a Compose service is wanted' ;; esac
+  [ ${#1} -le 100 ] || refuse 'the name of a Compose service is wanted'
+}
+update_action() { case $1 in pull | up | revert | clean) ;; *) refuse 'pull, up, revert or clean is wanted' ;; esac; }
 # Of a file as it was read, or "none" where there was none.
 sha256_or_none() { [ "$1" = none ] || sha256 "$1"; }
 service() {
@@ -767,6 +776,8 @@ guest_updates_flag=$root/etc/ssh/steward_guest_updates
 guest_inspection_flag=$root/etc/ssh/steward_guest_inspection
 # The same for the access test, which creates and removes one empty file.
 guest_tests_flag=$root/etc/ssh/steward_guest_tests
+# The same for listing, updating and restarting Docker Compose projects.
+guest_applications_flag=$root/etc/ssh/steward_guest_applications
 guest_script() {
   cat <<'STEWARD_GUEST'
 script_text() {
@@ -1608,6 +1619,8 @@ in_guest() {
     inspect) [ -f "$guest_inspection_flag" ] || refuse 'guest inspection is not enabled' ;;
     access) [ -f "$guest_tests_flag" ] || refuse 'access tests are not enabled' ;;
     attachments) [ -f "$guest_tests_flag" ] || [ -f "$guest_inspection_flag" ] || refuse 'guest inspection is not enabled' ;;
+    app*) [ -f "$guest_applications_flag" ] || refuse 'applications are not enabled' ;;
+    health) [ -f "$guest_updates_flag" ] || [ -f "$guest_applications_flag" ] || refuse 'guest updates are not enabled' ;;
     *) [ -f "$guest_updates_flag" ] || refuse 'guest updates are not enabled' ;;
   esac
   seconds=$1
@@ -1708,6 +1721,13 @@ case $asked in
   'guest-inspection attachments '*) words 3 && vmid "$3" && in_guest 45 "$3" attachments ;;
   'guest-tests enabled') show_switch "$guest_tests_flag" ;;
   'guest-tests run '*) words 5 && vmid "$3" && user_id "$4" && attachment_key "$5" && test_access "$3" "$4" "$5" ;;
+  'guest-applications enabled') show_switch "$guest_applications_flag" ;;
+  'guest-applications list '*) words 3 && vmid "$3" && in_guest 120 "$3" apps ;;
+  'guest-applications count '*) words 3 && vmid "$3" && in_guest 260 "$3" apps-count ;;
+  'guest-applications health '*) words 4 && vmid "$3" && project "$4" && in_guest 60 "$3" app "$4" ;;
+  'guest-applications start '*) words 6 && vmid "$3" && update_id "$4" && project "$5" && update_action "$6" && in_guest 60 "$3" app-start "$4" "$5" "$6" ;;
+  'guest-applications state '*) words 5 && vmid "$3" && update_id "$4" && update_action "$5" && in_guest 60 "$3" app-state "$4" "$5" ;;
+  'guest-applications restart '*) words 5 && vmid "$3" && project "$4" && compose_service "$5" && in_guest 120 "$3" app-restart "$4" "$5" ;;
   'attachments '*) words 2 && bytes "$2" && show_attachments "$2" ;;
   'snippet read '*) words 4 && storage "$3" && snippet "$4" && read_snippet "$3" "$4" ;;
   'snippet write '*) words 6 && storage "$3" && snippet "$4" && sha256_or_none "$5" && bytes "$6" && write_snippet "$3" "$4" "$5" "$6" ;;

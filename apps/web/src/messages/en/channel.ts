@@ -234,5 +234,11 @@ export const channel = {
   'adds-attachments': 'find directories and devices for guests, and notice when one is lost',
   'can-guestTests':
     'open a container’s device, or create and remove one empty file in its mount, only if root has enabled this on the node',
+  'allow-applications': 'Also list, update and restart Docker Compose applications inside containers',
+  'off-applications': 'Applications inside containers are off',
+  'on-applications': 'applications on',
+  'adds-applications': 'list and update applications inside containers, if you allow it',
+  'can-guestApplications':
+    'list, update and restart the Docker Compose projects of containers, only if root has enabled this on the node',
   'can-attachments': 'list mounts, GPUs, USB devices, and the names and owners of directories, but no file’s content',
 } as const

@@ -216,5 +216,10 @@ export const channel = translationOf<typeof english>()({
   'on-tests': '已启用访问测试',
   'adds-attachments': '为客户机查找目录和设备，并在其丢失时发现',
   'can-guestTests': '打开容器的设备，或在其挂载中创建并删除一个空文件（仅当 root 已在节点上启用此功能）',
+  'allow-applications': '同时列出、更新和重启容器内的 Docker Compose 应用',
+  'off-applications': '容器内的应用管理未启用',
+  'on-applications': '已启用应用管理',
+  'adds-applications': '列出并更新容器内的应用（需你允许）',
+  'can-guestApplications': '列出、更新和重启容器内的 Docker Compose 项目（仅当 root 已在节点上启用此功能）',
   'can-attachments': '列出挂载、GPU、USB 设备以及目录的名称和所有者，但不读取任何文件内容',
 })

@@ -72,6 +72,15 @@ update_id() {
   case $1 in *[!0-9a-f]*) refuse 'the ID of an update is wanted' ;; esac
   [ ${#1} -eq 16 ] || refuse 'the ID of an update is wanted'
 }
+project() {
+  case $1 in '' | [!a-z0-9]* | *[!a-z0-9_-]*) refuse 'the name of a Compose project is wanted' ;; esac
+  [ ${#1} -le 100 ] || refuse 'the name of a Compose project is wanted'
+}
+compose_service() {
+  case $1 in '' | [!A-Za-z0-9_]* | *[!A-Za-z0-9._-]*) refuse 'the name of a Compose service is wanted' ;; esac
+  [ ${#1} -le 100 ] || refuse 'the name of a Compose service is wanted'
+}
+update_action() { case $1 in pull | up | revert | clean) ;; *) refuse 'pull, up, revert or clean is wanted' ;; esac; }
 # Of a file as it was read, or "none" where there was none.
 sha256_or_none() { [ "$1" = none ] || sha256 "$1"; }
 service() {

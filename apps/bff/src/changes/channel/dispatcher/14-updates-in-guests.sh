@@ -6,6 +6,8 @@ guest_updates_flag=$root/etc/ssh/steward_guest_updates
 guest_inspection_flag=$root/etc/ssh/steward_guest_inspection
 # The same for the access test, which creates and removes one empty file.
 guest_tests_flag=$root/etc/ssh/steward_guest_tests
+# The same for listing, updating and restarting Docker Compose projects.
+guest_applications_flag=$root/etc/ssh/steward_guest_applications
 guest_script() {
   cat <<'STEWARD_GUEST'
 #> guest script
@@ -18,6 +20,8 @@ in_guest() {
     inspect) [ -f "$guest_inspection_flag" ] || refuse 'guest inspection is not enabled' ;;
     access) [ -f "$guest_tests_flag" ] || refuse 'access tests are not enabled' ;;
     attachments) [ -f "$guest_tests_flag" ] || [ -f "$guest_inspection_flag" ] || refuse 'guest inspection is not enabled' ;;
+    app*) [ -f "$guest_applications_flag" ] || refuse 'applications are not enabled' ;;
+    health) [ -f "$guest_updates_flag" ] || [ -f "$guest_applications_flag" ] || refuse 'guest updates are not enabled' ;;
     *) [ -f "$guest_updates_flag" ] || refuse 'guest updates are not enabled' ;;
   esac
   seconds=$1

@@ -83,6 +83,13 @@ case $asked in
   'guest-inspection attachments '*) words 3 && vmid "$3" && in_guest 45 "$3" attachments ;;
   'guest-tests enabled') show_switch "$guest_tests_flag" ;;
   'guest-tests run '*) words 5 && vmid "$3" && user_id "$4" && attachment_key "$5" && test_access "$3" "$4" "$5" ;;
+  'guest-applications enabled') show_switch "$guest_applications_flag" ;;
+  'guest-applications list '*) words 3 && vmid "$3" && in_guest 120 "$3" apps ;;
+  'guest-applications count '*) words 3 && vmid "$3" && in_guest 260 "$3" apps-count ;;
+  'guest-applications health '*) words 4 && vmid "$3" && project "$4" && in_guest 60 "$3" app "$4" ;;
+  'guest-applications start '*) words 6 && vmid "$3" && update_id "$4" && project "$5" && update_action "$6" && in_guest 60 "$3" app-start "$4" "$5" "$6" ;;
+  'guest-applications state '*) words 5 && vmid "$3" && update_id "$4" && update_action "$5" && in_guest 60 "$3" app-state "$4" "$5" ;;
+  'guest-applications restart '*) words 5 && vmid "$3" && project "$4" && compose_service "$5" && in_guest 120 "$3" app-restart "$4" "$5" ;;
   'attachments '*) words 2 && bytes "$2" && show_attachments "$2" ;;
   'snippet read '*) words 4 && storage "$3" && snippet "$4" && read_snippet "$3" "$4" ;;
   'snippet write '*) words 6 && storage "$3" && snippet "$4" && sha256_or_none "$5" && bytes "$6" && write_snippet "$3" "$4" "$5" "$6" ;;

@@ -22,12 +22,17 @@ const [off, outdated] = [{ state: 'off' }, { state: 'outdated' }] as const
 
 test.each<[string, Partial<SetupNode>[], SetupRequest, string | null]>([
   ['all nodes are ready', [{}, {}], {}, null],
-  ['a first installation', [off, off], {}, 'a: a,b --no-guest-updates --no-guest-inspection --no-guest-tests'],
+  [
+    'a first installation',
+    [off, off],
+    {},
+    'a: a,b --no-guest-updates --no-guest-inspection --no-guest-tests --no-guest-applications',
+  ],
   [
     'an offline node',
     [{ ...off, nodeState: 'offline' }, off],
     {},
-    'b: b --no-guest-updates --no-guest-inspection --no-guest-tests',
+    'b: b --no-guest-updates --no-guest-inspection --no-guest-tests --no-guest-applications',
   ],
   ['a node without quorum', [{ ...outdated, nodeState: 'cut-off' }, outdated], {}, 'b: a,b'],
   ['an update, with containers on one node', [{ ...outdated, containerAccess: ['updates'] }, outdated], {}, 'a: a,b'],

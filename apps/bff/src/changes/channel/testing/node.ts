@@ -171,6 +171,7 @@ export function fakeNode(): FakeNode {
   node.write('/etc/ssh/steward_guest_updates', '')
   node.write('/etc/ssh/steward_guest_inspection', '')
   node.write('/etc/ssh/steward_guest_tests', '')
+  node.write('/etc/ssh/steward_guest_applications', '')
   node.write('/etc/pve/lxc/108.conf', 'mp0: /srv/media,mp=/mnt/media\n')
   node.write('/etc/network/interfaces', sampleInterfacesFile)
   node.write('/etc/apt/sources.list.d/pve.sources', 'URIs: http://download.proxmox.com/debian/pve\n')
@@ -260,6 +261,15 @@ export const sampleCommands: { [N in ShellCommand['name']]: readonly Extract<She
   'guest-inspection-attachments': [{ name: 'guest-inspection-attachments', vmid: 108 }],
   'guest-tests-enabled': [{ name: 'guest-tests-enabled' }],
   'guest-tests-run': [{ name: 'guest-tests-run', vmid: 108, uid: 1000, key: 'mp0' }],
+  'guest-applications-enabled': [{ name: 'guest-applications-enabled' }],
+  'guest-applications-list': [{ name: 'guest-applications-list', vmid: 108 }],
+  'guest-applications-count': [{ name: 'guest-applications-count', vmid: 108 }],
+  'guest-applications-health': [{ name: 'guest-applications-health', vmid: 108, project: '2fa_web-1' }],
+  'guest-applications-start': [
+    { name: 'guest-applications-start', vmid: 108, id: '0123456789abcdef', project: 'wiki', action: 'pull' },
+  ],
+  'guest-applications-state': [{ name: 'guest-applications-state', vmid: 108, id: '0123456789abcdef', action: 'up' }],
+  'guest-applications-restart': [{ name: 'guest-applications-restart', vmid: 108, project: 'wiki', service: '_Db.1' }],
   'node-attachments': [{ name: 'node-attachments', content: '/etc\nlist:/etc\n108:/mnt/media\n' }],
   'guest-updates-enabled': [{ name: 'guest-updates-enabled' }],
   'guest-updates-count': [{ name: 'guest-updates-count', vmid: 108 }],

@@ -298,7 +298,7 @@ async function send(deps: PortDeps, cluster: Cluster, { run, act, taken, ways }:
  */
 async function sendShell({ channel, wire }: PortDeps, run: RunRecord, act: ShellAct): Promise<WriteResult> {
   // The plan of an update names a container, which may have been migrated since.
-  if (act.command.name === 'guest-updates-start' && run.viaSsh.length > 0)
+  if (['guest-updates-start', 'guest-applications-start'].includes(act.command.name) && run.viaSsh.length > 0)
     run.viaSsh = [...new Set([...run.viaSsh, act.node])]
   // Another user may have taken over the run since it was planned.
   if (!run.viaSsh.includes(act.node) || !mayUseSshOn(run, act.node)) return { kind: 'by-hand' }

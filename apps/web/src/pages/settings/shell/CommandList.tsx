@@ -12,6 +12,7 @@ const can = [
   'guestUpdates',
   'guestInspection',
   'guestTests',
+  'guestApplications',
   'attachments',
   'snippets',
   'look',
