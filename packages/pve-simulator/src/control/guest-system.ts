@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { makeDocker } from '../guest-system/docker/state.ts'
 import { brokenNames, needsReboot } from '../guest-system/state.ts'
 import { UsageError } from '../usage-error.ts'
 import { GuestSystem } from '../world/description-system.ts'
@@ -11,9 +12,10 @@ export function setGuestSystem(world: World, body: JsonFields): object {
   if (!guest) throw new UsageError(`There is no guest ${String(body.vmid)}.`)
   const parsed = GuestSystem.safeParse(body.set ?? {})
   if (!parsed.success) throw new UsageError(z.prettifyError(parsed.error))
-  const { needsReboot: isWanted = needsReboot(guest), ...fields } = parsed.data
+  const { needsReboot: isWanted = needsReboot(guest), docker, ...fields } = parsed.data
   guest.system = { ...guest.system, ...fields, rebootWantedIn: isWanted ? guest.startedAt : undefined }
-  const { installations, rebootWantedIn: _boot, ...system } = guest.system
+  if (docker) guest.system = { ...guest.system, docker: makeDocker(docker, guest.startedAt) }
+  const { installations, rebootWantedIn: _boot, docker: _docker, ...system } = guest.system
   return {
     packages: [],
     ...system,

@@ -7,6 +7,7 @@ import type { Simulator } from '../simulator.ts'
 import { runLine } from '../terminal/run-line.ts'
 import { UsageError } from '../usage-error.ts'
 import { serveProxyConnect, isProxyRequest, serveProxyRequest } from '../vendors/proxy.ts'
+import { publishImage, setDocker } from './docker.ts'
 import { dumpWorld } from './dump.ts'
 import { applyEvent } from './events.ts'
 import { setGuestSystem } from './guest-system.ts'
@@ -35,6 +36,8 @@ const routes: Readonly<Record<string, Route>> = {
   },
   'POST /event': (simulator, body) => applyEvent(simulator, body),
   'POST /guest-system': (simulator, body) => setGuestSystem(simulator.world, body),
+  'POST /docker': (simulator, body) => setDocker(simulator.world, body),
+  'POST /registry': (simulator, body) => publishImage(simulator.world, body),
   'POST /shell': runProgram,
   'GET /requests': (simulator) => simulator.log.report(),
   'POST /requests/reset': (simulator) => {

@@ -4,6 +4,7 @@ import { fileOn, freeBlocks, printStatus, type NodeFile } from '../attachments/n
 import { optionOf } from '../symptoms/option.ts'
 import type { Guest } from '../world/guest.ts'
 import type { World } from '../world/world.ts'
+import { hasDocker } from './docker/in-guest.ts'
 import { fact, section } from './reports.ts'
 
 type User = { name: string; uid: number; port: number | undefined; groups: readonly number[] }
@@ -133,7 +134,7 @@ export function attachmentSections(world: World, guest: Guest, tester?: number):
         (user) =>
           `${user.uid} ${user.uid} 0${user.groups.map((gid) => `,${gid}`).join('')} ${user.uid === 0 ? 'systemd' : user.name}`,
       ),
-      ...(guest.system.containers ? ['0 0 0 dockerd'] : []),
+      ...(hasDocker(guest) ? ['0 0 0 dockerd'] : []),
     ]),
     section(
       'sockets',

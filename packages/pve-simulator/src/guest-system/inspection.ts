@@ -4,7 +4,8 @@ import { optionOf } from '../symptoms/option.ts'
 import { bootDiskBytes, isRunning, maxMemory, type Guest } from '../world/guest.ts'
 import type { World } from '../world/world.ts'
 import { attachmentSections } from './attachments.ts'
-import { fact, section, usualServices } from './reports.ts'
+import { containersOf } from './docker/containers.ts'
+import { fact, section, socketOf, usualServices } from './reports.ts'
 import { brokenNames } from './state.ts'
 
 /** The report of the verb `inspect`, without its first and last line. */
@@ -12,7 +13,7 @@ export const inspectionReport = (world: World, guest: Guest, target: string | un
   guest.system.recordsNothing
     ? ''
     : networkSections(world, guest, target) +
-      serviceSections(guest) +
+      serviceSections(world, guest) +
       usageSections(guest) +
       cloudInitSection(guest) +
       attachmentSections(world, guest)
@@ -93,16 +94,16 @@ function networkSections(world: World, guest: Guest, target: string | undefined)
   ].join('')
 }
 
-function serviceSections(guest: Guest): string {
+function serviceSections(world: World, guest: Guest): string {
   const broken = brokenNames(guest, 'crash')
   const services: NonNullable<Guest['system']['services']> = guest.system.services ?? usualServices
   const failed = services.filter((service) => service.failed || broken.includes(service.name))
   const killed = guest.faults.outOfMemory?.service
   const ports = services
     .filter((service) => !failed.includes(service) && service.name !== killed)
-    .flatMap(({ port, loopbackOnly }) =>
-      port ? `${loopbackOnly ? '0100007F' : '00000000'}:${port.toString(16).toUpperCase().padStart(4, '0')}` : [],
-    )
+    .flatMap(({ port, loopbackOnly }) => (port ? socketOf(port, loopbackOnly ? '0100007F' : undefined) : []))
+  for (const { service, status } of containersOf(world, guest))
+    if (service.port && status) ports.push(socketOf(service.port))
   const units = failed.map(
     ({ name, signal }) => `ExecMainCode=${signal ? 2 : 1}\nExecMainStatus=${signal ?? 1}\nId=${name}.service\n`,
   )

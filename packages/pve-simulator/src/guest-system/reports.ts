@@ -1,6 +1,9 @@
 import { createHash } from 'node:crypto'
-import type { Guest } from '../world/guest.ts'
+import { isBooted, type Guest } from '../world/guest.ts'
+import type { World } from '../world/world.ts'
 import { distributionOf, planSections } from './distributions.ts'
+import { containersOf } from './docker/containers.ts'
+import { hasDocker } from './docker/in-guest.ts'
 import { brokenNames, needsReboot } from './state.ts'
 
 /** The reports of Steward's update script (docs/dev/guest-update-script.md), without their first and last line. */
@@ -73,9 +76,14 @@ function networkSections(guest: Guest): string {
   )
 }
 
-export function healthReport(guest: Guest, isBooting: boolean): string {
-  const { containers, recordsNothing } = guest.system
-  if (recordsNothing) return ''
+export const socketOf = (port: number, address = '00000000'): string =>
+  `${address}:${port.toString(16).toUpperCase().padStart(4, '0')}`
+
+export function healthReport(world: World, guest: Guest): string {
+  if (guest.system.recordsNothing) return ''
+  const isBooting = !isBooted(guest, world.now(), world.scheduler.speed)
+  const containers = containersOf(world, guest)
+  const published = containers.flatMap(({ service: { port }, status }) => (port && status ? { port, status } : []))
   const broken = brokenNames(guest, 'crash')
   const erring = brokenNames(guest, 'http-500')
   const described: NonNullable<Guest['system']['services']> = guest.system.services ?? usualServices
@@ -94,21 +102,29 @@ export function healthReport(guest: Guest, isBooting: boolean): string {
             ({ name, failed }) => `Type=simple\nId=${name}.service\nActiveState=${failed ? 'failed' : 'active'}\n`,
           ),
         )
-  const ports = services.flatMap(({ port, failed }) =>
-    port && !failed ? [`00000000:${port.toString(16).toUpperCase().padStart(4, '0')}`] : [],
-  )
-  const running = (isBooting || broken.includes('docker') ? [] : (containers ?? []))
-    .filter(({ name }) => !broken.includes(name))
+  const listening = [
+    ...services.flatMap(({ name, port, failed }) =>
+      port && !failed ? { port, status: erring.includes(name) ? 500 : 200 } : [],
+    ),
+    ...published,
+  ]
+  const ports = listening.map(({ port }) => socketOf(port))
+  const running = containers
+    .filter(({ state }) => state !== 'exited')
     .map(
-      ({ name, healthy }) => `/${name} running false ${healthy === undefined ? '' : healthy ? 'healthy' : 'unhealthy'}`,
+      ({ name, state, health = '', service }) =>
+        `/${name} ${state} false ${health} restart=${service.isStartedByHand ? 'no' : 'unless-stopped'}`,
     )
-  const web = services
-    .filter(({ port, failed }) => !failed && /^(?:80|443|3000|8\d{3})$/.test(String(port)))
-    .map(({ name, port }) => `${port} ${erring.includes(name) ? 500 : 200}`)
+  const web = listening
+    .filter(({ port }) => /^(?:80|443|3000|8\d{3})$/.test(String(port)))
+    .map(({ port, status }) => `${port} ${status}`)
   const suffix = distributionOf(guest).id === 'alpine' ? '' : '.service'
   const errors = [
     ...broken.map((name) => `${name}${suffix} ${name}: cannot open database`),
     ...erring.map((name) => `web ${name}: Fatal error: call to undefined function`),
+    ...containers.flatMap(({ name, project, state, error }) =>
+      project && error && state !== 'running' ? `${name} ${error}` : [],
+    ),
   ]
   return [
     isBooting ? fact('booting', 'yes') : '',
@@ -117,7 +133,7 @@ export function healthReport(guest: Guest, isBooting: boolean): string {
     section('ports', ports),
     section('web', web),
     networkSections(guest),
-    containers ? section('docker', running) : '',
+    hasDocker(guest) ? section('docker', running) : '',
     section('errors', errors),
   ].join('')
 }

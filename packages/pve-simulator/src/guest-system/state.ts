@@ -1,4 +1,5 @@
 import type { GuestPackageDescription, GuestSystemDescription } from '../world/description-system.ts'
+import { makeDocker, type DockerState } from './docker/state.ts'
 
 type Breakage = NonNullable<GuestPackageDescription['breaksBy']>
 
@@ -14,7 +15,8 @@ export interface Installation {
 }
 
 /** What is on a guest's disk. It is replaced and never changed, so snapshots and backups only keep a reference. */
-export interface SystemState extends Omit<GuestSystemDescription, 'needsReboot'> {
+export interface SystemState extends Omit<GuestSystemDescription, 'needsReboot' | 'docker'> {
+  readonly docker?: DockerState
   /** Services and containers that an update broke: for good, or only until the start after `boot`. */
   readonly broken: readonly { readonly name: string; readonly boot?: number; readonly by?: Breakage }[]
   /** The start time of the guest when a library in use was replaced. */
@@ -24,8 +26,9 @@ export interface SystemState extends Omit<GuestSystemDescription, 'needsReboot'>
   readonly installations: Readonly<Record<string, Installation>>
 }
 
-export const makeSystem = ({ needsReboot, ...given }: GuestSystemDescription, boot: number): SystemState => ({
+export const makeSystem = ({ needsReboot, docker, ...given }: GuestSystemDescription, boot: number): SystemState => ({
   ...given,
+  ...(docker && { docker: makeDocker(docker, boot) }),
   broken: [],
   rebootWantedIn: needsReboot ? boot : undefined,
   installations: {},

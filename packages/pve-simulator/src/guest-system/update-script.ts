@@ -1,6 +1,7 @@
-import { isBooted, type Guest } from '../world/guest.ts'
+import type { Guest } from '../world/guest.ts'
 import type { World } from '../world/world.ts'
 import { accessReport, attachmentSections, sharesSection } from './attachments.ts'
+import { runApplicationVerb } from './docker/verbs.ts'
 import { inspectionReport } from './inspection.ts'
 import { startInstallation } from './install.ts'
 import { countReport, healthReport, stateReport } from './reports.ts'
@@ -15,6 +16,8 @@ export function runUpdateScript(
 ): { status: number; output: string } | undefined {
   if (command.slice(0, 3).join(' ') !== '/bin/sh -s --') return undefined
   const args = command.slice(3).join(' ')
+  const application = runApplicationVerb(world, guest, command.slice(3))
+  if (application) return framed(...application)
   if (args === 'count') return framed('count', countReport(guest))
   if (/^inspect(?: [A-Za-z0-9][A-Za-z0-9.-]*:\d+)?$/.test(args))
     return framed('inspect', inspectionReport(world, guest, command[4]))
@@ -22,8 +25,7 @@ export function runUpdateScript(
   if (args === 'shares') return framed('shares', sharesSection(guest))
   if (/^access \d+ \/./.test(args))
     return framed('access', accessReport(world, guest, Number(command[4]), command[5] ?? ''))
-  if (args === 'health')
-    return framed('health', healthReport(guest, !isBooted(guest, world.now(), world.scheduler.speed)))
+  if (args === 'health') return framed('health', healthReport(world, guest))
   if (!/^(?:state [0-9a-f]{16}|start [0-9a-f]{16} [0-9a-f]{64})$/.test(args))
     return {
       status: 2,

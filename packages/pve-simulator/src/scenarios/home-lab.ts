@@ -14,6 +14,7 @@ import {
   pendingUpdates,
 } from './builders/common.ts'
 import { homeLabFirewalls } from './builders/firewalls.ts'
+import { homeLabRegistry } from './builders/home-lab-applications.ts'
 import { homeLabDisks } from './builders/home-lab-disks.ts'
 import { withNotes } from './builders/home-lab-notes.ts'
 import { withSystem } from './builders/home-lab-systems.ts'
@@ -261,6 +262,7 @@ export const homeLab: Scenario = () => ({
     }),
   ],
   guests: guests.map(withNotes).map(withSystem),
+  registry: homeLabRegistry,
   access: homeLabAccess,
   jobs: [
     {

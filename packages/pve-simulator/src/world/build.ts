@@ -32,6 +32,7 @@ export function buildWorld(description: WorldDescription, options: WorldOptions)
   world.mappings = description.mappings ?? world.mappings
   world.cephCluster = description.ceph && makeCeph(description.ceph, [...world.nodes.keys()])
   world.vnets = description.vnets ?? []
+  for (const [reference, image] of Object.entries(description.registry ?? {})) world.registry.set(reference, image)
   for (const node of world.nodes.values())
     node.vnets = world.vnets.filter(({ nodes }) => nodes?.includes(node.name) ?? true)
   world.jobs = [...(description.jobs ?? [])]

@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { Docker } from './description-docker.ts'
 import { nonNegativeNumber, type ReadonlyInferred } from './description-node.ts'
 
 const Package = z.strictObject({
@@ -75,8 +76,14 @@ export const GuestSystem = z.strictObject({
     .exactOptional(),
   /** A VM's kernel has no drivers for the devices that are passed to it. */
   lacksDrivers: z.boolean().exactOptional(),
-  /** Left out if Docker is not installed. A container without `healthy` has no health check. */
-  containers: z.array(z.strictObject({ name: z.string(), healthy: z.boolean().exactOptional() })).exactOptional(),
+  /** Docker's containers outside Compose. One without `healthy` has no health check. */
+  containers: z
+    .array(
+      z.strictObject({ name: z.string(), image: z.string().exactOptional(), healthy: z.boolean().exactOptional() }),
+    )
+    .exactOptional(),
+  /** Its Compose projects. Without these and `containers`, Docker is not installed. */
+  docker: Docker.exactOptional(),
   /** Gateways, DNS servers and hosts on the internet that do not answer this guest. */
   silentHosts: z.array(z.string()).exactOptional(),
   /** The DNS servers that it uses, whatever PVE's settings say. */

@@ -3,6 +3,7 @@ import { FirewallFile } from '../firewall/file.ts'
 import { GuestFaults } from '../symptoms/description.ts'
 import { Ceph } from './description-ceph.ts'
 import { nonNegativeNumber, Node, optionValuesSchema, type ReadonlyInferred } from './description-node.ts'
+import { PublishedImage } from './description-docker.ts'
 import { GuestSystem } from './description-system.ts'
 import type { pveVersions } from './pve-versions.ts'
 
@@ -418,6 +419,8 @@ export const World = z.strictObject({
   firewalls: z.record(z.string(), FirewallFile).exactOptional(),
   /** Mappings of devices and directories. */
   mappings: Mappings.exactOptional(),
+  /** By reference, what Docker's registries have if it is not the image that runs. */
+  registry: z.record(z.string(), PublishedImage).exactOptional(),
   /** The name of a reverse proxy in front of all nodes. */
   proxy: z.string().exactOptional(),
   vnets: z.array(Vnet).exactOptional(),

@@ -7,6 +7,7 @@ import type { Scheduler } from '../sim/scheduler.ts'
 import { TaskStore } from '../tasks/store.ts'
 import type { VendorFault } from '../vendors/faults.ts'
 import type { Ceph } from './ceph.ts'
+import type { PublishedImageDescription } from './description-docker.ts'
 import type {
   BackupJobDescription,
   MappingsDescription,
@@ -135,6 +136,10 @@ export class World {
   readonly heldLocks = new Set<string>()
   /** How often packages were installed in each guest. Tests count on it, so rollbacks and restores leave it. */
   readonly guestInstallations = new Map<number, number>()
+  /** Docker's registries, by reference. */
+  readonly registry = new Map<string, PublishedImageDescription>()
+  /** Like `migrations` of a guest's Docker, for data that no rollback or restore reaches. */
+  readonly migrationsOnShares = new Map<string, readonly string[]>()
   /** Undefined if Ceph is installed on no node. */
   cephCluster: Ceph | undefined
   /** Simulated faults at distributions' hosts, keyed by a substring of the URL. */

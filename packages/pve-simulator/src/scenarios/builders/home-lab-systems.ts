@@ -1,5 +1,6 @@
 import type { GuestPackageDescription, GuestSystemDescription } from '../../world/description-system.ts'
 import type { GuestDescription } from '../../world/description.ts'
+import { dockerHostApplications, frigateApplications, immichApplications } from './home-lab-applications.ts'
 
 /** Packages that are built from one source, and so share their versions. */
 const updates = (
@@ -72,16 +73,15 @@ const systems: Readonly<Record<number, GuestSystemDescription>> = {
     packages: [...updates('unifi', '9.4.19-29977-1', '9.5.21-31260-1'), ...olderTzdata],
   },
   107: { services: services({ vaultwarden: 8000, caddy: 443 }) },
-  108: {
-    services: services({ docker: 2283 }),
-    containers: ['immich_server', 'immich_postgres', 'immich_redis'].map((name) => ({ name, healthy: true })),
-  },
+  108: { services: services({ docker: null }), docker: immichApplications },
   109: { services: services({ 'grafana-server': 3000 }) },
   110: { os: 'ubuntu', services: services({ minecraft: 25_565 }) },
-  112: { services: services({ frigate: 5000, go2rtc: 1984 }) },
+  112: { services: services({ docker: null }), docker: frigateApplications },
   113: {
     services: services({ docker: 443, containerd: null }),
-    containers: [{ name: 'portainer' }, { name: 'traefik', healthy: true }, { name: 'uptime-kuma', healthy: true }],
+    docker: dockerHostApplications,
+    containers: [{ name: 'traefik', image: 'traefik:v3.5', healthy: true }],
+    mounts: [{ path: '/mnt/nas', type: 'nfs4', source: 'nas.home.arpa:/volume1/apps' }],
     packages: [
       ...openssl,
       ...updates('docker-ce docker-ce-cli docker-ce-rootless-extras', '5:28.5.1-1', '5:28.5.2-1'),

@@ -1,4 +1,12 @@
-import { parseGuestHealth, parseGuestInspection, parseInstallState, parseUpdateCount } from '@steward/runbooks'
+import {
+  parseApplicationHealth,
+  parseApplicationJob,
+  parseApplicationListing,
+  parseGuestHealth,
+  parseGuestInspection,
+  parseInstallState,
+  parseUpdateCount,
+} from '@steward/runbooks'
 import { startSimulator, type Simulator } from '@steward/testing/start-simulator'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 
@@ -87,4 +95,46 @@ test('an update that breaks a service takes its port away', async () => {
     errors: [{ source: 'caddy.service', text: 'caddy: cannot open database' }],
     containers: [{ name: 'db', isHealthy: true }],
   })
+})
+
+test('a Compose project is listed, pulled, and broken by its new image', async () => {
+  const [id, image] = ['0123456789abcdef', 'registry.example:5000/notes:latest']
+  const service = { name: 'web', image, version: '1.0', port: 8080, remoteDatabase: '192.0.2.5:5432' }
+  const services = [{ ...service, volumes: ['data', '/mnt/nas/notes:ro'] }]
+  await set({
+    mounts: [{ path: '/mnt/nas', type: 'nfs4', source: 'nas:/export' }],
+    docker: { projects: [{ name: 'notes', page: 'https://notes.home.arpa/', services }] },
+  })
+  await simulator.ask('/registry', { image, version: '2.0', fails: 'restarting', error: 'no such column' })
+  const listing = parseApplicationListing(await run('apps-count'))
+  expect(listing).toMatchObject({ hasCompose: true, dataRoot: { path: '/var/lib/docker' } })
+  expect(listing?.kind === 'listed' && listing.projects).toMatchObject([
+    {
+      files: 'unchanged',
+      pages: ['https://notes.home.arpa/'],
+      containers: [
+        {
+          version: '1.0',
+          ports: [{ port: 8080, status: 200 }],
+          mounts: [
+            { volume: 'notes_data', fileSystems: [{ path: '/' }] },
+            { volume: null, isReadOnly: true, fileSystems: [{ type: 'nfs4' }] },
+          ],
+          remoteDatabases: ['192.0.2.5:5432'],
+          registry: { isNewer: true },
+        },
+      ],
+    },
+  ])
+  const finish = async (action: string) => {
+    await run('app-start', id, 'notes', action)
+    await simulator.advance(30)
+    return parseApplicationJob(await run('app-state', id, action))
+  }
+  const images = [{ service: 'web', from: { version: '1.0' }, to: { version: '2.0' } }]
+  expect(await finish('pull')).toMatchObject({ state: 'succeeded', tags: 'old', images })
+  expect(await finish('up')).toMatchObject({ state: 'succeeded', tags: 'new', images })
+  expect(parseApplicationHealth(await run('app', 'notes'))).toMatchObject([
+    { state: 'restarting', log: ['no such column'] },
+  ])
 })
