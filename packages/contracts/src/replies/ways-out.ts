@@ -32,6 +32,7 @@ const page = z.enum([
   'ssh-access',
   'ssh-container-updates',
   'ssh-container-tests',
+  'ssh-container-applications',
 ])
 
 export const WayOut = z

@@ -1,3 +1,4 @@
+import { applicationNamePattern, composeServicePattern } from '@steward/contracts'
 import * as z from 'zod'
 import { outputOrValue } from '../text.ts'
 import { isSafeAptSources, isSafeCorosyncText, isSafeInterfacesText, isSafeSnippet } from './allowed-file-contents.ts'
@@ -22,8 +23,8 @@ const Digest = z.string().regex(/^[0-9a-f]{64}$/)
 const DigestOrNone = z.union([Digest, z.literal('none')])
 /** Names one installation of updates in a guest. */
 const UpdateId = z.string().regex(/^[0-9a-f]{16}$/)
-const ComposeProject = z.string().regex(/^[a-z0-9][a-z0-9_-]{0,99}$/)
-const ComposeService = z.string().regex(/^\w[\w.-]{0,99}$/)
+const ComposeProject = z.string().regex(applicationNamePattern)
+const ComposeService = z.string().regex(composeServicePattern)
 const ApplicationAction = z.enum(['pull', 'up', 'revert', 'clean'])
 const CorosyncText = z.string().refine(isSafeCorosyncText, 'holds a line that has no place in corosync.conf here')
 /** A storage id as PVE accepts it (pve-common: src/PVE/JSONSchema.pm, pve-storage-id). */

@@ -57,6 +57,7 @@ const pages: Record<Extract<WayOut, { kind: 'page' }>['page'], (cluster: string,
   'ssh-access': paths.nodeShell,
   'ssh-container-updates': paths.containerUpdateAccess,
   'ssh-container-tests': paths.containerTestAccess,
+  'ssh-container-applications': paths.containerApplicationAccess,
 }
 
 /** The form of a request, with those of its values that an address can carry. */

@@ -114,6 +114,7 @@ export const plan = {
   'way.page-add-connection': 'Add the node to Steward',
   'way.page-connection': 'Set up the API token',
   'way.page-ssh-container-updates': 'Set up container updates',
+  'way.page-ssh-container-applications': 'Allow applications in containers',
   'way.page-ssh-container-tests': 'Set up the test',
   'way.page-ssh-access': 'Set up SSH access',
   'prepared.shutdown': 'Shut down {{name}}, move its disk and start it',

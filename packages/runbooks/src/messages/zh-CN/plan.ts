@@ -110,6 +110,7 @@ export const plan = {
   'way.page-add-connection': '将节点添加到 Steward',
   'way.page-connection': '设置 API 令牌',
   'way.page-ssh-container-updates': '设置容器更新',
+  'way.page-ssh-container-applications': '允许管理容器内的应用',
   'way.page-ssh-container-tests': '设置测试',
   'way.page-ssh-access': '设置 SSH 访问',
   'prepared.shutdown': '关闭 {{name}}、移动磁盘并启动',

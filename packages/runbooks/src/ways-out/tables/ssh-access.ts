@@ -7,6 +7,7 @@ const withContainerUpdates: Offers = [page('ssh-container-updates')]
 
 /** Checks that SSH access would resolve. They offer it also as warnings. */
 export const sshAccess = {
+  'application.not-enabled': [page('ssh-container-applications')],
   'attach.source-unchecked': setUp,
   'attach.untested-ssh': withContainerTests,
   'attach.untested-switch': withContainerTests,
