@@ -137,6 +137,11 @@ export const routes = {
   listGuestUpdates: { method: 'GET', path: '/api/clusters/:cluster/guest-updates' },
   readGuestUpdates: { method: 'GET', path: '/api/clusters/:cluster/guest-updates/:vmid' },
   saveGuestUpdateSettings: { method: 'POST', path: '/api/clusters/:cluster/guest-updates/settings' },
+  listApplications: { method: 'GET', path: '/api/clusters/:cluster/applications' },
+  readApplication: { method: 'GET', path: '/api/clusters/:cluster/applications/:vmid/:name' },
+  refreshApplications: { method: 'POST', path: '/api/clusters/:cluster/application-guests/:vmid/refresh' },
+  enableApplications: { method: 'POST', path: '/api/clusters/:cluster/application-guests/:vmid/settings' },
+  saveApplicationSettings: { method: 'POST', path: '/api/clusters/:cluster/applications/:vmid/:name/settings' },
 
   // remembered choices and drafts of forms
   readChoices: { method: 'GET', path: '/api/clusters/:cluster/choices' },

@@ -17,6 +17,7 @@ export type RunbookTraits = {
     /** One result for each guest; blocked guests are left out. */
     | 'each-guest'
     | 'guest-update'
+    | 'application'
     /** A guest's pool or HA state, which are not in its configuration. */
     | 'membership'
     | 'guest-setting'
@@ -32,6 +33,11 @@ const traits: Readonly<Record<string, RunbookTraits>> = {
   'api-token-edit': { section: 'cluster', tab: 'users' },
   'api-token-regenerate': { section: 'cluster', tab: 'users', result: 'sign-in' },
   'api-token-remove': { section: 'cluster', tab: 'users' },
+  'application-keep': { section: 'updates', result: 'application' },
+  'application-recheck': { section: 'updates', result: 'application' },
+  'application-restart': { section: 'guests' },
+  'application-rollback': { section: 'updates', result: 'application' },
+  'application-update': { section: 'updates', result: 'application' },
   'backup-delete': { section: 'backups' },
   'backup-job-add-guest': { section: 'backups' },
   'backup-job-create': { section: 'backups' },

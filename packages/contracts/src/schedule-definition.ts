@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { ApplicationName } from './application-settings.ts'
 
 export const GuestSelector = z
   .union([
@@ -15,6 +16,13 @@ export const ScheduleAction = z.discriminatedUnion('kind', [
   z
     .object({ kind: z.enum(['guest-updates', 'guest-update-check']), guests: GuestSelector })
     .describe('Acts on those of the guests for which updates are turned on.'),
+  z
+    .object({
+      kind: z.literal('application-updates'),
+      guests: GuestSelector,
+      applications: z.array(ApplicationName).min(1).max(200).nullable().describe('Their names; null for all.'),
+    })
+    .describe('Acts on those of the guests for which applications are turned on.'),
   z
     .object({
       kind: z.literal('snapshot'),

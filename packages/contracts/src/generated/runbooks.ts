@@ -5,6 +5,10 @@ export type RunbookInputs = {
   'api-token-edit': { id: string; privsep?: boolean | undefined; expire?: number | null | undefined; comment?: string | null | undefined }
   'api-token-regenerate': { id: string }
   'api-token-remove': { id: string }
+  'application-keep': { vmid: number; name: string; label: string }
+  'application-recheck': { vmid: number; name: string; label: string }
+  'application-rollback': { vmid: number; name: string; label: string; imagesOnly?: boolean | undefined }
+  'application-update': { vmid: number; by?: "user" | "batch" | "schedule" | undefined; name: string; onFailure?: "ask" | "roll-back" | undefined }
   'backup-delete': { node: string; volid: string }
   'backup-job-add-guest': { id: string; vmid: number }
   'backup-job-create': { which?: "all" | "some" | undefined; guests?: ReadonlyArray<number> | undefined; storage: string; days?: "daily" | "sun" | undefined; time: string; retention?: "own" | "storage" | undefined; recent?: number | undefined; weekly?: number | undefined; monthly?: number | undefined }
@@ -124,7 +128,7 @@ export type RunbookInputs = {
   'guest-web-page': { vmid: number; url: string | null }
   'guest-zfs-snapshots-delete': { vmid: number; newerThan: string; names: ReadonlyArray<string> }
   'guests-ssh-key': { keys: ReadonlyArray<string>; user?: string | undefined; vmids: ReadonlyArray<number> }
-  'guests-update': { vmids: ReadonlyArray<number>; by?: "batch" | "schedule" | undefined }
+  'guests-update': { vmids: ReadonlyArray<number>; applications?: ReadonlyArray<{ vmid: number; name: string }> | undefined; by?: "batch" | "schedule" | undefined }
   'guests-wanted': { guests: { [key: string]: { clone?: { template: number; copy?: "linked" | "full" | undefined; storage?: string | number | undefined; pool?: string | undefined; keys?: ReadonlyArray<string> | undefined; start?: boolean | undefined } | undefined; digest?: string | number | undefined; node?: string | number | undefined; name?: string | number | undefined; description?: string | number | undefined; tags?: ReadonlyArray<string> | null | undefined; cores?: number | null | undefined; sockets?: number | undefined; memory?: number | string | undefined; swap?: number | string | undefined; onboot?: boolean | undefined; protection?: boolean | undefined; agent?: boolean | undefined; boot?: ReadonlyArray<string | number> | undefined; networks?: { [key: string]: { model?: string | number | undefined; mac?: string | number | undefined; name?: string | number | undefined; bridge?: string | number | undefined; tag?: string | number | undefined; firewall?: boolean | undefined; link_down?: boolean | undefined; rate?: string | number | undefined; mtu?: string | number | undefined; queues?: string | number | undefined; trunks?: string | number | undefined; ip?: string | number | undefined; gw?: string | number | undefined; ip6?: string | number | undefined; gw6?: string | number | undefined } } | undefined; disks?: { [key: string]: { volume?: string | number | undefined; storage?: string | number | undefined; size?: string | number | undefined; path?: string | number | undefined; discard?: "on" | "ignore" | undefined; ssd?: boolean | undefined; iothread?: boolean | undefined; cache?: "none" | "writethrough" | "writeback" | "directsync" | "unsafe" | undefined; backup?: boolean | undefined; replicate?: boolean | undefined } } | undefined; cdroms?: { [key: string]: string | number } | undefined; options?: { [key: string]: string | number } | undefined } } }
   'ha-arm': {  }
   'ha-clear-error': { vmid: number; wanted: "started" | "stopped" }
@@ -173,7 +177,7 @@ export type RunbookInputs = {
   'node-time-zone': { node: string; timezone?: string | undefined }
   'node-update': { node: string; guests?: "migrate" | "shutdown" | undefined; targets?: { [key: string]: string } | undefined }
   'node-wake': { node: string }
-  'nodes-and-guests-update': { nodes: ReadonlyArray<string>; guests?: "migrate" | "shutdown" | undefined; vmids: ReadonlyArray<number> }
+  'nodes-and-guests-update': { nodes: ReadonlyArray<string>; guests?: "migrate" | "shutdown" | undefined; vmids: ReadonlyArray<number>; applications?: ReadonlyArray<{ vmid: number; name: string }> | undefined }
   'packages-refresh': {  }
   'permission-create': { holder: string; path: string; role: string; propagate?: boolean | undefined }
   'permission-edit': { id: string; role?: string | undefined; propagate?: boolean | undefined }

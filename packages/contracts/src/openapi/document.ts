@@ -25,6 +25,7 @@ const areaDescriptions: Readonly<Record<RouteArea, string>> = {
   ups: 'A UPS, and the automatic shutdown.',
   savedSettings: 'The saved settings of nodes, and reinstalled nodes.',
   guestUpdates: 'Updates inside guests.',
+  applications: 'Docker Compose projects inside guests.',
   images: 'Templates, cloud images and package mirrors.',
   storage: 'Scans for new storages, encryption keys, and the files in backups.',
   forms: 'Drafts of forms, and uploads to a storage.',

@@ -1,6 +1,7 @@
 import { z } from 'zod'
 import { replyText } from '../reply-text.ts'
 import type { RunbookId } from '../run-request.ts'
+import { ApplicationPlan } from './applications.ts'
 import { EffectKind } from './effects.ts'
 import { TranslatableMessage } from './message.ts'
 import { RebuildSummary } from './rebuild.ts'
@@ -272,6 +273,7 @@ export const RunPlan = z
     impact: RunImpact,
     rebuild: RebuildSummary.exactOptional(),
     shutdown: ShutdownSummary.exactOptional(),
+    application: ApplicationPlan.exactOptional(),
     comparison: z.array(ComparisonRow).exactOptional().describe('What is true before and after the run, in words.'),
     isConfirmOptional: z
       .literal(true)

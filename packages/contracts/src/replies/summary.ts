@@ -33,6 +33,7 @@ export const GuestUpdatesSummary = z
     security: z.array(z.string()).describe('The packages with security fixes, each named once.'),
     unmarked: z.int().describe('Guests with updates whose package manager does not mark security fixes.'),
     unchecked: z.int().describe('Guests that could not be checked.'),
+    applications: z.int().describe('Applications with a newer image.'),
   })
   .describe('The waiting updates of the running guests for which updates are turned on.')
 export type GuestUpdatesSummary = z.infer<typeof GuestUpdatesSummary>

@@ -8,6 +8,7 @@ import { connections } from './connections.ts'
 import { diagnosis } from './diagnosis.ts'
 import type { Routes } from './fields.ts'
 import { forms } from './forms.ts'
+import { applications } from './applications.ts'
 import { guestUpdates } from './guest-updates.ts'
 import { images } from './images.ts'
 import { notifications } from './notifications.ts'
@@ -28,6 +29,7 @@ export const routeAreas = {
   schedules,
   ups,
   guestUpdates,
+  applications,
   images,
   storage,
   savedSettings,
@@ -52,6 +54,7 @@ export const contract = {
   ...schedules,
   ...ups,
   ...guestUpdates,
+  ...applications,
   ...images,
   ...storage,
   ...savedSettings,
