@@ -1,5 +1,6 @@
 import {
   propertiesOf,
+  type ApplicationPlan,
   type ComparisonRow,
   type InputOf,
   type RunbookId,
@@ -103,6 +104,8 @@ type Planning<Input, Readings> = {
   impact(input: Input, readings: Readings): RunImpact
   /** What is true before and after the run, in words. Also called for a blocked plan. */
   compare?(input: Input, readings: Readings): ComparisonRow[]
+  /** For the page of an application's update. Also called for a blocked plan. */
+  application?(input: Input, readings: Readings): ApplicationPlan | null
   /** Decides who is offered the runbook, and which permissions its plans need. */
   permissions: readonly PermissionRule<Input, Readings>[]
   /** The text that the user must type to start the run. */

@@ -77,6 +77,15 @@ export { readPathExistence } from './shared/guest/host-paths.ts'
 export { fleecingStorageOf } from './backup-job/job.ts'
 export { execPrivilege } from './shared/guest/vm-privileges.ts'
 export { missingAgentReason, unsupportedReason } from './guest-update/access.ts'
+export {
+  leftAloneMessage,
+  newerImagesOf,
+  servicesOf,
+  stateOf as applicationStateOf,
+  updateOf as applicationUpdateOf,
+  whyLeftAlone,
+} from './guest-update/applications/describe.ts'
+export { listApplications, reviewUpdates } from './guest-update/applications/listing.ts'
 export { isUnsupported, needsReview } from './guest-update/count.ts'
 export type { PageState } from './reader/guest-update.ts'
 export { compareUpdateOrder, estimateUpdate, looksCritical, updatesAtOnce } from './guest-update/order.ts'
@@ -89,6 +98,8 @@ export {
   isUpdateFailure,
   joinSome,
   lastInstalling,
+  latestInstallations,
+  mayHaveInstalled,
   needsUser,
   resultOfUpdate,
   wouldRepeat,

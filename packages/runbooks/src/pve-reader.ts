@@ -7,6 +7,7 @@ import type { ClusterReader } from './reader/cluster.ts'
 import type { DiskReader } from './reader/disks.ts'
 import type { FirewallReader } from './reader/firewall.ts'
 import type { GuestReader } from './reader/guest.ts'
+import type { ApplicationReader } from './reader/applications.ts'
 import type { GuestUpdateReader } from './reader/guest-update.ts'
 import type { NodeReader } from './reader/node.ts'
 import type { RestoreTestReader } from './reader/restore-test.ts'
@@ -22,6 +23,7 @@ export type * from './reader/disks.ts'
 export type * from './reader/failover.ts'
 export type * from './reader/firewall.ts'
 export type * from './reader/guest.ts'
+export type * from './reader/applications.ts'
 export type * from './reader/guest-update.ts'
 export type * from './reader/node.ts'
 export type * from './reader/restore-test.ts'
@@ -56,6 +58,7 @@ export type PveReader = {
   assumed?: Assumptions
   restoreTest: RestoreTestReader
   guestUpdate: GuestUpdateReader
+  applications: ApplicationReader
   /** Reads another PVE, with the permissions that the user has there. */
   at(target: CallTarget): Promise<PveReader>
   /** For a user without `Sys.Audit`: reads with Steward's own token. Show the user nothing of what it returns. */

@@ -216,6 +216,8 @@ export type RuleInput = {
       vmid: number
       run: number
       outcome: GuestUpdateOutcome
+      /** Absent for an update of packages. */
+      application?: string
       reason: string
       broken: string
       packages: string

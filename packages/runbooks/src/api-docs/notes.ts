@@ -30,6 +30,12 @@ const job = { id: 'The ID of the backup job, from `readBackupHistory`' }
 const replication = { id: 'As PVE names it, such as `101-0`' }
 const savePoint = { name: 'The `name` of the save point, from `listSavePoints`' }
 const unusedDisk = { disk: 'Its key in the configuration, such as `unused0`' }
+const updateTarget = { name: 'The name of the Compose project', label: 'The `label` of the update' }
+const selectionNotes = {
+  vmids: 'The guests whose packages are updated. May be empty if there are `applications`',
+  applications: 'The Compose projects to update, each with its guest. Default: none',
+  'applications.name': updateTarget.name,
+}
 const startedBy = { by: 'What has started the run. Steward sets it; leave it out' }
 const storageContent = { content: 'PVE’s content types, such as `images`, `rootdir`, `backup`, `iso` and `vztmpl`' }
 const formerLines = 'The former values by key, as `readVersions` lists them. `null` removes a setting'
@@ -344,15 +350,30 @@ export const inputNotes: Partial<Record<RunbookId, readonly [summary: string, fi
     },
   ],
   'guest-start-elsewhere': ['Move a guest from a node that is off to another one', { start: 'Starts it there' }],
+  'application-update': [
+    'Give a Docker Compose project its newer images, check it, and roll its guest back if it no longer works',
+    {
+      ...startedBy,
+      name: updateTarget.name,
+      onFailure:
+        'What happens if the update breaks it. Default: its setting, or else `roll-back` if the snapshot holds all of its data and no other’s',
+    },
+  ],
+  'application-rollback': [
+    'Roll a guest back to the snapshot from before the update of an application',
+    { ...updateTarget, imagesOnly: 'Only runs the old images again, with the data as it is' },
+  ],
+  'application-recheck': ['Check an application again whose update has not passed its check', updateTarget],
+  'application-keep': ['Accept an update of an application that has not passed its check', updateTarget],
   'guest-update': ['Update the packages in a guest, and roll it back if it no longer works', startedBy],
-  'guest-update-check': ['Check guests for package updates, without installing any', startedBy],
+  'guest-update-check': ['Check guests for newer packages and images, without installing any', startedBy],
   'guest-update-clean-up': [
     'Remove the snapshot or backup that an update of a guest has made',
     { label: 'The time in the name of the snapshot, as `YYYYMMDD-HHMMSS`' },
   ],
   'guest-wanted': ['Give one guest the described settings. What is left out stays as it is', desiredGuestNotes('')],
   'guest-web-page': ['Set the link to a guest’s web page', { url: 'The address of the page. `null` removes the link' }],
-  'guests-update': ['Update the packages in several guests', startedBy],
+  'guests-update': ['Update the packages in several guests, and applications', { ...startedBy, ...selectionNotes }],
   'guests-wanted': [
     'Give guests the described settings. The input is the YAML document of guests, as JSON. What is left out stays as it is',
     { guests: 'The settings of each guest, by VMID', ...desiredGuestNotes('guests.') },
@@ -407,7 +428,10 @@ export const inputNotes: Partial<Record<RunbookId, readonly [summary: string, fi
   ],
   'node-start-service': ['Start a service of a node', { service: 'The name of the service' }],
   'node-wake': ['Start a node with Wake-on-LAN'],
-  'nodes-and-guests-update': ['Update nodes one after another, and then the packages in guests'],
+  'nodes-and-guests-update': [
+    'Update nodes one after another, and then the packages in guests, and applications',
+    selectionNotes,
+  ],
   'packages-refresh': ['Refresh the package lists of all nodes'],
   'pve-notifications': ['Send PVE’s notifications to Steward', { key: 'Steward sets it; leave it out' }],
   'qdevice-remove': ['Remove the QDevice'],

@@ -146,6 +146,7 @@ export function planFromReadings(
   const lasting = blocked || !isDated(readings) ? planned : toSteps(comparableSteps(book, input, readings))
   const impact = book.impact(input, readings)
   const comparison = book.compare?.(input, readings) ?? []
+  const application = book.application?.(input, readings)
   const saves = blocked ? [] : [...(book.savePointGuests?.(input, readings) ?? [])]
   return {
     runbook: book.id,
@@ -155,6 +156,7 @@ export function planFromReadings(
     steps: planned,
     impact,
     ...(comparison.length > 0 && { comparison }),
+    ...(application && { application }),
     confirm: book.confirm?.(input, readings) ?? riskyConfirm(steps),
     declares: book.declaration?.(input, readings) ?? null,
     ...(rollback && { rollback: rollback.says }),

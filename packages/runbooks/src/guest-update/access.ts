@@ -18,23 +18,40 @@ export function unsupportedReason(kind: GuestKind, config: ConfigValues): Transl
 export const missingAgentReason = (kind: GuestKind, config: ConfigValues): TranslatableMessage | null =>
   kind === 'qemu' && !isAgentEnabled(config['agent']) ? say('guest-update.no-agent') : null
 
+const switches = {
+  packages: { query: 'guest-updates-enabled', off: 'guest-update.not-enabled' },
+  applications: { query: 'guest-applications-enabled', off: 'application.not-enabled' },
+} as const
+type Switch = (typeof switches)[keyof typeof switches]
+
+export const applicationObstacle = (guest: GuestNow, pve: PveReader): Promise<TranslatableMessage | null> =>
+  accessObstacle(guest, pve, 'applications')
+
 /** Why Steward cannot run the update script in a guest now; null if it can. */
-export async function accessObstacle(guest: GuestNow, pve: PveReader): Promise<TranslatableMessage | null> {
+export async function accessObstacle(
+  guest: GuestNow,
+  pve: PveReader,
+  purpose: keyof typeof switches = 'packages',
+): Promise<TranslatableMessage | null> {
   const { values } = await pve.guest.config(guest)
   const byConfig = unsupportedReason(guest.kind, values) ?? missingAgentReason(guest.kind, values)
   if (byConfig) return byConfig
   if (guest.status !== 'running' || (guest.qmp ?? 'running') !== 'running') return say('guest-update.not-running')
   if (guest.kind === 'lxc' && !pve.guestUpdate.mayEnterContainers) return say('guest-update.root-only')
-  if (guest.kind === 'lxc') return containerObstacle(guest.node, pve)
+  if (guest.kind === 'lxc') return containerObstacle(guest.node, switches[purpose], pve)
   const runs = await pve.guest.agentRuns(guest)
   // An agent that a backup has frozen answers like one that may not run commands.
   if (!runs && guest.lock !== null) return say('guest-update.waits-for-lock')
   return runs ? null : say(runs === null ? 'guest-update.agent-silent' : 'guest-update.agent-blocked')
 }
 
-async function containerObstacle(node: string, pve: PveReader): Promise<TranslatableMessage | null> {
-  const enabled = await pve.node.runCommand({ name: 'guest-updates-enabled' }, node)
-  if (enabled) return enabled.output.trim() === 'yes' ? null : say('guest-update.not-enabled', { node })
+async function containerObstacle(
+  node: string,
+  { query, off }: Switch,
+  pve: PveReader,
+): Promise<TranslatableMessage | null> {
+  const enabled = await pve.node.runCommand({ name: query }, node)
+  if (enabled) return enabled.output.trim() === 'yes' ? null : say(off, { node })
   // Every dispatcher knows this command, so an answer means that only the newer ones are missing.
   const hasSsh = (await pve.node.runCommand({ name: 'dispatcher-digest' }, node)) !== null
   return say(hasSsh ? 'guest-update.old-dispatcher' : 'guest-update.no-ssh', { node })

@@ -8,6 +8,7 @@ import { checkEachGuest, skippedGuestChecks, skippedGuestsOf, type SkippedGuest 
 import { say } from '../say.ts'
 import { execPrivilege } from '../shared/guest/vm-privileges.ts'
 import { execPermissions } from './access.ts'
+import { listApplications, reviewUpdates } from './applications/listing.ts'
 import { createCheckQueue } from './check-queue.ts'
 import { countUpdates, resolveIfRepaired } from './count.ts'
 
@@ -23,14 +24,15 @@ export const subjectOfList = (
   { vmids, by }: { vmids: readonly number[]; by?: string | undefined },
 ): { kind: 'bulk'; id: string } => ({ kind: 'bulk', id: by === 'schedule' ? `${runbook}-${hashOf(vmids)}` : runbook })
 
-/** Checks guests for updates, one after another. It installs nothing, and starts no guest. */
+/** Checks guests for newer packages and images, one after another. It installs nothing, and starts no guest. */
 export const guestUpdateCheck = defineRunbook<z.infer<typeof Input>, Readings>({
   id: 'guest-update-check',
   input: Input,
   subject: (input) => subjectOfList('guest-update-check', input),
   async read({ vmids }, pve) {
     const judged = await checkEachGuest(vmids, pve, async (vmid) => {
-      const [guest, stored] = await Promise.all([pve.guest.find(vmid), pve.guestUpdate.stored(vmid)])
+      const guest = await pve.guest.find(vmid)
+      const stored = (await pve.guestUpdate.stored(vmid)) ?? (await pve.applications.stored(vmid))
       const isForbidden = guest?.kind === 'lxc' && !pve.guestUpdate.mayEnterContainers
       const says = say(guest ? (isForbidden ? 'guest-update.root-only' : 'guest-update.off') : 'check.guest-missing')
       return {
@@ -77,6 +79,19 @@ async function checkGuest(vmid: number, pve: PveReader): Promise<TranslatableMes
   if (pve.guestUpdate.isUpdating(vmid)) return say('guest-update.is-updating')
   const guest = await pve.guest.find(vmid)
   if (!guest) return say('power.gone')
+  const ofPackages = (await pve.guestUpdate.stored(vmid)) && (await checkPackages(guest, pve))
+  const ofApplications = (await pve.applications.stored(vmid)) && (await checkApplications(guest, pve))
+  return ofPackages ?? ofApplications
+}
+
+async function checkApplications(guest: GuestNow, pve: PveReader): Promise<TranslatableMessage | null> {
+  const found = await listApplications(guest, pve, { asksRegistries: true })
+  if ('obstacle' in found) return found.obstacle
+  await reviewUpdates(guest, found.listing, pve)
+  return null
+}
+
+async function checkPackages(guest: GuestNow, pve: PveReader): Promise<TranslatableMessage | null> {
   const found = await countUpdates(guest, pve)
   if ('obstacle' in found) return found.obstacle
   await resolveIfRepaired(guest, found.count.packages.length, pve)
@@ -88,5 +103,9 @@ async function whenOutOfReach(vmid: number, error: unknown, pve: PveReader): Pro
   if (!(error instanceof ReadRefused || (error instanceof PveUnreachable && error.node !== null))) throw error
   const obstacle = say('guest-update.count-unreadable', { words: error.message })
   await pve.guestUpdate.saveCheck(vmid, { count: (await pve.guestUpdate.stored(vmid))?.count ?? null, obstacle })
+  await pve.applications.saveListing(vmid, {
+    listing: (await pve.applications.stored(vmid))?.listing ?? null,
+    obstacle,
+  })
   return obstacle
 }

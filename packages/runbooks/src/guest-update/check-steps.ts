@@ -1,18 +1,18 @@
 import type { GuestNow, PveReader } from '../pve-reader.ts'
-import type { Verdict, CheckId, UpdateReport } from '../reader/guest-update.ts'
+import type { Baseline, Verdict, CheckId, UpdateReport } from '../reader/guest-update.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
 import { baselineOf, hasGivenUp, hasOnlyWebErrors, isEmptyBaseline, type Sample } from './health.ts'
 import { followGuest, nodeOutput, waitingForNode } from './interruptions.ts'
 import { holdSec } from './order.ts'
 import { hasWork, joinSome } from './report.ts'
-import { judgeSample, takeSample } from './sample.ts'
+import { judgeSample, wholeGuest, type Scope } from './sample.ts'
 import { addToReport, polled, reportOf, when, type Update } from './update-context.ts'
 
 /** How long to wait for a guest that is booting or does not answer, before recording what there is. */
 const recordSec = 120
 
-export function recordStep(update: Update): Step {
+export function recordStep(update: Update, scope: Scope = wholeGuest): Step {
   let first: Sample | null = null
   let since: number | null = null
   return {
@@ -22,10 +22,10 @@ export function recordStep(update: Update): Step {
     isNeeded: when(update, hasWork),
     verify: polled(async (pve) => {
       since ??= pve.now()
-      const sample = await takeSample(update.guest, update.readings.webPage, pve)
+      const sample = await scope.sample(update.guest, update.readings.webPage, pve)
       const isUsable = sample.health?.isBooting === false || pve.now() - since >= recordSec
       if (isUsable && first) {
-        await addToReport(update, pve, { before: baselineOf(first, sample) })
+        await addToReport(update, pve, scope.withBaseline(baselineOf(first, sample), await reportOf(update, pve)))
         return null
       }
       first = isUsable ? sample : null
@@ -33,9 +33,10 @@ export function recordStep(update: Update): Step {
     }),
     waitSec: 3 * recordSec,
     async remark(pve) {
-      const { before } = await reportOf(update, pve)
+      const before = scope.baselineIn(await reportOf(update, pve))
       if (!before || isEmptyBaseline(before)) return say('guest-update.recorded-nothing')
       if (update.readings.webPage !== null && before.webPage === null) return say('guest-update.page-down-before')
+      if (scope !== wholeGuest) return null
       if (!before.network && !before.webPorts && update.guest.kind === 'lxc')
         return say('guest-update.checks-need-dispatcher', { node: update.guest.node })
       if (!before.network) return say('guest-update.network-not-checked')
@@ -68,12 +69,17 @@ export function judge(
 const wasStoppedByTask = async (guest: GuestNow, pve: PveReader): Promise<boolean> =>
   /^(?:qm|vz|ha)(?:stop|shutdown|suspend)$/.test((await pve.guest.lastTask(guest))?.type ?? '')
 
-function phaseOf({ before }: UpdateReport, sample: Sample | null, seen: Verdict): keyof typeof graceSec | null {
-  if (!sample || (before && hasGivenUp(before, sample))) return 'givenUp'
+function phaseOf(before: Baseline, sample: Sample | null, seen: Verdict): keyof typeof graceSec | null {
+  if (!sample || hasGivenUp(before, sample)) return 'givenUp'
   return seen.kind === 'unknown' && sample.health?.containers?.some(({ isStarting }) => isStarting) ? 'starting' : null
 }
 
-export function checkStep(update: Update, id: CheckId, isNeeded: (report: UpdateReport) => boolean): Step {
+export function checkStep(
+  update: Update,
+  id: CheckId,
+  isNeeded: (report: UpdateReport) => boolean,
+  scope: Scope = wholeGuest,
+): Step {
   let watch: (Watch & { resumedAt: number; errorsSince: number | null }) | null = null
   /** A guest that has been up since its boot, and is off now, was probably shut down on purpose. */
   let hasAnswered = false
@@ -92,7 +98,7 @@ export function checkStep(update: Update, id: CheckId, isNeeded: (report: Update
   }
 
   async function look(report: UpdateReport, pve: PveReader): Promise<Verdict | null> {
-    const { before } = report
+    const before = scope.baselineIn(report)
     if (!before || isEmptyBaseline(before)) return { kind: 'nothing-recorded' }
     const guest = await followGuest(update, pve)
     if (!guest) return { kind: 'unknown' }
@@ -101,7 +107,7 @@ export function checkStep(update: Update, id: CheckId, isNeeded: (report: Update
       if (report.watch) await addToReport(update, pve, { watch: null })
       return (watch = null)
     }
-    const sample = guest.status === 'running' ? await takeSample(guest, before.webPage, pve) : null
+    const sample = guest.status === 'running' ? await scope.sample(guest, before.webPage, pve) : null
     hasAnswered ||= sample?.health?.isBooting === false
     const hasBooted = report.hasTriedBoot || guest.uptime < pve.now() - (report.savedAt ?? pve.now())
     const seen = await (sample
@@ -111,7 +117,7 @@ export function checkStep(update: Update, id: CheckId, isNeeded: (report: Update
     watch ??= await resumeWatch(report, pve)
     const now = pve.now()
     watch.errorsSince = sample && hasOnlyWebErrors(before, sample) ? (watch.errorsSince ?? now) : null
-    const phase = phaseOf(report, sample, seen) ?? (hasBooted ? 'booting' : 'running')
+    const phase = phaseOf(before, sample, seen) ?? (hasBooted ? 'booting' : 'running')
     const speed = pve.guestUpdate.watchSpeed ?? 1
     const grace =
       now - (watch.errorsSince ?? now) >= webErrorSec ? 0 : graceSec[phase] / (phase === 'givenUp' ? speed : 1)
@@ -125,7 +131,11 @@ export function checkStep(update: Update, id: CheckId, isNeeded: (report: Update
     const report = await reportOf(update, pve)
     const verdict = await look(report, pve)
     if (verdict === null) return say('guest-update.checking')
-    await addToReport(update, pve, { verdicts: { ...report.verdicts, [id]: verdict }, watch: null })
+    await addToReport(update, pve, {
+      verdicts: { ...report.verdicts, [id]: verdict },
+      verdictTimes: { ...report.verdictTimes, [id]: watch?.worksSince ?? pve.now() },
+      watch: null,
+    })
     return null
   }
 

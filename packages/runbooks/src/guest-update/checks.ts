@@ -1,11 +1,12 @@
-import type { RunCheck } from '@steward/contracts'
+import type { RunCheck, TranslatableMessage } from '@steward/contracts'
 import { block, listChecks, inform, ok, warn } from '../define-runbook.ts'
 import { excludedDiskChecks } from '../shared/guest/excluded-volumes.ts'
 import { guestExistsCheck, notTemplateChecks, unlockedChecks } from '../shared/guest/checks.ts'
+import { requireGuest } from '../shared/guest/read-guest.ts'
 import { say } from '../say.ts'
 import { quorateCheck } from '../shared/quorum.ts'
-import { keepDays } from './clean-up.ts'
-import { rollsBackByItself, type UpdateInput, type UpdateReadings } from './readings.ts'
+import { keepDays } from './order.ts'
+import { rollsBackByItself, type SharedReadings, type UpdateInput, type UpdateReadings } from './readings.ts'
 import { rollbackWithinSec } from './recovery-steps.ts'
 import { joinSome } from './report.ts'
 
@@ -13,15 +14,7 @@ export function updateChecks(input: UpdateInput, readings: UpdateReadings): RunC
   const { guest, settings, obstacle, webPage, pending, self } = readings
   if (!guest) return [guestExistsCheck(readings)]
   if (!settings) return [block('settings', say('guest-update.off'))]
-  // The agent starts some time after its VM, for example after the reboot of a node.
-  const isBooting = obstacle?.key === 'guest-update.agent-silent' && guest.uptime < 300
-  if (obstacle)
-    return listChecks(
-      notTemplateChecks(readings),
-      guest.lock
-        ? unlockedChecks(readings)
-        : { ...block('access', obstacle, 'guest-updates'), ...(isBooting && { passes: true as const }) },
-    )
+  if (obstacle) return obstacleChecks(obstacle, readings)
   return listChecks(
     quorateCheck(readings),
     unlockedChecks(readings),
@@ -34,6 +27,18 @@ export function updateChecks(input: UpdateInput, readings: UpdateReadings): RunC
     ok('check', webPage === null ? say('guest-update.will-check') : say('guest-update.will-check-page', { webPage })),
     recoveryChecks(readings),
     pending.length > 0 && !self && warn('pending', say('guest-update.pending', { names: joinSome(pending) })),
+  )
+}
+
+export function obstacleChecks(obstacle: TranslatableMessage, readings: SharedReadings): RunCheck[] {
+  const guest = requireGuest(readings)
+  // The agent starts some time after its VM, for example after the reboot of a node.
+  const isBooting = obstacle.key === 'guest-update.agent-silent' && guest.uptime < 300
+  return listChecks(
+    notTemplateChecks(readings),
+    guest.lock
+      ? unlockedChecks(readings)
+      : { ...block('access', obstacle, 'guest-updates'), ...(isBooting && { passes: true as const }) },
   )
 }
 
@@ -66,7 +71,7 @@ function historyChecks({ by }: UpdateInput, { brokeBefore }: UpdateReadings): Ru
     : [block('broke-before', say('guest-update.broke-before-batch'))]
 }
 
-function saveChecks({ save }: UpdateReadings): RunCheck[] {
+export function saveChecks({ save }: SharedReadings): RunCheck[] {
   if (save.kind === 'snapshot') return [inform('save', say('guest-update.will-snapshot', { days: keepDays }))]
   if (save.storage === null) return [block('save', say('guest-update.no-way-back'))]
   if (save.protectedLimit !== null)

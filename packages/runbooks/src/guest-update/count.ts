@@ -4,7 +4,7 @@ import { say } from '../say.ts'
 import { accessObstacle } from './access.ts'
 import { isEmptyBaseline } from './health.ts'
 import { lastInstalling, needsUser, resultOfUpdate } from './report.ts'
-import { judgeSample, takeSample } from './sample.ts'
+import { judgeSample, wholeGuest, type Scope } from './sample.ts'
 import type { UpdateCount } from '../reader/guest-reports.ts'
 
 export type CountResult = { count: StoredCount } | { obstacle: TranslatableMessage }
@@ -46,14 +46,19 @@ export const needsReview = ({ removals, newRelease }: StoredCount): boolean =>
   removals.length > 0 || newRelease !== null
 
 /** Ends the problem of a failed update once everything works again, however the user has repaired it. */
-export async function resolveIfRepaired(guest: GuestNow, waiting: number, pve: PveReader): Promise<void> {
-  const report = lastInstalling(await pve.guestUpdate.reports(guest.vmid))
-  if (!report?.before || !needsUser(report)) return
-  const { before } = report
+export async function resolveIfRepaired(
+  guest: GuestNow,
+  waiting: number,
+  pve: PveReader,
+  { name, scope = wholeGuest }: { name?: string; scope?: Scope } = {},
+): Promise<void> {
+  const report = lastInstalling(await pve.guestUpdate.reports(guest.vmid), name)
+  const before = report && scope.baselineIn(report)
+  if (!report || !before || !needsUser(report)) return
   // With nothing broken or nothing to compare, only a finished installation shows the repair.
   const needsInstall = resultOfUpdate(report).outcome === 'install-failed' || isEmptyBaseline(before)
   if (needsInstall && waiting > 0) return
-  const sample = await takeSample(guest, before.webPage, pve)
+  const sample = await scope.sample(guest, before.webPage, pve)
   const { kind } = await judgeSample(guest, { before, sample, hasBooted: true }, pve)
   if (kind === 'works') await pve.guestUpdate.saveReport(guest.vmid, { ...report, isResolved: true })
 }

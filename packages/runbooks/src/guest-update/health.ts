@@ -2,7 +2,12 @@ import type { GuestHealth, GuestNetwork, WebPort } from '../reader/guest-reports
 import type { PageState, Baseline, Verdict } from '../reader/guest-update.ts'
 
 /** One look at a guest. `health` is null if the guest did not answer. */
-export type Sample = { health: GuestHealth | null; page: { url: string; state: PageState } | null }
+export type Sample = {
+  health: GuestHealth | null
+  page: { url: string; state: PageState } | null
+  /** The Docker containers that waiting will not bring back. */
+  givenUp?: readonly string[]
+}
 
 /** What worked in both samples, so that a short-lived process is not missed later. */
 export function baselineOf(first: Sample, second: Sample): Baseline {
@@ -29,8 +34,10 @@ export function baselineOf(first: Sample, second: Sample): Baseline {
 }
 
 /** Whether the service manager has given up on a unit that worked before, so that waiting will not bring it back. */
-export const hasGivenUp = (before: Baseline, { health }: Sample): boolean =>
-  health?.isBooting === false && before.units.some((unit) => health.units?.failed.includes(unit))
+export const hasGivenUp = (before: Baseline, { health, givenUp }: Sample): boolean =>
+  health?.isBooting === false &&
+  (before.units.some((unit) => health.units?.failed.includes(unit)) ||
+    before.containers.some(({ name }) => givenUp?.includes(name)))
 
 /** An address alone does not show that a guest works. */
 export const isEmptyBaseline = ({ units, ports, containers, webPage }: Baseline): boolean =>
@@ -125,6 +132,9 @@ export const hasOnlyWebErrors = (before: Baseline, sample: Sample): boolean =>
   serviceDifferences(before, sample.health, {}).length === 0 &&
   webDifferences(before, sample).some(({ isLost }) => isLost)
 
+export const tellingLogLine = (lines: readonly string[]): string | undefined =>
+  lines.findLast((line) => /error|fatal|emerg|panic|cannot|can't|unable|denied/i.test(line)) ?? lines.at(-1)
+
 /** The log line that best explains why these services or web pages fail. */
 function errorOf(lost: readonly string[], { health }: Sample): string | undefined {
   const isWebLost = lost.some((name) => /^http/i.test(name))
@@ -133,7 +143,7 @@ function errorOf(lost: readonly string[], { health }: Sample): string | undefine
       ({ source }) => lost.includes(source) || lost.includes(`Docker ${source}`) || (isWebLost && source === 'web'),
     )
     .map(({ text }) => text)
-  return lines.findLast((line) => /error|fatal|emerg|panic|cannot|can't|unable|denied/i.test(line)) ?? lines.at(-1)
+  return tellingLogLine(lines)
 }
 
 /** Anything that is seen not to work makes the guest broken. Otherwise, anything that cannot be seen makes it unknown. */

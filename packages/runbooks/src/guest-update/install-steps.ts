@@ -1,26 +1,23 @@
 import type { TranslatableMessage } from '@steward/contracts'
 import { pveAct, type Act } from '../acts.ts'
 import { guestMovedReason } from '../guest/power/step.ts'
-import type { GuestNow, PveReader, StoredCount } from '../pve-reader.ts'
+import type { PveReader, StoredCount } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
 import { output, text } from '../text.ts'
 import { countUpdates, isPassing, resolveIfRepaired } from './count.ts'
-import { followGuest, interruptionRemark, nodeOutput, waitingForNode } from './interruptions.ts'
+import { interruptionRemark } from './interruptions.ts'
+import { awaitJobStep, jobIdOf, startJobStep, type Job } from './job-steps.ts'
 import { hasInstallEnded, hasWork, holdsBack, joinSome, lastInstalling, newReport, wasCutOff } from './report.ts'
 import { findInheritedDamage, wasReverted } from './review.ts'
-import { missingSnapshotReason, retryWhileLocked } from './save-steps.ts'
+import { missingSnapshotReason } from './save-steps.ts'
 import { guestScript } from './script/index.ts'
 import type { InstallState } from '../reader/guest-reports.ts'
-import { addToReport, polled, reportOf, when, type Update } from './update-context.ts'
+import { addToReport, polled, reportOf, when, type PackageUpdate, type Update } from './update-context.ts'
 
 const digest = output('count', 'digest')
 
-/** The script installs once for each ID, however often it is asked. */
-const installIdOf = (label: string, isResumed = false): string =>
-  label.replace('-', '').padEnd(16, isResumed ? '1' : '0')
-
-export function countStep(update: Update): Step {
+export function countStep(update: PackageUpdate): Step {
   const { guest, input, label } = update
   let obstacle: TranslatableMessage | null = null
   async function count(pve: PveReader): Promise<TranslatableMessage | null> {
@@ -50,7 +47,7 @@ export function countStep(update: Update): Step {
 }
 
 /** A change in the fresh list that only a user may accept, and that this plan has not shown. */
-function unseenChange({ input, readings }: Update, fresh: StoredCount): TranslatableMessage | null {
+function unseenChange({ input, readings }: PackageUpdate, fresh: StoredCount): TranslatableMessage | null {
   if (fresh.manager === 'pacman' && input.by === 'schedule') return say('guest-update.pacman-by-hand')
   const seen = input.by === 'user' ? readings.count : null
   const removals = fresh.removals.filter((name) => !seen?.removals.includes(name))
@@ -60,8 +57,8 @@ function unseenChange({ input, readings }: Update, fresh: StoredCount): Translat
     : null
 }
 
-function startAct({ guest: { kind, node, vmid }, label }: Update, isResumed = false): Act {
-  const id = installIdOf(label, isResumed)
+function startAct({ guest: { kind, node, vmid }, label }: PackageUpdate, isResumed = false): Act {
+  const id = jobIdOf(label, isResumed)
   if (kind === 'lxc') return { kind: 'shell', node, command: { name: 'guest-updates-start', vmid, id, digest } }
   return pveAct('POST /nodes/{node}/qemu/{vmid}/agent/exec', {
     path: { node, vmid },
@@ -71,9 +68,9 @@ function startAct({ guest: { kind, node, vmid }, label }: Update, isResumed = fa
 }
 
 /** Reads the installation's state, and keeps it with its log. Returns null if the guest does not answer. */
-async function watchInstall(update: Update, pve: PveReader) {
+async function watchInstall(update: PackageUpdate, pve: PveReader) {
   const { packages, wasResumed } = await reportOf(update, pve)
-  const install = await pve.guestUpdate.installState(update.guest, installIdOf(update.label, wasResumed))
+  const install = await pve.guestUpdate.installState(update.guest, jobIdOf(update.label, wasResumed))
   if (!install) return null
   // The lock may have been taken between two packages.
   const isPartial = install.state === 'locked' && (install.remaining ?? Infinity) < packages.length
@@ -86,96 +83,49 @@ async function watchInstall(update: Update, pve: PveReader) {
 
 const running: InstallState = { state: 'running', remaining: null, needsReboot: null, log: '' }
 
-export function startStep(update: Update): Step {
-  const { guest, input, readings } = update
-  // After an interruption, the next step finds out how far the installation has come.
-  const isStarted = async (pve: PveReader) =>
-    ((await watchInstall(update, pve))?.state ?? 'none') !== 'none' || (await followGuest(update, pve)) === 'busy'
-  const seen = input.by === 'user' ? readings.count : null
+const installation = (update: PackageUpdate, isResumed = false): Job => ({
+  act: startAct(update, isResumed),
+  assumed: () => ({ install: running, ...(isResumed && { wasResumed: true }) }),
+  watch: (guest, pve) => watchInstall({ ...update, guest }, pve),
+})
+
+/** The last check before anything in the guest is replaced. */
+export const installGuard = (update: Update) => async (pve: PveReader) =>
+  (await guestMovedReason(pve, update.guest)) ?? missingSnapshotReason(update, pve)
+
+export function startStep(update: PackageUpdate): Step {
+  const seen = update.input.by === 'user' ? update.readings.count : null
   return {
+    ...startJobStep(update, installation(update)),
     id: 'install',
     title: say('guest-update.step-install'),
-    act: startAct(update),
     deletes: [...(seen?.removals ?? []), ...(seen?.newRelease ? [`release ${seen.newRelease}`] : [])],
     isNeeded: when(update, hasWork),
-    guard: async (pve) => (await guestMovedReason(pve, guest)) ?? missingSnapshotReason(update, pve),
-    // Until the guest says otherwise, the installation may be running.
-    async capture(pve) {
-      await addToReport(update, pve, { install: running })
-      return null
-    },
-    // Without this, the engine would ask before the write, and the answer would replace that assumption.
-    provenByTask: true,
-    verify: polled(
-      waitingForNode(update, async (pve) => ((await isStarted(pve)) ? null : say('guest-update.not-started'))),
-    ),
-    waitSec: 120,
-    retry: retryWhileLocked,
-    // The next step finds out what has happened in the guest.
-    continuesAfterFailure: true,
-    undo: 'nothing-to-undo',
+    guard: installGuard(update),
   }
 }
 
-/** The agent is away while its own package is updated, and while a backup freezes the guest. */
-const longestSilenceSec = 900
-/** A container that reboots itself is off for a moment, without any task. */
-const longestOffSec = 30
-const longestBootSec = 180
-
-/** The rest of an installation may need the network, and starts services. */
-const isBooting = async (guest: GuestNow, pve: PveReader): Promise<boolean> =>
-  guest.uptime < longestBootSec && (await pve.guestUpdate.health(guest))?.isBooting !== false
-
-export function waitStep(update: Update): Step {
-  let answeredAt: number | null = null
-  async function look(pve: PveReader): Promise<TranslatableMessage | null> {
-    const guest = await followGuest(update, pve)
-    if (!guest) return null
-    const install = guest === 'busy' ? null : await watchInstall({ ...update, guest }, pve)
-    // During a backup, PVE would stop a container for its reboot and then refuse to start it.
-    if (guest === 'busy' || guest.lock || install?.state === 'running') {
-      answeredAt = pve.now()
-      return say('guest-update.still-installing')
-    }
-    answeredAt ??= pve.now()
-    const isOver = install
-      ? !(wasCutOff(await reportOf(update, pve)) && (await isBooting(guest, pve)))
-      : pve.now() - answeredAt > (guest.status === 'running' ? longestSilenceSec : longestOffSec)
-    return isOver ? null : say('guest-update.still-installing')
-  }
-  return {
-    id: 'wait',
-    title: say('guest-update.step-wait'),
-    act: null,
-    isNeeded: when(update, ({ install }) => install !== null),
-    verify: polled(waitingForNode(update, look)),
-    outputs: nodeOutput(update),
-    waitSec: 3 * 3600,
-    optional: true,
-    async remark(pve) {
-      const report = await reportOf(update, pve)
-      const { state = 'none' } = report.install ?? {}
-      return interruptionRemark(report) ?? (state === 'succeeded' ? null : say(`guest-update.install-${state}`))
-    },
-    undo: 'nothing-to-undo',
-  }
-}
+export const waitStep = (update: PackageUpdate): Step => ({
+  ...awaitJobStep(update, installation(update)),
+  id: 'wait',
+  title: say('guest-update.step-wait'),
+  isNeeded: when(update, ({ install }) => install !== null),
+  async remark(pve) {
+    const report = await reportOf(update, pve)
+    const { state = 'none' } = report.install ?? {}
+    return interruptionRemark(report) ?? (state === 'succeeded' ? null : say(`guest-update.install-${state}`))
+  },
+})
 
 /** With the digest of an unfinished installation, the script completes it, and installs nothing else. */
-export const resumeSteps = (update: Update): Step[] => [
+export const resumeSteps = (update: PackageUpdate): Step[] => [
   {
-    ...startStep(update),
+    ...startJobStep(update, installation(update, true)),
     id: 'resume',
     title: say('guest-update.step-resume'),
-    act: startAct(update, true),
-    deletes: [],
+    guard: installGuard(update),
     // A restart of Steward may come between `capture` and the write.
     isNeeded: when(update, (report) => report.wasResumed === true || wasCutOff(report)),
-    async capture(pve) {
-      await addToReport(update, pve, { install: running, wasResumed: true })
-      return null
-    },
   },
   {
     ...waitStep(update),
@@ -186,7 +136,7 @@ export const resumeSteps = (update: Update): Step[] => [
 ]
 
 /** Brings the Updates page up to date. A failure is stored like that of any other check. */
-export const recountStep = (update: Update): Step => ({
+export const recountStep = (update: PackageUpdate): Step => ({
   id: 'recount',
   title: say('guest-update.step-recount'),
   act: null,

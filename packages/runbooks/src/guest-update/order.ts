@@ -6,6 +6,9 @@ export const updatesAtOnce = 2
 /** How long everything must work without a gap before a check passes. */
 export const holdSec = 60
 
+/** How long the snapshot or backup stays: long enough to notice a fault that the check has missed. */
+export const keepDays = 2
+
 export type QueuedGuest = { vmid: number; isCritical: boolean; isOwn: boolean }
 
 /** Steward's own guest comes after the router and the DNS server, because it has to see them work again. */

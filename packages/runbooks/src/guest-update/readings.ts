@@ -21,6 +21,8 @@ export const UpdateInput = z.object({
 })
 export type UpdateInput = z.infer<typeof UpdateInput>
 
+export const UpdateLabel = z.string().regex(/^\d{8}-\d{6}$/)
+
 export type SaveMethod =
   | { kind: 'snapshot' }
   /** `storage` is null if no storage can take the backup. `suspends`: the container is paused for part of it.
@@ -34,10 +36,16 @@ export type SaveMethod =
       mode?: 'suspend'
     } & ExcludedDisks)
 
-export type UpdateReadings = RollbackReadings & {
+/** What the updates of packages and of applications both read. */
+export type SharedReadings = RollbackReadings & {
   /** Labels the update. The engine ignores `today` when it compares two plans. */
   today: string
   readAt: number
+  save: SaveMethod
+  webPage: string | null
+}
+
+export type UpdateReadings = SharedReadings & {
   settings: GuestUpdateSettings | null
   obstacle: TranslatableMessage | null
   /** The last check, with the names of its packages only. */
@@ -46,18 +54,22 @@ export type UpdateReadings = RollbackReadings & {
   countError?: string
   /** The last update went wrong, and nothing has changed since. */
   brokeBefore: boolean
-  save: SaveMethod
   /** Mounts whose data a rollback leaves as it is. */
   outsideSnapshot: readonly string[]
   /** Settings that wait for the guest's next start. */
   pending: readonly string[]
-  webPage: string | null
   /** False for runs of earlier releases, which lack the steps that finish an interrupted installation. */
   canResume: boolean
 }
 
-const labelAt = (now: number): string =>
-  new Date(now * 1000).toISOString().slice(0, 19).replaceAll(/[-:]/g, '').replace('T', '-')
+/** A batch may plan updates of several applications of one guest in the same second. */
+export function labelAt(now: number, taken: readonly { label: string }[]): string {
+  const label = new Date(now * 1000).toISOString().slice(0, 19).replaceAll(/[-:]/g, '').replace('T', '-')
+  return taken.some((report) => report.label === label) ? labelAt(now + 1, taken) : label
+}
+
+export const mayExecuteIn = (vmid: number, pve: PveReader): boolean =>
+  Object.values(execPrivilege).some((privilege) => pve.may(`/vms/${vmid}`, privilege))
 
 export async function readForUpdate({ vmid }: UpdateInput, pve: PveReader): Promise<UpdateReadings> {
   const [readings, stored, reports] = await Promise.all([
@@ -66,7 +78,7 @@ export async function readForUpdate({ vmid }: UpdateInput, pve: PveReader): Prom
     pve.guestUpdate.reports(vmid),
   ])
   const { guest } = readings
-  const mayExecute = Object.values(execPrivilege).some((privilege) => pve.may(`/vms/${vmid}`, privilege))
+  const mayExecute = mayExecuteIn(vmid, pve)
   const mayEnter = guest?.kind === 'lxc' ? pve.guestUpdate.mayEnterContainers : mayExecute
   // Outdated packages show how a guest can be attacked.
   const count = mayEnter ? (stored?.count ?? null) : null
@@ -74,7 +86,10 @@ export async function readForUpdate({ vmid }: UpdateInput, pve: PveReader): Prom
   const known: UpdateReadings = {
     ...readings,
     ...(typeof countError === 'string' && { countError }),
-    today: labelAt(pve.now()),
+    today: labelAt(
+      pve.now(),
+      reports.filter(({ application }) => application),
+    ),
     readAt: pve.now(),
     settings: stored?.settings ?? null,
     obstacle: null,
@@ -94,9 +109,7 @@ export async function readForUpdate({ vmid }: UpdateInput, pve: PveReader): Prom
     webPage: pve.guestUpdate.webPage(vmid, values['description'] ?? ''),
     // The plan lists a missing permission by itself.
     obstacle: mayAsk ? await accessObstacle(guest, pve) : null,
-    save: (await pve.guest.canSnapshot(guest))
-      ? known.save
-      : await readBackupMethod(guest, values, stored.settings, pve),
+    save: await readSaveMethod(guest, values, stored.settings.backupStorage, pve),
     pending: Object.keys(pending),
     outsideSnapshot: Object.keys((await pve.guest.atNextStart(guest)) ?? values).filter((key) =>
       /^(?:virtiofs\d+|lxc\.mount\.entry)$/.test(key),
@@ -104,12 +117,13 @@ export async function readForUpdate({ vmid }: UpdateInput, pve: PveReader): Prom
   }
 }
 
-async function readBackupMethod(
+export async function readSaveMethod(
   guest: GuestNow,
   config: ConfigValues,
-  { backupStorage }: GuestUpdateSettings,
+  backupStorage: string | null,
   pve: PveReader,
 ): Promise<SaveMethod> {
+  if (await pve.guest.canSnapshot(guest)) return { kind: 'snapshot' }
   const usable = (await pve.storage.on(guest.node))
     .filter(({ active, content }) => active && content.includes('backup'))
     .filter(({ storage }) => pve.may(`/storage/${storage}`, 'Datastore.AllocateSpace'))

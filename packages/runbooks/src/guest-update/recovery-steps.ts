@@ -91,7 +91,8 @@ function withoutSnapshot(effect: Effect): Effect {
   return effect.kind === 'starts-guest' ? { kind: effect.kind, node: effect.node, guest: effect.guest } : effect
 }
 
-export function automaticRollbackSteps(update: Update): Step[] {
+/** Rolls the guest back to the update's snapshot and starts it, and records that in the report. */
+export function guestRollbackSteps(update: Update): Step[] {
   const { guest, readings, label } = update
   const start = readings.byHa === true
   const planned = [
@@ -100,23 +101,30 @@ export function automaticRollbackSteps(update: Update): Step[] {
   ]
   // Replication can wait until the guest runs again.
   const steps = planned.toSorted((a, b) => Number(a.optional ?? false) - Number(b.optional ?? false))
-  const isDue = (report: UpdateReport, pve: PveReader) =>
-    report.verdicts['check-restart']?.kind === 'broken' && isInTime(report, pve)
-  const hasBegun = ({ rollback }: UpdateReport) => rollback !== null
-  const conditional = (step: Step): Step => {
-    const isDestructive = step.id === 'stop' || step.id === 'rollback'
-    const noting = notingBeforeWrite(update, step, (_, { rollback }) => ({ rollback: rollback ?? 'begun' }))
-    return {
-      ...noting,
-      ...(step.id in titles && { title: titles[step.id] }),
-      ...(step.id === 'rollback' && rollbackMembers(update, noting, when(update, isDue))),
-      effects: (step.effects ?? []).map(withoutSnapshot),
-      isNeeded: when(update, isDestructive ? isDue : hasBegun),
-      continuesAfterFailure: true,
-      undo: 'nothing-to-undo',
-    }
-  }
-  return [...steps.map(conditional), checkStep(update, 'check-rollback', ({ rollback }) => rollback === 'done')]
+  return steps.map((step) => {
+    const noting = notingBeforeWrite(update, step, (pve, { rollback, rolledBackAt }) => ({
+      rollback: rollback ?? 'begun',
+      rolledBackAt: step.id === 'rollback' ? pve.now() : (rolledBackAt ?? pve.now()),
+    }))
+    return { ...noting, ...(step.id === 'rollback' && rollbackMembers(update, noting)) }
+  })
+}
+
+const isStillBroken = ({ verdicts }: UpdateReport): boolean => verdicts['check-restart']?.kind === 'broken'
+
+export function automaticRollbackSteps(update: Update, isCalledFor = isStillBroken): Step[] {
+  const isDue = when(update, (report, pve) => isCalledFor(report) && isInTime(report, pve))
+  const hasBegun = when(update, ({ rollback }) => rollback !== null)
+  const guard = async (pve: PveReader) => ((await isDue(pve)) ? null : say('guest-update.too-late'))
+  return guestRollbackSteps(update).map((step) => ({
+    ...step,
+    ...(step.id in titles && { title: titles[step.id] }),
+    ...(step.id === 'rollback' && { guard }),
+    effects: (step.effects ?? []).map(withoutSnapshot),
+    isNeeded: step.id === 'stop' || step.id === 'rollback' ? isDue : hasBegun,
+    continuesAfterFailure: true,
+    undo: 'nothing-to-undo',
+  }))
 }
 
 const titles: Readonly<Record<string, Step['title']>> = {
@@ -142,8 +150,7 @@ async function readEditedSettings({ guest, label }: Update, pve: PveReader): Pro
   }
 }
 
-const rollbackMembers = (update: Update, step: Step, isDue: (pve: PveReader) => Promise<boolean>): Partial<Step> => ({
-  guard: async (pve) => ((await isDue(pve)) ? null : say('guest-update.too-late')),
+const rollbackMembers = (update: Update, step: Step): Partial<Step> => ({
   async capture(pve) {
     const editedSettings = await readEditedSettings(update, pve)
     if (editedSettings.length > 0) await addToReport(update, pve, { editedSettings })

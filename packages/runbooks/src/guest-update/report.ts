@@ -1,6 +1,7 @@
 import type { GuestUpdateOutcome, TranslatableMessage } from '@steward/contracts'
 import type { UpdateReport } from '../reader/guest-update.ts'
 import { say, type RunMessageKey } from '../say.ts'
+import { applicationResultOf, type UpdateResult } from './application-result.ts'
 import { describeBaseline } from './health.ts'
 import type { GuestPackage } from '../reader/guest-reports.ts'
 
@@ -26,6 +27,8 @@ export const mayHaveInstalled = ({ install }: UpdateReport): boolean =>
 export const hasInstallEnded = (report: UpdateReport): boolean =>
   mayHaveInstalled(report) && report.install?.state !== 'running'
 
+export const isRolledBack = ({ rollback }: UpdateReport): boolean => rollback === 'done'
+
 /** A shutdown may end the package manager before the script, which then records a failure. */
 export const wasCutOff = ({ install, disturbedAt }: UpdateReport): boolean =>
   install?.state === 'cut-off' || (install?.state === 'failed' && disturbedAt !== undefined)
@@ -36,10 +39,13 @@ export function joinSome(names: readonly string[], maxNames = 8): string {
 }
 
 /** What the update broke, as last seen before any rollback. */
-export function brokenBy({ verdicts, stillLost }: UpdateReport): string[] {
+export function brokenBy({ verdicts, stillLost, application }: UpdateReport): string[] {
   if (stillLost) return stillLost
   const verdict = [verdicts['check-restart'], verdicts.check].find((candidate) => candidate?.kind === 'broken')
-  return verdict?.kind === 'broken' ? verdict.lost : []
+  const lost = verdict?.kind === 'broken' ? verdict.lost : []
+  // The ports and the web page of an application only fail with its services.
+  const services = application ? lost.flatMap((name) => /^Docker (.+)/.exec(name)?.[1] ?? []) : []
+  return services.length > 0 ? services : lost
 }
 
 /** What the broken service has logged, as read before any rollback. */
@@ -54,10 +60,17 @@ export function undecidedIn({ verdicts }: UpdateReport): string[] {
   return (verdict?.kind === 'unknown' && verdict.undecided) || []
 }
 
-export type UpdateResult = { outcome: GuestUpdateOutcome; says: TranslatableMessage }
-
 /** The result of an update that has stopped, at whichever step. */
 export function resultOfUpdate(report: UpdateReport): UpdateResult {
+  if (!report.application) return packageResultOf(report)
+  return applicationResultOf(report, report.application, {
+    hasInstalled: mayHaveInstalled(report),
+    broken: joinSome(brokenBy(report)),
+    undecided: joinSome(undecidedIn(report)),
+  })
+}
+
+function packageResultOf(report: UpdateReport): UpdateResult {
   const { packages, install, verdicts, rollback, interruption, before } = report
   const interrupted = interruption && { context: interruption.kind, node: interruption.node }
   const result = (
@@ -108,20 +121,30 @@ export const mayHaveDamaged = (report: UpdateReport): boolean =>
 
 export const needsUser = (report: UpdateReport): boolean => !report.isResolved && mayHaveDamaged(report)
 
-/** Whether an update broke the guest, and every version that it installed is still on offer. */
+/** Whether an update broke the guest, and every version that it installed is still on offer; of images, any one. */
 export function wouldRepeat(report: UpdateReport, waiting: readonly GuestPackage[]): boolean {
   const broke = (report.verdicts['check-restart'] ?? report.verdicts.check)?.kind === 'broken'
   const offered = new Set(waiting.map(({ name, to }) => `${name} ${to}`))
-  return broke && report.packages.every(({ name, to }) => offered.has(`${name} ${to}`))
+  const isOffered = ({ name, to }: GuestPackage) => offered.has(`${name} ${to}`)
+  if (!report.application) return broke && report.packages.every(isOffered)
+  // A newer database beside the same bad image does not help.
+  return (broke || report.rollback !== null) && !report.application.isKept && report.packages.some(isOffered)
 }
 
 /** Another update would take a broken guest for normal, or break it again, so only the guest's own plan may start one. */
 export const holdsBack = (last: UpdateReport | null, waiting: readonly GuestPackage[]): boolean =>
   last !== null && (needsUser(last) || wouldRepeat(last, waiting))
 
-/** The newest update that reached the guest. Later ones that installed nothing do not change what it did. */
-export const lastInstalling = <Report extends UpdateReport>(reports: readonly Report[]): Report | null =>
-  reports.find(mayHaveInstalled) ?? null
+/**
+ * The newest update of this application, or else of the packages, that reached the guest. Later ones that installed
+ * nothing do not change what it did.
+ */
+export const lastInstalling = (reports: readonly UpdateReport[], application?: string): UpdateReport | null =>
+  reports.find((report) => report.application?.name === application && mayHaveInstalled(report)) ?? null
+
+/** `lastInstalling` of the packages and of each application, newest first. */
+export const latestInstallations = (reports: readonly UpdateReport[]): UpdateReport[] =>
+  reports.filter((report) => report === lastInstalling(reports, report.application?.name))
 
 /** The results after which the same update would probably break the next guest too. */
 export const breakageKeys: readonly RunMessageKey[] = [
@@ -134,6 +157,21 @@ export const breakageKeys: readonly RunMessageKey[] = [
   'guest-update.result-undecided',
 ]
 
+/** One application says nothing about the next, so its failure does not stop a batch. */
+const otherFailureKeys: readonly RunMessageKey[] = [
+  'guest-update.result-not-repaired',
+  'guest-update.result-install-failed',
+  'application.result-rolled-back',
+  'application.result-still-broken',
+  'application.result-rollback-unchecked',
+  'application.result-rollback-failed',
+  'application.result-tags-not-back',
+  'application.result-broken',
+  'application.result-undecided',
+  'application.result-unseen',
+  'application.result-install-failed',
+]
+
 /** Whether a run's result is also reported as a problem of its guest. */
 export const isUpdateFailure = ({ key }: TranslatableMessage): boolean =>
-  [...breakageKeys, 'guest-update.result-not-repaired', 'guest-update.result-install-failed'].includes(key)
+  [...breakageKeys, ...otherFailureKeys].some((known) => known === key)

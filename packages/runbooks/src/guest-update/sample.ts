@@ -1,5 +1,5 @@
 import type { GuestNow, PveReader } from '../pve-reader.ts'
-import type { Baseline, Verdict } from '../reader/guest-update.ts'
+import type { Baseline, UpdateReport, Verdict } from '../reader/guest-update.ts'
 import { compareWithBaseline, type Sample } from './health.ts'
 
 export async function takeSample(guest: GuestNow, url: string | null, pve: PveReader): Promise<Sample> {
@@ -8,6 +8,19 @@ export async function takeSample(guest: GuestNow, url: string | null, pve: PveRe
     url === null ? null : pve.guestUpdate.pageState(guest.vmid, url).then((state) => ({ url, state })),
   ])
   return { health, page }
+}
+
+/** What a check looks at, and where a report has its baseline. */
+export type Scope = {
+  sample(guest: GuestNow, url: string | null, pve: PveReader): Promise<Sample>
+  baselineIn(report: UpdateReport): Baseline | null
+  withBaseline(baseline: Baseline, report: UpdateReport): Partial<UpdateReport>
+}
+
+export const wholeGuest: Scope = {
+  sample: takeSample,
+  baselineIn: ({ before }) => before,
+  withBaseline: (before) => ({ before }),
 }
 
 /** Compares a sample with the baseline. The configuration is only read if an address is gone. */

@@ -1,10 +1,14 @@
+import type { NextRun } from '../define-runbook.ts'
 import { takesSpace } from '../effect.ts'
 import { backupAct, newBackupVerification } from '../guest/backup/backup.ts'
 import { deleteStep, takeStep } from '../guest/snapshot/snapshot.ts'
 import type { GuestNow, PveReader, SnapshotNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
+import { requireGuest } from '../shared/guest/read-guest.ts'
 import { stopTaskAct } from '../shared/stop-task.ts'
 import type { Step } from '../step.ts'
+import { output } from '../text.ts'
+import type { SharedReadings } from './readings.ts'
 import { hasWork, mayHaveInstalled } from './report.ts'
 import { addToReport, findReport, notingBeforeWrite, when, type Update } from './update-context.ts'
 
@@ -112,4 +116,19 @@ export function discardSnapshotStep(update: Update): Step {
     },
     undo: 'nothing-to-undo',
   }
+}
+
+export function wayBack(readings: SharedReadings): NextRun {
+  const { vmid, node } = requireGuest(readings)
+  return readings.save.kind === 'snapshot'
+    ? {
+        runbook: 'guest-rollback',
+        input: { vmid, name: snapshotNameOf(readings.today), start: true },
+        title: say('guest-update.offer-rollback'),
+      }
+    : {
+        runbook: 'guest-restore',
+        input: { vmid, archive: output('backup', 'volume'), from: node, over: true },
+        title: say('guest-update.offer-restore'),
+      }
 }

@@ -2,10 +2,18 @@ import type { TranslatableMessage } from '@steward/contracts'
 import type { GuestNow, PveReader } from '../pve-reader.ts'
 import type { UpdateReport } from '../reader/guest-update.ts'
 import type { Step } from '../step.ts'
-import type { UpdateInput, UpdateReadings } from './readings.ts'
+import { output, type OutputLookup } from '../text.ts'
+import type { SharedReadings, UpdateInput, UpdateReadings } from './readings.ts'
 
 /** What the steps of one update share. */
-export type Update = { input: UpdateInput; readings: UpdateReadings; guest: GuestNow; label: string }
+export type Update = { readings: SharedReadings; guest: GuestNow; label: string }
+export type PackageUpdate = Update & { input: UpdateInput; readings: UpdateReadings }
+
+/** The update with its guest on the node where a step has last seen it. */
+export function relocated<Given extends Update>(update: Given, step: string, known: OutputLookup): Given {
+  const guest = { ...update.guest, node: known(output(step, 'node', update.guest.node)) }
+  return { ...update, guest, readings: { ...update.readings, guest } }
+}
 
 export const findReport = async (
   { guest, label }: Pick<Update, 'label'> & { guest: Pick<GuestNow, 'vmid'> },

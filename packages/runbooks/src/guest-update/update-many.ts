@@ -1,59 +1,109 @@
 import { updateTimeline, type RunCheck } from '@steward/contracts'
 import * as z from 'zod'
-import { block, defineRunbook, listChecks, inform, ok, vmidsOf } from '../define-runbook.ts'
+import { block, defineRunbook, listChecks, inform, ok, vmidsOf, type ChildRun } from '../define-runbook.ts'
 import { makePlan } from '../engine/plan.ts'
+import { Vmid } from '../form/fields.ts'
 import { joinGuestNames } from '../shared/guest/read-guest.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { checkEachGuest, skippedGuestChecks, skippedGuestsOf, type SkippedGuest } from '../save-point/each-guest.ts'
 import { say, type RunMessageKey } from '../say.ts'
-import { GuestList, subjectOfList } from './check-for-updates.ts'
+import { upgradeWithDefaults } from '../stored-readings.ts'
+import { applicationBatchChecks, readApplications, type QueuedApplications } from './applications/batch.ts'
+import { ProjectName } from './applications/readings.ts'
+import { subjectOfList } from './check-for-updates.ts'
 import { compareUpdateOrder, estimateUpdate, updatesAtOnce, type QueuedGuest } from './order.ts'
 import { breakageKeys } from './report.ts'
 import { guestUpdate } from './update.ts'
 
-const Input = z.object({ vmids: GuestList, by: z.enum(['batch', 'schedule']).default('batch') })
-type Input = z.infer<typeof Input>
+const Named = z.object({ vmid: Vmid, name: ProjectName })
+export const selectionFields = {
+  vmids: z.array(Vmid).max(1000),
+  applications: z.array(Named).max(1000).optional(),
+}
+export const hasSelection = ({ vmids, applications = [] }: Pick<Input, 'vmids' | 'applications'>): boolean =>
+  vmids.length + applications.length > 0
+export const noSelection = { path: ['vmids'], message: 'Name at least one guest or application.' }
+
+const Fields = z.object({ ...selectionFields, by: z.enum(['batch', 'schedule']).default('batch') })
+const Input = Fields.refine(hasSelection, noSelection)
+type Input = z.infer<typeof Fields>
 type Queued = QueuedGuest & { name: string; totalSec: number; downSec: number; rollsBack: boolean; isBackedUp: boolean }
-type Readings = { guests: readonly Queued[]; leftOut: readonly SkippedGuest[] }
+type Readings = { guests: readonly Queued[]; leftOut: readonly SkippedGuest[] } & QueuedApplications
 
 const maxBroken = 2
 
 const isAlone = ({ isCritical, isOwn }: QueuedGuest): boolean => isCritical || isOwn
 
-/** Updates several guests, a few at a time. Those that cannot be updated now are named and left out. */
+/** Updates several guests and applications, a few at a time. Those that cannot be updated now are named and left out. */
 export const guestsUpdate = defineRunbook<Input, Readings>({
   id: 'guests-update',
   input: Input,
-  subject: (input) => subjectOfList('guests-update', input),
-  async read({ vmids, by }, pve) {
+  subject: (input) =>
+    subjectOfList('guests-update', {
+      ...input,
+      vmids: [...input.vmids, ...(input.applications ?? []).map(({ vmid }) => vmid + 1e9)],
+    }),
+  stored: upgradeWithDefaults<Readings>(2, { applications: [], skippedApplications: [] }),
+  async read({ vmids, applications = [], by }, pve) {
     const judged = await checkEachGuest(vmids, pve, (vmid) => readGuest({ vmid, by }, pve))
     return {
       guests: judged
         .flatMap(({ found, reasons }) => (found && reasons.length === 0 ? [found] : []))
         .toSorted(compareUpdateOrder),
       leftOut: skippedGuestsOf(judged),
+      ...(await readApplications(applications, by, pve)),
     }
   },
-  title: ({ vmids }, { guests = [] }: Partial<Readings>) =>
-    say('guest-update.title-many', { count: guests.length || vmids.length, name: guests[0]?.name ?? vmids.join(', ') }),
-  checks: (_, { guests, leftOut }) =>
+  title({ vmids, applications: wanted = [] }, { guests = [], applications = [] }: Partial<Readings>) {
+    const [first] = applications.length > 0 ? applications : wanted
+    if (!first)
+      return say('guest-update.title-many', {
+        count: guests.length || vmids.length,
+        name: guests[0]?.name ?? vmids.join(', '),
+      })
+    return vmids.length > 0
+      ? say('application.title-with-guests')
+      : say('application.title-many', { count: applications.length || wanted.length, name: first.name })
+  },
+  checks: (_, readings) =>
     listChecks(
-      guests.length > 0 ? [...orderChecks(guests), ...recoveryChecks(guests)] : block('guests', say('many.none-can')),
-      skippedGuestChecks(leftOut),
+      readings.guests.length > 0 && [...orderChecks(readings.guests), ...recoveryChecks(readings.guests)],
+      readings.guests.length + readings.applications.length === 0 && block('guests', say('many.none-can')),
+      skippedGuestChecks(readings.leftOut),
+      applicationBatchChecks(readings),
     ),
   steps: () => [],
-  batch: ({ by }, { guests }) => ({
-    atOnce: updatesAtOnce,
-    waitsForGuests: true,
-    stopsAfter: { count: maxBroken, problems: breakageKeys },
-    runs: guests.map((guest) => ({
+  batch({ by }, { guests, applications }) {
+    const lanes = ['guest-updates']
+    const ofGuest = (guest: Queued): ChildRun => ({
       runbook: 'guest-update',
       input: { vmid: guest.vmid, by },
-      lanes: ['guest-updates'],
+      lanes,
       ...(isAlone(guest) && { alone: true }),
-    })),
-  }),
-  remainder: (input, left) => ({ runbook: 'guests-update', input: { ...input, vmids: vmidsOf(left) } }),
+    })
+    return {
+      atOnce: updatesAtOnce,
+      waitsForGuests: true,
+      stopsAfter: { count: maxBroken, problems: breakageKeys },
+      runs: [
+        ...guests.filter((guest) => !isAlone(guest)).map(ofGuest),
+        ...applications.map(({ vmid, name }): ChildRun => ({
+          runbook: 'application-update',
+          input: { vmid, name, by },
+          lanes,
+        })),
+        ...guests.filter(isAlone).map(ofGuest),
+      ],
+    }
+  },
+  remainder(input, left) {
+    const vmids = vmidsOf(left.filter(({ runbook }) => runbook === 'guest-update'))
+    const applications = left.flatMap((run) => (run.runbook === 'application-update' ? Named.parse(run.input) : []))
+    return {
+      runbook: 'guests-update',
+      input: { by: input.by, vmids, ...(applications.length > 0 && { applications }) },
+    }
+  },
   impact: () => ({ downtime: 'maybe', data: 'none', says: say('guest-update.costs') }),
   permissions: [{ privilege: 'VM.PowerMgmt' }],
 })

@@ -14,6 +14,7 @@ import { exported } from './en/export.ts'
 import { fields } from './en/fields.ts'
 import { firewall } from './en/firewall.ts'
 import { fixes } from './en/fixes.ts'
+import { application } from './en/application.ts'
 import { guestUpdate } from './en/guest-update.ts'
 import { system } from './en/system.ts'
 import { ha } from './en/ha.ts'
@@ -68,6 +69,7 @@ export const en = {
     ...backup,
     ...restoreTest,
     ...guestUpdate,
+    ...application,
     ...schedule,
     ...snapshot,
     ...snippet,

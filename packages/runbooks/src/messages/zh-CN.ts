@@ -14,6 +14,7 @@ import { exported } from './zh-CN/export.ts'
 import { fields } from './zh-CN/fields.ts'
 import { firewall } from './zh-CN/firewall.ts'
 import { fixes } from './zh-CN/fixes.ts'
+import { application } from './zh-CN/application.ts'
 import { guestUpdate } from './zh-CN/guest-update.ts'
 import { system } from './zh-CN/system.ts'
 import { ha } from './zh-CN/ha.ts'
@@ -67,6 +68,7 @@ export const zhCN = {
     ...backup,
     ...restoreTest,
     ...guestUpdate,
+    ...application,
     ...schedule,
     ...snapshot,
     ...snippet,

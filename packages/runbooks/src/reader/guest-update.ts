@@ -1,4 +1,5 @@
-import type { GuestUpdateSettings, TranslatableMessage } from '@steward/contracts'
+import type { GuestUpdateSettings, RollbackCoverage, TranslatableMessage } from '@steward/contracts'
+import type { ApplicationJob, PulledImage } from './application-reports.ts'
 import type { GuestHealth, InstallState, UpdateCount, GuestPackage, GuestNetwork, WebPort } from './guest-reports.ts'
 import type { GuestLocation } from './guest.ts'
 
@@ -7,10 +8,40 @@ export type CheckId = 'check' | 'check-restart' | 'check-rollback'
 /** `node`: the one that has rebooted, or to which the guest has moved. */
 export type Interruption = { kind: 'reboot' | 'migration'; node: string; at: number }
 
+/** What only the update of an application has. Its `packages` are services with digests, and `install` is its `up`. */
+export type ApplicationUpdate = {
+  name: string
+  coverage: RollbackCoverage
+  /** Whether a failure is rolled back without asking. */
+  rollsBack: boolean
+  /** The last states that were seen; null until the job may have been started. */
+  pull: ApplicationJob['state'] | null
+  revert: ApplicationJob['state'] | null
+  /** The main one first. */
+  images: PulledImage[]
+  /** Of the last job. */
+  log: string
+  /** What worked in the whole guest, which is checked after its rollback. */
+  guestBefore?: Baseline
+  startedAt?: number
+  /** `up` has failed without replacing any container. */
+  isUntouched?: true
+  areTagsBack?: boolean
+  /** A service that failed before the update, and so was not compared. */
+  stillFailing?: string
+  isKept?: true
+  /** A user has asked for the rollback. */
+  isRolledBackByUser?: true
+  isImagesOnly?: boolean
+  isCleaned?: true
+}
+
 /** What one update has found and done so far. It is stored outside the guest, so that it survives a rollback. */
 export type UpdateReport = {
   /** The time of the update's plan, as `YYYYMMDD-HHMMSS` in UTC. */
   label: string
+  /** Absent for an update of packages. */
+  application?: ApplicationUpdate
   packages: GuestPackage[]
   digest: string
   /** The last update went wrong, and only a user may try again. */
@@ -29,9 +60,12 @@ export type UpdateReport = {
   wasRebooted: boolean
   wasRestarted: boolean
   rollback: 'begun' | 'done' | null
+  rolledBackAt?: number
   /** Settings that were edited after the snapshot, as read before the rollback. */
   editedSettings?: string[]
   verdicts: { [Id in CheckId]?: Verdict }
+  /** When each check ended, or since when everything had worked. */
+  verdictTimes?: { [Id in CheckId]?: number }
   /** A later check has seen everything work again. */
   isResolved: boolean
   /** What the previous update broke, and this one has not repaired. */
@@ -90,7 +124,7 @@ export type GuestUpdateRecords = {
   /** null while updates are off for the guest. */
   stored(vmid: number): Promise<StoredGuestUpdates | null>
   saveCheck(vmid: number, check: Pick<StoredGuestUpdates, 'count' | 'obstacle'>): Promise<void>
-  /** The guest's last updates, newest first. */
+  /** The last updates of the guest and of its applications, newest first. */
   reports(vmid: number): Promise<readonly UpdateReport[]>
   saveReport(vmid: number, report: UpdateReport): Promise<void>
   /** Whether another run is updating the guest now. */

@@ -1,6 +1,6 @@
 import type { PveReader } from '../pve-reader.ts'
 
-type Group = 'backup' | 'cluster' | 'guest' | 'guestUpdate' | 'node' | 'safety' | 'storage' | 'task'
+type Group = 'applications' | 'backup' | 'cluster' | 'guest' | 'guestUpdate' | 'node' | 'safety' | 'storage' | 'task'
 export type ReaderOverrides = Partial<Omit<PveReader, Group>> & { [Key in Group]?: Partial<PveReader[Key]> }
 
 /** A reader that only returns what a test gives it, and no open problems. Later overrides replace earlier ones. */

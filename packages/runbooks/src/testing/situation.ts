@@ -143,6 +143,8 @@ function guestAnswers({ guest, other, config, pending = {}, tasks = [] }: Situat
     'guest.lastTask': null,
     'guestUpdate.isUpdating': () => false,
     'guestUpdate.tasksSince': [],
+    'applications.stored': null,
+    'applications.saveListing': undefined,
     'guest.agent': null,
     'guest.maySystemRun': false,
     'guest.pool': null,

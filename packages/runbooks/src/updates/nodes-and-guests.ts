@@ -1,27 +1,36 @@
 import * as z from 'zod'
 import { defineRunbook } from '../define-runbook.ts'
-import { GuestList } from '../guest-update/check-for-updates.ts'
-import { guestsUpdate } from '../guest-update/update-many.ts'
+import { guestsUpdate, hasSelection, noSelection, selectionFields } from '../guest-update/update-many.ts'
 import { say } from '../say.ts'
+import { upgradeReadings } from '../stored-readings.ts'
 import type { Json } from '../text.ts'
 import { clusterUpdate } from './cluster.ts'
 import { guestHandlingField } from './readings.ts'
 
-const Input = z.object({
-  nodes: z.array(z.string().max(63)).min(1).max(64),
-  /** What happens to the running guests of a node during its update. */
-  guests: guestHandlingField(),
-  vmids: GuestList,
-})
+const Input = z
+  .object({
+    nodes: z.array(z.string().max(63)).min(1).max(64),
+    /** What happens to the running guests of a node during its update. */
+    guests: guestHandlingField(),
+    ...selectionFields,
+  })
+  .refine(hasSelection, noSelection)
 type Input = z.infer<typeof Input>
 
-const guestsInput = ({ vmids }: Input) => ({ vmids, by: 'batch' })
+const guestsInput = ({ vmids, applications }: Input) => ({ vmids, ...(applications && { applications }), by: 'batch' })
 
 /** Updates nodes one after another, and then the packages inside guests, unless a node has failed. */
 export const nodesAndGuestsUpdate = defineRunbook<Input, { ofNodes: Json; ofGuests: Json }>({
   id: 'nodes-and-guests-update',
   changes: ['packages'],
   input: Input,
+  stored: {
+    version: 2,
+    upgrade: (old: { ofNodes: Json; ofGuests: Json }, { input }) => ({
+      ...old,
+      ofGuests: upgradeReadings(guestsUpdate, old.ofGuests, { version: 1, input: guestsInput(input) }),
+    }),
+  },
   subject: (input) => clusterUpdate.subject(input),
   read: async (input, pve) => ({
     ofNodes: await clusterUpdate.read(input, pve),

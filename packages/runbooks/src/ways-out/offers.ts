@@ -111,6 +111,14 @@ export const deleteSnapshot = plan('way.delete-snapshot', 'guest-snapshot-delete
   return vmid === null || name === null ? null : { vmid, name }
 })
 export const updateAlone = plan('way.update-alone', 'guest-update', ofGuest({}))
+export const updateApplicationAlone = plan(
+  'way.update-application',
+  'application-update',
+  ({ vmid, input: { name } }) => (vmid === null || typeof name !== 'string' ? null : { vmid, name }),
+)
+export const checkForUpdates = plan('way.check-for-updates', 'guest-update-check', ({ vmid }) =>
+  vmid === null ? null : { vmids: [vmid] },
+)
 export const updateNode = either(form('way.page-node-updates', 'node-update', ofNode), page('nodes'))
 export const editInterface = either(
   form('way.page-node-network', 'network-edit', ({ node, params: { name } }) =>

@@ -1,5 +1,5 @@
 import { anyField, field, form, instead, page, type Offers } from './builders.ts'
-import { backUp, bringBackAnyway, leaveHaRule, otherNode } from './offers.ts'
+import { backUp, bringBackAnyway, checkForUpdates, leaveHaRule, otherNode } from './offers.ts'
 import { access } from './tables/access.ts'
 import { attachments } from './tables/attachments.ts'
 import { backups } from './tables/backups.ts'
@@ -16,6 +16,7 @@ const byGroup = {
   'guest-device': [otherNode, field('path', 'bridge', 'device'), page('guest-hardware')],
   'guest-agent': [page('guest-hardware')],
   'guest-updates': [page('guest-updates')],
+  applications: [checkForUpdates, page('guest-updates')],
   'other-guests': [page('guests')],
   'node-disks': [page('node-disks')],
   'no-snapshot': [backUp, page('guest-hardware')],

@@ -1,5 +1,5 @@
 import { PveError, type PveApi } from '@steward/pve-client'
-import { guestScript } from '@steward/runbooks'
+import { applicationScript, guestScript } from '@steward/runbooks'
 import type { Clock } from '../../runtime/clock.ts'
 
 /** The script limits its output, but a guest can send anything. */
@@ -13,11 +13,13 @@ export const isAgentFailure = (error: unknown): boolean =>
 const decodeOutput = (output: string): string =>
   /[\u0100-\uffff]/.test(output) ? output : Buffer.from(output, 'latin1').toString('utf8')
 
+const scriptFor = ([verb = '']: readonly string[]) => (verb.startsWith('app') ? applicationScript : guestScript)
+
 type AgentCall = {
   api: () => PveApi
   clock: Clock
   words: readonly string[]
-  /** Default: the guest script. */
+  /** Default: the part of the guest script that has this verb. */
   script?: string
   withinSec: number
   /** The wait before each poll, counted from 0; undefined gives up. */
@@ -27,7 +29,7 @@ type AgentCall = {
 /** Runs the guest script in a VM and returns its output; null if it has not ended in time. */
 export async function runScriptByAgent(
   { node, vmid }: { node: string; vmid: number },
-  { api, clock, words, script = guestScript, withinSec, waitMs }: AgentCall,
+  { api, clock, words, script = scriptFor(words), withinSec, waitMs }: AgentCall,
 ): Promise<string | null> {
   const until = clock.monotonic() + withinSec * 1000
   const command = ['/bin/sh', '-s', '--', ...words]

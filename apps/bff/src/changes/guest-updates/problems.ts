@@ -4,12 +4,15 @@ import {
   brokenBy,
   joinSome,
   lastInstalling,
+  latestInstallations,
+  newerImagesOf,
   mayHaveDamaged,
   needsUser,
   resultOfUpdate,
   serviceErrorOf,
   undecidedIn,
   wouldRepeat,
+  type UpdateReport,
 } from '@steward/runbooks'
 import { inEnglish } from '../runs/english-messages.ts'
 import type { ClusterRef, UpdateRecords } from './records.ts'
@@ -46,7 +49,61 @@ export const isBrokenDuringUpdate = (cluster: ClusterRef, vmid: number, records:
   Boolean(records.guest(cluster, vmid)) &&
   records
     .reports(cluster, vmid)
-    .some((stored) => records.isRunning(stored) && resultOfUpdate(stored.report).outcome === 'broken')
+    .some(
+      (stored) =>
+        !stored.report.application && records.isRunning(stored) && resultOfUpdate(stored.report).outcome === 'broken',
+    )
+
+/** What the registry or the repositories offer now; null if this kind of update is turned off. */
+function waitingFor(cluster: ClusterRef, vmid: number, records: UpdateRecords, report: UpdateReport) {
+  if (!report.application) {
+    const stored = records.guest(cluster, vmid)
+    return stored && (stored.count?.packages ?? report.packages)
+  }
+  const project = records.host(cluster, vmid)?.listing?.projects.find(({ name }) => name === report.application?.name)
+  return project ? newerImagesOf(project) : null
+}
+
+/** A guest has one such problem: an update that waits for a user, or else the newest rollback. */
+function failureOf(
+  cluster: ClusterRef,
+  vmid: number,
+  records: UpdateRecords,
+  now: number,
+): UpdateProblems['failed'][number] | null {
+  // While another update runs, the result of the one before it stands.
+  const ended = records.reports(cluster, vmid).filter((candidate) => !records.isRunning(candidate))
+  const latest = latestInstallations(ended.map(({ report }) => report))
+  const failed = ended.filter(({ report, at }) => {
+    const waiting = latest.includes(report) && waitingFor(cluster, vmid, records, report)
+    if (!waiting) return false
+    if (resultOfUpdate(report).outcome !== 'rolled-back') return needsUser(report)
+    return !report.application?.isRolledBackByUser && (wouldRepeat(report, waiting) || now - at < rollbackReportedSec)
+  })
+  const stored = failed.find(({ report }) => needsUser(report)) ?? failed[0]
+  if (!stored) return null
+  const { report } = stored
+  const { outcome, says } = resultOfUpdate(report)
+  const error = serviceErrorOf(report)
+  const undecided = undecidedIn(report)
+  const { interruption } = report
+  const isUnexplained = outcome === 'check-failed' || outcome === 'install-failed'
+  return {
+    vmid,
+    run: stored.run,
+    outcome,
+    ...(report.application && { application: report.application.name }),
+    ...(report.isAttended && { isAttended: true }),
+    reason: inEnglish(says),
+    broken: joinSome(undecided.length > 0 ? undecided : brokenBy(report), 4),
+    ...(interruption &&
+      isUnexplained &&
+      !report.application && { cause: interruption.kind, causeNode: interruption.node }),
+    ...(undecided.length > 0 && { cause: 'undecided' as const }),
+    packages: joinSome(report.packages.map(({ name, to }) => (report.application ? name : `${name} ${to}`))),
+    log: endOfLog(error ?? report.install?.log ?? ''),
+  }
+}
 
 /** The rule input of one cluster. */
 export function updateProblemsOf(
@@ -57,37 +114,11 @@ export function updateProblemsOf(
 ): UpdateProblems {
   const enabled = guests.flatMap(({ vmid }) => records.guest(cluster, vmid) ?? [])
   return {
-    failed: enabled.flatMap(({ vmid, count }) => {
-      // While another update runs, the result of the one before it stands.
-      const reports = records.reports(cluster, vmid).filter((candidate) => !records.isRunning(candidate))
-      const report = lastInstalling(reports.map((candidate) => candidate.report))
-      const stored = reports.find((candidate) => candidate.report === report)
-      if (!report || !stored) return []
-      const { outcome, says } = resultOfUpdate(report)
-      const isHeldBack = outcome === 'rolled-back' && wouldRepeat(report, count?.packages ?? report.packages)
-      const isRecentRollback = outcome === 'rolled-back' && now - stored.at < rollbackReportedSec
-      if (!isHeldBack && !isRecentRollback && !needsUser(report)) return []
-      const error = serviceErrorOf(report)
-      const undecided = undecidedIn(report)
-      const { interruption } = report
-      const isUnexplained = outcome === 'check-failed' || outcome === 'install-failed'
-      return {
-        vmid,
-        run: stored.run,
-        outcome,
-        ...(report.isAttended && { isAttended: true }),
-        reason: inEnglish(says),
-        broken: joinSome(undecided.length > 0 ? undecided : brokenBy(report), 4),
-        ...(interruption && isUnexplained && { cause: interruption.kind, causeNode: interruption.node }),
-        ...(undecided.length > 0 && { cause: 'undecided' as const }),
-        packages: joinSome(report.packages.map(({ name, to }) => `${name} ${to}`)),
-        log: endOfLog(error ?? report.install?.log ?? ''),
-      }
-    }),
-    leftBackups: enabled.flatMap(({ vmid }) => {
+    failed: guests.flatMap(({ vmid }) => failureOf(cluster, vmid, records, now) ?? []),
+    leftBackups: guests.flatMap(({ vmid }) => {
+      if (!records.guest(cluster, vmid) && !records.host(cluster, vmid)) return []
       const reports = records.reports(cluster, vmid).map(({ report }) => report)
-      const last = lastInstalling(reports)
-      if (!last || needsUser(last)) return []
+      if (latestInstallations(reports).some(needsUser)) return []
       const isLeft = (volid: string) =>
         backupsOn(volid.split(':')[0] ?? '').some(
           (backup) => backup.volid === volid && backup.isProtected && keptNotes(backup.notes) !== null,

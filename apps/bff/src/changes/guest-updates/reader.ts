@@ -1,10 +1,13 @@
 import type { PveApi } from '@steward/pve-client'
 import {
+  parseApplicationHealth,
+  parseApplicationJob,
+  parseApplicationListing,
   parseGuestHealth,
   parseInstallState,
   parseUpdateCount,
   type GuestLocation,
-  type GuestUpdateReader,
+  type PveReader,
   type ShellCommand,
 } from '@steward/runbooks'
 import type { ReaderContext } from '../runs/reader/reader-context.ts'
@@ -18,10 +21,10 @@ const firstPollMs = 300
 const longestPollMs = 3000
 const waitMs = (poll: number) => Math.min(firstPollMs * 2 ** poll, longestPollMs)
 
-export function guestUpdateReader(
+export function guestUpdateReaders(
   { api, clock, cluster }: ReaderContext,
-  { shell, sources }: { shell: ShellReads; sources: GuestUpdateSources },
-): GuestUpdateReader {
+  { shell, sources: { applications: records, ...sources } }: { shell: ShellReads; sources: GuestUpdateSources },
+): Pick<PveReader, 'guestUpdate' | 'applications'> {
   /** The agent returns the final status only once, so a lost response counts as no answer. */
   async function runByAgent(guest: GuestLocation, { words, withinSec }: Call): Promise<string | null> {
     try {
@@ -50,7 +53,27 @@ export function guestUpdateReader(
       : null
   }
 
-  return {
+  function listing(guest: GuestLocation, verb: 'list' | 'count') {
+    const command = { name: `guest-applications-${verb}`, vmid: guest.vmid } as const
+    const call = verb === 'list' ? { words: ['apps'], withinSec: 130 } : { words: ['apps-count'], withinSec: 330 }
+    return run(guest, { ...call, command }, parseApplicationListing)
+  }
+
+  const applications: PveReader['applications'] = {
+    ...records,
+    list: (guest) => listing(guest, 'list'),
+    count: async (guest) => (await listing(guest, 'count')) ?? listing(guest, 'count'),
+    health(guest, project) {
+      const command = { name: 'guest-applications-health', vmid: guest.vmid, project } as const
+      return run(guest, { words: ['app', project], command, withinSec: 60 }, parseApplicationHealth)
+    },
+    job(guest, id, action) {
+      const command = { name: 'guest-applications-state', vmid: guest.vmid, id, action } as const
+      return run(guest, { words: ['app-state', id, action], command, withinSec: 60 }, parseApplicationJob)
+    },
+  }
+
+  const guestUpdate: PveReader['guestUpdate'] = {
     ...sources,
     async tasksSince(node, since) {
       const read = (from: PveApi) => from.call('nodeTasks', { node, since, source: 'all', limit: 500 })
@@ -87,4 +110,5 @@ export function guestUpdateReader(
         parseInstallState,
       ),
   }
+  return { guestUpdate, applications }
 }

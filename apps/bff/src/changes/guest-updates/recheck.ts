@@ -1,5 +1,5 @@
 import type { GuestRow } from '@steward/contracts'
-import { lastInstalling, needsUser } from '@steward/runbooks'
+import { latestInstallations, needsUser } from '@steward/runbooks'
 import type { RecurringSchedule } from '../../data/store/tables/schedules.ts'
 import type { Cluster } from '../../pve/clusters/cluster.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
@@ -39,12 +39,15 @@ export function createRecheck({
   const checkedAt = new Map<string, number>()
 
   function isDue(cluster: Cluster, { vmid, startedAt, state }: GuestRow): boolean {
-    const stored = records.guest(cluster, vmid)
-    if (!stored || state !== 'running' || !startedAt || unixSeconds(clock) - startedAt < bootSec) return false
+    const [stored, host] = [records.guest(cluster, vmid), records.host(cluster, vmid)]
+    if (!(stored ?? host) || state !== 'running' || !startedAt || unixSeconds(clock) - startedAt < bootSec) return false
     const reports = records.reports(cluster, vmid)
-    const last = lastInstalling(reports.map(({ report }) => report))
-    if (!last || !needsUser(last) || reports.some((report) => records.isRunning(report))) return false
-    return startedAt > Math.max(stored.count?.at ?? 0, checkedAt.get(`${cluster.record.id} ${vmid}`) ?? 0)
+    if (reports.some((report) => records.isRunning(report))) return false
+    return latestInstallations(reports.map(({ report }) => report)).some((last) => {
+      const seenAt = last.application ? host && (host.listing?.checkedAt ?? 0) : stored && (stored.count?.at ?? 0)
+      const triedAt = checkedAt.get(`${cluster.record.id} ${vmid}`) ?? 0
+      return needsUser(last) && seenAt !== null && startedAt > Math.max(seenAt, triedAt)
+    })
   }
 
   async function recheck(cluster: Cluster, guest: GuestRow) {

@@ -8,6 +8,7 @@ const clusterOf = (id: string, since: number) =>
 function storeWithGuest() {
   const guests = [{ ...key, guestSince: 0 }]
   return {
+    hosts: async () => [],
     guests: async () => guests,
     reports: async () => [{ ...key, at: 50 }],
     removeGuest: async () => guests.pop(),

@@ -1,15 +1,26 @@
 import type { GuestUpdateSettings } from '@steward/contracts'
-import { lastInstalling, type GuestUpdateRecords, type RunRecord } from '@steward/runbooks'
-import type { EnabledGuest, GuestUpdateStore, StoredReport } from '../../data/store/tables/guest-updates.ts'
+import { latestInstallations, type GuestUpdateRecords, type RunRecord } from '@steward/runbooks'
+import type {
+  ApplicationHost,
+  EnabledGuest,
+  GuestUpdateStore,
+  StoredReport,
+} from '../../data/store/tables/guest-updates.ts'
 import type { Cluster } from '../../pve/clusters/cluster.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 
 export type ClusterRef = Pick<Cluster, 'record' | 'identities' | 'publishChange'>
 
+type HostChanges = Partial<Pick<ApplicationHost, 'choices' | 'listing' | 'obstacle'>>
+
 /** The settings, checks and reports of guest updates. Those of a former guest with the same VMID are never returned. */
 export type UpdateRecords = {
   guest(cluster: ClusterRef, vmid: number): EnabledGuest | null
-  /** Newest first. */
+  /** null while the guest's applications are turned off. */
+  host(cluster: ClusterRef, vmid: number): ApplicationHost | null
+  /** Turns them on if they were off. null turns them off. */
+  saveHost(cluster: ClusterRef, vmid: number, changes: HostChanges | null): Promise<void>
+  /** Of the packages and of all applications, newest first. */
   reports(cluster: ClusterRef, vmid: number): StoredReport[]
   /** null turns updates off. */
   saveSettings(cluster: ClusterRef, vmid: number, settings: GuestUpdateSettings | null): Promise<void>
@@ -31,6 +42,7 @@ const sinceOf = ({ identities }: ClusterRef, vmid: number): number => identities
 
 export async function createUpdateRecords({ clock, store, liveRun }: Deps): Promise<UpdateRecords> {
   const guests = new Map((await store.guests()).map((guest) => [keyOf(guest), guest]))
+  const hosts = new Map((await store.hosts()).map((host) => [keyOf(host), host]))
   const reports = Map.groupBy(await store.reports(), keyOf)
 
   async function saveGuest(cluster: ClusterRef, guest: EnabledGuest) {
@@ -43,10 +55,11 @@ export async function createUpdateRecords({ clock, store, liveRun }: Deps): Prom
     const others = (reports.get(keyOf(saved)) ?? []).filter(({ report }) => report.label !== saved.report.label)
     const all = [saved, ...others].toSorted((a, b) => b.run - a.run)
     // The versions that broke a guest must stay known, however many updates have skipped them since.
-    const installing = lastInstalling(all.map(({ report }) => report))
+    const installing = latestInstallations(all.map(({ report }) => report))
     const expired = all
+      .filter(({ report }) => report.application?.name === saved.report.application?.name)
       .slice(keptReports)
-      .filter(({ at, report }) => report !== installing && at < unixSeconds(clock) - keptAtLeastSec)
+      .filter(({ at, report }) => !installing.includes(report) && at < unixSeconds(clock) - keptAtLeastSec)
     await store.saveReport(saved)
     for (const report of expired) await store.removeReport(report)
     reports.set(
@@ -60,6 +73,19 @@ export async function createUpdateRecords({ clock, store, liveRun }: Deps): Prom
     guest(cluster, vmid) {
       const guest = guests.get(keyIn(cluster, vmid))
       return guest && guest.guestSince === sinceOf(cluster, vmid) ? guest : null
+    },
+    host(cluster, vmid) {
+      const host = hosts.get(keyIn(cluster, vmid))
+      return host && host.guestSince === sinceOf(cluster, vmid) ? host : null
+    },
+    async saveHost(cluster, vmid, changes) {
+      const key = { cluster: cluster.record.id, vmid }
+      const fresh = { ...key, guestSince: sinceOf(cluster, vmid), choices: [], listing: null, obstacle: null }
+      const host = changes && { ...(records.host(cluster, vmid) ?? fresh), ...changes }
+      if (host) hosts.set(keyOf(key), host)
+      else hosts.delete(keyOf(key))
+      await (host ? store.saveHost(host) : store.removeHost(key))
+      cluster.publishChange('guest-updates')
     },
     reports: (cluster, vmid) =>
       (reports.get(keyIn(cluster, vmid)) ?? []).filter(({ at }) => at >= sinceOf(cluster, vmid)),
@@ -80,16 +106,17 @@ export async function createUpdateRecords({ clock, store, liveRun }: Deps): Prom
       },
       reports: async (vmid) => records.reports(cluster, vmid).map(({ report }) => report),
       async saveReport(vmid, report) {
-        if (run === null) throw new TypeError('a plan saves no report')
         const known = records.reports(cluster, vmid).find((candidate) => candidate.report.label === report.label)
-        await saveReport(cluster, { cluster: cluster.record.id, vmid, run, at: unixSeconds(clock), ...known, report })
+        if (known) return saveReport(cluster, { ...known, report })
+        if (run === null) throw new TypeError('only a run begins a report')
+        await saveReport(cluster, { cluster: cluster.record.id, vmid, run, at: unixSeconds(clock), report })
       },
       isUpdating: (vmid) =>
         records.reports(cluster, vmid).some((report) => report.run !== run && records.isRunning(report)),
     }),
     async forget(cluster) {
       await store.forget(cluster)
-      for (const map of [guests, reports])
+      for (const map of [guests, hosts, reports])
         for (const key of map.keys()) if (key.startsWith(`${cluster} `)) map.delete(key)
     },
   }

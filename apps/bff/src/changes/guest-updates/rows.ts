@@ -21,10 +21,14 @@ import { keptReports, type UpdateRecords } from './records.ts'
 export const mayConfigure = (viewer: Viewer, { kind, vmid }: GuestRow): boolean =>
   kind === 'lxc' ? mayUseSsh(viewer.user) : hasPrivilege(viewer, { path: `/vms/${vmid}`, ...execPrivilege })
 
-const maySeePackages = (viewer: Viewer, vmid: number): boolean =>
+export const maySeePackages = (viewer: Viewer, vmid: number): boolean =>
   packagePrivileges.some((privilege) => hasPrivilege(viewer, { path: `/vms/${vmid}`, privilege }))
 
-function toResult(stored: StoredReport, records: UpdateRecords): GuestUpdateResult {
+/** The updates of one application, or else of the packages. */
+export const reportsOf = (all: readonly StoredReport[], application?: string): StoredReport[] =>
+  all.filter(({ report }) => report.application?.name === application)
+
+export function toResult(stored: StoredReport, records: UpdateRecords): GuestUpdateResult {
   const { run, at, report } = stored
   const result = records.isRunning(stored) ? { outcome: null, says: null } : resultOfUpdate(report)
   return { run, at, ...result, isResolved: report.isResolved }
@@ -37,7 +41,7 @@ export function toUpdateRow(guest: GuestRow, viewer: Viewer, records: UpdateReco
   const byConfig = config ? (unsupportedReason(kind, config) ?? missingAgentReason(kind, config)) : null
   const obstacle = byConfig ?? stored?.obstacle ?? null
   const { count = null, settings = null } = stored ?? {}
-  const reports = records.reports(viewer.cluster, vmid)
+  const reports = reportsOf(records.reports(viewer.cluster, vmid))
   // An update that had nothing to install must not hide what the one before has left behind.
   const installing = lastInstalling(reports.map(({ report }) => report))
   const last = reports.find((report) => records.isRunning(report) || report.report === installing) ?? reports[0]
@@ -86,8 +90,7 @@ export function toUpdateDetails(guest: GuestRow, viewer: Viewer, records: Update
     removals,
     held,
     newRelease,
-    history: records
-      .reports(viewer.cluster, vmid)
+    history: reportsOf(records.reports(viewer.cluster, vmid))
       .slice(0, keptReports)
       .map((stored) => ({
         ...toResult(stored, records),

@@ -1,5 +1,4 @@
 import type {
-  GuestRow,
   GuestUpdateDetails,
   GuestUpdateSettings,
   GuestUpdatesReply,
@@ -8,21 +7,21 @@ import type {
 import type { InternalRuleInput } from '@steward/diagnostics'
 import { compareUpdateOrder, updatesAtOnce } from '@steward/runbooks'
 import type { SettingsAuditor } from '../../data/store/tables/settings-auditor.ts'
-import { AppError } from '../../runtime/app-error.ts'
 import type { Cluster } from '../../pve/clusters/cluster.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import { refreshUserAccess } from '../../users/access/permission-refresher.ts'
-import { canSeeGuest, hasPrivilege, type Actor, type Viewer } from '../../users/access/actor.ts'
+import { canSeeGuest, type Actor, type Viewer } from '../../users/access/actor.ts'
 import { selectedGuests } from '../schedules/guests.ts'
 import { createStableInputs } from '../stable-inputs.ts'
+import { assertHas, assertMayConfigure, findGuest } from './assertions.ts'
 import { isBrokenByUpdate, isBrokenDuringUpdate, noUpdateProblems, updateProblemsOf } from './problems.ts'
 import type { UpdateRecords } from './records.ts'
-import { mayConfigure, toUpdateDetails, toUpdateRow } from './rows.ts'
+import { toUpdateDetails, toUpdateRow } from './rows.ts'
 
 /** Updates inside guests, as users and rules see them. */
 export type GuestUpdateService = {
   list(viewer: Viewer): GuestUpdatesReply
-  summary(viewer: Viewer): GuestUpdatesSummary
+  summary(viewer: Viewer): Omit<GuestUpdatesSummary, 'applications'>
   read(viewer: Viewer, vmid: number): GuestUpdateDetails
   saveSettings(actor: Actor, guests: readonly { vmid: number; settings: GuestUpdateSettings | null }[]): Promise<void>
   isBroken(cluster: string, vmid: number): boolean
@@ -41,26 +40,16 @@ function assertMayAllow(
 ) {
   const path = `/vms/${vmid}`
   const storage = now?.backupStorage === before?.backupStorage ? null : now?.backupStorage
-  const missing = [
+  assertHas(actor, [
     ...(now && !before ? [{ path, privilege: 'VM.PowerMgmt' }] : []),
     ...(now?.reboot && !before?.reboot ? [{ path, privilege: 'VM.PowerMgmt' }] : []),
     ...(now?.rollBack && !before?.rollBack ? [{ path, privilege: 'VM.Snapshot' }] : []),
     ...(storage ? [{ path: `/storage/${storage}`, privilege: 'Datastore.AllocateSpace' }] : []),
-  ].find((need) => !hasPrivilege(actor, need))
-  if (missing)
-    throw new AppError('forbidden', `This setting needs ${missing.privilege} on ${missing.path}.`, {
-      reason: { key: 'update-setting-forbidden', params: missing },
-    })
+  ])
 }
 
 export function createGuestUpdateService({ clock, records, auditSettings, clusters }: Deps): GuestUpdateService {
   const inputs = createStableInputs(clock, noUpdateProblems)
-
-  function findGuest(viewer: Viewer, vmid: number): GuestRow {
-    const guest = viewer.clusterView.poller.clusterState().guests.get(String(vmid))
-    if (guest && !guest.template && canSeeGuest(viewer, guest.id)) return guest
-    throw new AppError('not-found', `There is no guest ${vmid} that can be updated.`)
-  }
 
   const service: GuestUpdateService = {
     isBroken(id, vmid) {
@@ -98,15 +87,7 @@ export function createGuestUpdateService({ clock, records, auditSettings, cluste
     async saveSettings(actor, guests) {
       const { cluster, user, auth } = actor
       await refreshUserAccess(cluster, user, cluster.api(auth), clock)
-      const refused = guests.map(({ vmid }) => findGuest(actor, vmid)).find((guest) => !mayConfigure(actor, guest))
-      if (refused?.kind === 'lxc')
-        throw new AppError('forbidden', 'Only root@pam can set up updates in containers.', {
-          reason: { key: 'container-updates-root-only' },
-        })
-      if (refused)
-        throw new AppError('forbidden', `You need the permission to run commands in VM ${refused.vmid}.`, {
-          reason: { key: 'vm-updates-forbidden', params: { vmid: refused.vmid } },
-        })
+      for (const { vmid } of guests) assertMayConfigure(actor, findGuest(actor, vmid))
       for (const { vmid, settings } of guests)
         assertMayAllow(actor, vmid, { now: settings, before: records.guest(cluster, vmid)?.settings ?? null })
       for (const { vmid, settings } of guests) await records.saveSettings(cluster, vmid, settings)

@@ -1,6 +1,7 @@
 import type { RunRecord } from '@steward/runbooks'
 import type { Cluster } from '../../pve/clusters/cluster.ts'
 import { mayUseSsh, ownerOf } from '../../users/access/actor.ts'
+import { applicationRecords } from './application-records.ts'
 import type { GuestUpdateSources } from './reader-sources.ts'
 import type { UpdateRecords } from './records.ts'
 import { checkWebPage } from './web-page.ts'
@@ -20,10 +21,10 @@ export const createSourcesOf =
         ?.view.rows('guests')
         .find((guest) => guest.vmid === vmid)
     const own = records.forRun(cluster, run.id)
-    const isAttended = run.parent === null && !run.planned && ownerOf(run) === run.user
+    const isAttended = run.id !== null && run.parent === null && !run.planned && ownerOf(run) === run.user
     return {
       ...own,
-      saveReport: (vmid, report) => own.saveReport(vmid, { ...(isAttended && { isAttended }), ...report }),
+      saveReport: (vmid, report) => own.saveReport(vmid, { isAttended, ...report }),
       // A visitor would not wait minutes for a simulated guest.
       ...(isDemo && { watchSpeed: 15 }),
       mayEnterContainers: mayUseSsh(ownerOf(run)),
@@ -38,5 +39,6 @@ export const createSourcesOf =
         return row?.pageCheck?.state === 'up' ? row.webPage : null
       },
       pageState: (vmid, url) => checkWebPage(cluster, String(vmid), url),
+      applications: applicationRecords(cluster, records),
     }
   }

@@ -15,9 +15,10 @@ export function pageStateOf(status: number | null, isDirect: boolean): PageState
 /** Requests a guest's web page. One that is no longer confirmed, or lacks an approval, cannot be reached. */
 export async function checkWebPage(cluster: Cluster, vmid: string, url: string): Promise<PageState> {
   const response = cluster.webPages.confirmed(vmid) === url ? await cluster.checkWebPage(vmid) : null
+  return pageStateOf(response?.status ?? null, isOwnAddress(cluster, vmid, url))
+}
+
+export function isOwnAddress(cluster: Cluster, vmid: string, url: string): boolean {
   const host = URL.parse(url)?.hostname.replace(/^\[(.*)\]$/, '$1')
-  return pageStateOf(
-    response?.status ?? null,
-    cluster.guest(vmid)?.addresses.some(({ text }) => text === host) ?? false,
-  )
+  return cluster.guest(vmid)?.addresses.some(({ text }) => text === host) ?? false
 }

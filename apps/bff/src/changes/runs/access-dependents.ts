@@ -25,6 +25,7 @@ const actionNames: Record<ScheduleAction['kind'], readonly [en: string, zh: stri
   'restore-test': ['Restore test', '还原测试'],
   'node-updates': ['Update', '更新'],
   'guest-updates': ['Update', '更新'],
+  'application-updates': ['Application update', '应用更新'],
   'guest-update-check': ['Update check', '检查更新'],
 }
 

@@ -19,6 +19,7 @@ import type { Log } from '../../runtime/log.ts'
 import type { BoardTokens } from '../../users/boards/tokens.ts'
 import type { Sessions } from '../../users/sessions/sessions.ts'
 import type { SshAccessService } from '../channel/service.ts'
+import { createApplicationService } from '../applications/service.ts'
 import { createRecheck } from '../guest-updates/recheck.ts'
 import { createUpdateRecords } from '../guest-updates/records.ts'
 import { createGuestUpdateService } from '../guest-updates/service.ts'
@@ -40,6 +41,7 @@ import { createRunExecutor } from './execute/run-executor.ts'
 import { createDirectConnections } from './execute/target-connections.ts'
 import { createMoveGuestRecords } from './guest-records.ts'
 import { createNewSecrets } from './new-secrets.ts'
+import { createPlanReader } from './plan/plan-reader.ts'
 import { createPlanner } from './plan/plans.ts'
 import { createRemovedGuests } from './removed-guests.ts'
 import { createCleanUps } from './schedule/clean-ups.ts'
@@ -109,7 +111,7 @@ export async function createRuns(deps: Deps) {
     upsTokenOf: (cluster): string | undefined => upsMonitor.stored(cluster)?.automatic?.token,
   })
   const newSecrets = createNewSecrets(clock)
-  const makePlan = createPlanner({
+  const plannerDeps = {
     dependentsOf,
     guestUpdatesOf,
     testActorFor: testToken.actorFor,
@@ -122,7 +124,8 @@ export async function createRuns(deps: Deps) {
     store,
     keyOf: deps.keyOf,
     trustFor: deps.trustFor,
-  })
+  }
+  const makePlan = createPlanner(plannerDeps)
   const executor = createRunExecutor({
     clock,
     log,
@@ -214,6 +217,13 @@ export async function createRuns(deps: Deps) {
     runs: service,
   })
   const guestUpdates = createGuestUpdateService({ clock, auditSettings, clusters, records: updateRecords })
+  const applications = createApplicationService({
+    clock,
+    auditSettings,
+    records: updateRecords,
+    readerFor: async (actor) => (await createPlanReader(plannerDeps, actor, null)).pve,
+    onChange: () => guestUpdates.check(),
+  })
 
   const { upsMonitor, ...power } = await createUpsServices({
     ...deps,
@@ -235,7 +245,7 @@ export async function createRuns(deps: Deps) {
     restoreTests.note(run).catch((error: unknown) => log.error({ err: error }, 'a restore test could not be recorded'))
     checkScheduleProblems()
     const cluster = findCluster(run.cluster)
-    if (traitsOf(run.runbook).result === 'guest-update') {
+    if (['guest-update', 'application'].includes(traitsOf(run.runbook).result ?? '')) {
       guestUpdates.check()
       cluster?.publishChange('guest-updates')
     }
@@ -276,6 +286,7 @@ export async function createRuns(deps: Deps) {
     renumberSchedules: () => scheduler.renumber(),
     restoreTests,
     guestUpdates,
+    applications,
     refreshSshObstacles: (cluster: Cluster) => refreshSshObstacles(cluster, updateRecords, channel),
     recheckGuests: createRecheck({
       clock,

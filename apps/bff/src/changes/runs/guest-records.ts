@@ -41,6 +41,9 @@ export const createMoveGuestRecords =
     const updates = updateRecords.guest(cluster, from)
     if (updates) await updateRecords.saveSettings(cluster, to, updates.settings)
     await updateRecords.saveSettings(cluster, from, null)
+    const host = updateRecords.host(cluster, from)
+    if (host) await updateRecords.saveHost(cluster, to, { choices: host.choices })
+    await updateRecords.saveHost(cluster, from, null)
     const saved = [await boardTokens().moveTiles(record.id, from, to)]
     for (const schedule of scheduler().all().filter(isRecurring)) {
       const recurring = withMovedGuest(schedule.recurring, { from, to, sinceOf, now: unixSeconds(clock) })

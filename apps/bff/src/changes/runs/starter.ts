@@ -24,7 +24,9 @@ type From = { key: string; parent: number | null; continues?: number; root?: Tic
 const keptSignInMs = 12 * 3600_000
 /** These must finish while their user is away, so the sign-in is kept across a restart of Steward. */
 const keepsSignIn = (made: PreparedPlan): boolean =>
-  (made.children ?? [made]).some(({ plan }) => plan.runbook === 'guest-update' || plan.runbook === 'cluster-shutdown')
+  (made.children ?? [made]).some(({ plan }) =>
+    ['guest-update', 'application-update', 'application-rollback', 'cluster-shutdown'].includes(plan.runbook),
+  )
 
 /** Stores a plan as a run, ends the runs that it replaces, and starts it. */
 export function createRunStarter({ clock, store, executor, roots, sessions }: StarterDeps) {

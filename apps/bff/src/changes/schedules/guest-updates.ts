@@ -7,13 +7,17 @@ import { mayUseSsh, type Actor } from '../../users/access/actor.ts'
 import { canStart } from '../runs/batch/plan-batch.ts'
 import { inEnglish } from '../runs/english-messages.ts'
 import { isHeldUp } from '../runs/batch/busy-guests.ts'
+import { applicationChecks, selectedApplications } from './applications.ts'
 import { nothingToDo, reasonOf, whyNotStarted, type Firing, type FiringOutcome } from './firing.ts'
 import { isSelected, joinNames, selectedGuests } from './guests.ts'
 
-export type GuestUpdateAction = Extract<ScheduleAction, { kind: 'guest-updates' | 'guest-update-check' }>
+export type GuestUpdateAction = Extract<
+  ScheduleAction,
+  { kind: 'guest-updates' | 'guest-update-check' | 'application-updates' }
+>
 
 export const isGuestUpdateAction = (action: ScheduleAction): action is GuestUpdateAction =>
-  action.kind === 'guest-updates' || action.kind === 'guest-update-check'
+  action.kind === 'guest-updates' || action.kind === 'guest-update-check' || action.kind === 'application-updates'
 
 const isContainer = ({ kind }: GuestRow): boolean => kind === 'lxc'
 
@@ -55,21 +59,28 @@ export function guestUpdateChecks(
         : ('vmids' in action.guests ? block : warn)('containers', say('schedule.containers-root-only', { names }))),
     off.length > 0 && { id: 'off', level: 'warning', says: say('schedule.updates-off', { names: joinNames(off) }) },
   ]
-  return checks.filter((check) => check !== false)
+  const ofApplications =
+    action.kind === 'application-updates' ? applicationChecks(actor, { action, guests }, records) : []
+  return [...checks.filter((check) => check !== false), ...ofApplications]
 }
 
 /** Checks or updates the selected guests that have updates turned on. A stopped guest is never started for it. */
 export async function fireGuestUpdates(
   { schedule, actor, mayWait, makePlan }: Firing,
-  { kind, guests: selector }: GuestUpdateAction,
+  action: GuestUpdateAction,
   records: UpdateRecords,
 ): Promise<FiringOutcome> {
   const { savedAt, owner } = schedule.recurring
+  const { kind, guests: selector } = action
+  const applicationsIn = ({ vmid }: GuestRow) =>
+    action.kind === 'application-updates' ? selectedApplications(records.host(actor.cluster, vmid), action) : []
+  const isEnabled = (guest: GuestRow) =>
+    kind === 'application-updates'
+      ? applicationsIn(guest).length > 0
+      : (records.guest(actor.cluster, guest.vmid) ??
+        (kind === 'guest-update-check' && records.host(actor.cluster, guest.vmid)))
   const enabled = selectedGuests(actor, selector, savedAt).filter(
-    (guest) =>
-      guest.state !== 'stopped' &&
-      records.guest(actor.cluster, guest.vmid) &&
-      (mayUseSsh(owner) || !isContainer(guest)),
+    (guest) => guest.state !== 'stopped' && isEnabled(guest) && (mayUseSsh(owner) || !isContainer(guest)),
   )
   const unconfirmed = enabled.filter((guest) => isContainer(guest) && !isConfirmed(schedule, actor.cluster, guest))
   const guests = enabled.filter((guest) => !unconfirmed.includes(guest))
@@ -77,22 +88,26 @@ export async function fireGuestUpdates(
     unconfirmed.length > 0 ? say('schedule.containers-unconfirmed', { names: joinNames(unconfirmed) }) : null
   if (guests.length === 0) return notConfirmed ? { kind: 'failed', says: notConfirmed } : nothingToDo
   // A backup keeps a guest from having a snapshot, and may freeze a VM's agent.
-  const isBusy = (guest: GuestRow) => guest.lock !== null && (kind === 'guest-updates' || !isContainer(guest))
+  const isBusy = (guest: GuestRow) => guest.lock !== null && (kind !== 'guest-update-check' || !isContainer(guest))
   if (mayWait && guests.every(isBusy)) return { kind: 'wait' }
 
   const vmids = guests.map(({ vmid }) => vmid)
+  const applications = guests.flatMap((guest) => applicationsIn(guest).map(({ name }) => ({ vmid: guest.vmid, name })))
+  const selection = kind === 'guest-updates' ? { vmids } : { vmids: [], applications }
   const made = await makePlan(
     actor,
-    kind === 'guest-updates'
-      ? { runbook: 'guests-update', input: { vmids, by: 'schedule' }, keepsBusy: true }
-      : { runbook: 'guest-update-check', input: { vmids, by: 'schedule' } },
+    kind === 'guest-update-check'
+      ? { runbook: 'guest-update-check', input: { vmids, by: 'schedule' } }
+      : { runbook: 'guests-update', input: { ...selection, by: 'schedule' }, keepsBusy: true },
   )
   if (mayWait && isHeldUp(made)) return { kind: 'wait' }
   const included = new Set(made.children?.map(({ plan }) => plan.subject.id) ?? made.plan.steps.map(({ id }) => id))
   const leftOut = guests.filter(({ id }) => !included.has(id))
-  const reason = made.plan.checks.find(({ id }) => id.startsWith(`${leftOut[0]?.id}/`))
+  // A guest may take part with only some of its applications.
+  const skipped = made.plan.checks.find(({ id }) => id === 'applications-out')?.says.params?.['names']
+  const reason = made.plan.checks.find(({ id }) => (skipped ? /^\d+\//.test(id) : id.startsWith(`${leftOut[0]?.id}/`)))
   const omitted = reason
-    ? say('schedule.omitted', { names: joinNames(leftOut), words: inEnglish(reasonOf(reason)) })
+    ? say('schedule.omitted', { names: skipped ?? joinNames(leftOut), words: inEnglish(reasonOf(reason)) })
     : notConfirmed
   if (canStart(made)) return { kind: 'start', made, omitted, leftOut: [...leftOut, ...unconfirmed] }
   return { kind: 'failed', says: reason && omitted ? omitted : whyNotStarted(made) }

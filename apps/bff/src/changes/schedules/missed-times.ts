@@ -12,6 +12,7 @@ export const catchUpSec: Readonly<Record<ScheduleAction['kind'], number>> = {
   'restore-test': 6 * hourSec,
   'guest-update-check': Infinity,
   'guest-updates': 2 * hourSec,
+  'application-updates': 2 * hourSec,
   'node-updates': 2 * hourSec,
   reboot: hourSec,
 }

@@ -18,7 +18,7 @@ const updatePrivileges = ['VM.PowerMgmt', 'VM.Snapshot', 'VM.Backup']
 function guestUpdateRole(kind: GuestUpdateAction['kind'], isBefore9: boolean): [string, readonly string[]] {
   const exec = isBefore9 ? execPrivilege.or : execPrivilege.privilege
   const suffix = isBefore9 ? '8' : ''
-  return kind === 'guest-updates'
+  return kind !== 'guest-update-check'
     ? [`StewardGuestUpdate${suffix}`, ['VM.Audit', exec, ...updatePrivileges]]
     : [`StewardGuestUpdateCheck${suffix}`, ['VM.Audit', exec]]
 }
@@ -46,7 +46,7 @@ export function permissionsFor(action: ScheduleAction): Permission[] {
   if (isGuestUpdateAction(action))
     return pathsOf(action.guests).flatMap((path) => [
       { path, ...execPrivilege },
-      ...['VM.Audit', ...(action.kind === 'guest-updates' ? updatePrivileges : [])].map((privilege) => ({
+      ...['VM.Audit', ...(action.kind !== 'guest-update-check' ? updatePrivileges : [])].map((privilege) => ({
         path,
         privilege,
       })),
@@ -76,7 +76,7 @@ export function tokenPermissionsFor(
   const auditor = (path: string): Grant => ({ path, role: 'PVEAuditor', propagate: true })
   if (isGuestUpdateAction(action)) {
     const [role, privileges] = guestUpdateRole(action.kind, isBefore9)
-    const installs = action.kind === 'guest-updates'
+    const installs = action.kind !== 'guest-update-check'
     const storages = installs ? backupStorages : []
     return {
       roles: { [role]: privileges, ...(storages.length > 0 && { StewardUpdateBackup: roles.StewardUpdateBackup }) },

@@ -122,7 +122,7 @@ async function actionChecks(actor: Actor, action: ScheduleAction, deps: PlanDeps
     'tag' in selector && ok('tag', say('schedule.by-tag')),
     (action.kind === 'start' || action.kind === 'reboot') && (await nextStartChecks(actor, guests, deps.makePlan)),
     action.kind === 'snapshot' && (await snapshotChecks(actor, guests)),
-    (action.kind === 'snapshot' || action.kind === 'guest-updates') &&
+    (action.kind === 'snapshot' || action.kind === 'guest-updates' || action.kind === 'application-updates') &&
       (await snapshotStorageChecks(actor, guests, deps.makePlan)),
     isGuestUpdateAction(action) && guestUpdateChecks(actor, { action, guests }, deps.updateRecords),
     action.kind === 'restore-test' &&

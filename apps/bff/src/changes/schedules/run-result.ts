@@ -14,6 +14,10 @@ type Failure = { vmid: number; words: string }
 
 const vmidOf = ({ input }: { input: unknown }): number => Number(propertiesOf(input).vmid)
 
+/** A batch may update several applications of one guest. */
+const targetOf = (run: { runbook: string; input: unknown }): string =>
+  `${vmidOf(run)} ${run.runbook === 'application-update' ? String(propertiesOf(run.input).name) : ''}`
+
 const isNotDue = (problem: TranslatableMessage): boolean =>
   isUnsupported(problem) || ['guest-update.is-updating', 'guest-update.not-running', 'power.gone'].includes(problem.key)
 
@@ -24,9 +28,10 @@ function failuresOf({ run, children, log }: EndedRun): Failure[] {
       problem && !isNotDue(problem) ? { vmid: Number(id), words: inEnglish(problem) } : [],
     )
   const planned = findRunbook(run.runbook)?.batch?.(run.input, run.facts).runs ?? []
-  const byGuest = new Map(children.map((child) => [vmidOf(child), child]))
-  return planned.map(vmidOf).flatMap((vmid) => {
-    const { state, problem } = byGuest.get(vmid) ?? {}
+  const byTarget = new Map(children.map((child) => [targetOf(child), child]))
+  return planned.flatMap((wanted) => {
+    const vmid = vmidOf(wanted)
+    const { state, problem } = byTarget.get(targetOf(wanted)) ?? {}
     if (!vmid || state === 'succeeded' || (problem && isUpdateFailure(problem))) return []
     const refusal = log.findLast(({ step, kind }) => step === String(vmid) && kind === 'answer')
     return { vmid, words: problem ? inEnglish(problem) : (refusal?.text ?? '') }

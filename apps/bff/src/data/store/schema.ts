@@ -68,6 +68,7 @@ export type Tables = {
     obstacle: string | null
   }
   /** `report` is JSON. */
+  guest_applications: { cluster: string; vmid: number; record: string }
   guest_update_reports: { cluster: string; vmid: number; label: string; run: number; at: number; report: string }
   restore_tests: {
     id: Generated<number>

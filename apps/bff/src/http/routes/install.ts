@@ -51,6 +51,7 @@ import { consoleHandlers, installConsoleRoute } from './consoles.ts'
 import { draftHandlers } from './drafts.ts'
 import { guestDiagnosisHandlers } from './guest-diagnosis.ts'
 import { findingHandlers } from './findings.ts'
+import { applicationHandlers } from './applications.ts'
 import { guestUpdateHandlers } from './guest-updates.ts'
 import { historyHandlers } from './history.ts'
 import { webPageHandlers } from './web-pages.ts'
@@ -155,6 +156,7 @@ export async function installRoutes(app: FastifyInstance, parts: Parts): Promise
     ...scheduleHandlers(parts),
     ...upsHandlers(parts),
     ...guestUpdateHandlers(parts),
+    ...applicationHandlers(parts),
     ...draftHandlers(parts),
     ...uploadHandlers(parts),
     ...firewallHandlers(parts),

@@ -69,7 +69,7 @@ export function summaryHandlers(deps: Deps): Pick<Handlers, 'readSummary' | 'lis
       const forecasts = await storageForecastsOf({ clock, store, cluster, clusterView })
       return {
         updates: updatesOf(viewer, query.updatedAt),
-        guestUpdates: runs.guestUpdates.summary(viewer),
+        guestUpdates: { ...runs.guestUpdates.summary(viewer), applications: runs.applications.waiting(viewer) },
         jobs: backupJobSummariesOf(clusterView),
         disks: diskCountsOf(clusterView),
         forecasts,

@@ -45,6 +45,7 @@ export type Cluster = {
   readonly webPages: ConfirmedWebPages
   /** Requests a guest's confirmed web page now; null if it has none. */
   checkWebPage(vmid: string): Promise<PageResponse | null>
+  statusOfPage(url: string): Promise<number | null>
   /** A guest's unfiltered row. */
   guest(vmid: string): GuestRow | undefined
   /**

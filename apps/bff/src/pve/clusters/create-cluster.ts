@@ -237,6 +237,7 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
     upsStatus: () => deps.upsOf(id),
     powerCutFor: (user) => deps.powerCutFor(id, user),
     checkWebPage: (vmid) => deps.pages.checkGuestNow(id, vmid),
+    statusOfPage: (url) => deps.pages.statusOf(url),
     api: (auth) => createApi(divided.of(auth), auth),
     ...pollerDelegates(pollers),
     isWell() {

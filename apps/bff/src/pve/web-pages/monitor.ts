@@ -24,6 +24,8 @@ export type PageMonitor = {
   resolvers: InternalRuleInput['resolvers']
   resultOf: (id: string) => PageCheck
   tryUrl: (url: string, isOpened: boolean) => Promise<UrlTestReply>
+  /** For a URL that an administrator has confirmed. null without a response. */
+  statusOf(url: string): Promise<number | null>
   isOnBoard(cluster: string, vmid: string): boolean
   /** Must be called after a board was saved or removed. */
   reloadTiles(): Promise<void>
@@ -101,6 +103,7 @@ export async function createPageMonitor(deps: Deps): Promise<PageMonitor> {
     resolvers: { value: proxy ? [] : getServers(), readAt: unixSeconds(clock), call: '/etc/resolv.conf' },
     resultOf: (id) => checker.resultOf(id),
     tryUrl: async (url, isOpened) => toUrlTestReply(await requestPage(url, isOpened ? 'any' : 'none', proxy)),
+    statusOf: async (url) => (await requestPage(url, 'any', proxy)).status,
     isOnBoard: (id, vmid) =>
       tiles.some(({ watches }) => watches.some((at) => at.kind === 'guest' && at.cluster === id && at.id === vmid)),
     async reloadTiles() {

@@ -78,6 +78,8 @@ export const plan = {
   'way.add-cloud-init': 'Add cloud-init drive',
   'way.remove-device': 'Remove {{device}}',
   'way.delete-snapshot': 'Delete a snapshot',
+  'way.check-for-updates': 'Check for updates again',
+  'way.update-application': 'Update this application',
   'way.update-alone': 'Update this guest',
   'way.add-to-pool': 'Add to pool {{pool}}',
   'way.create-job': 'Create backup job',

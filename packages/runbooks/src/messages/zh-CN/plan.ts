@@ -74,6 +74,8 @@ export const plan = {
   'way.add-cloud-init': '添加 cloud-init 驱动器',
   'way.remove-device': '移除 {{device}}',
   'way.delete-snapshot': '删除一个快照',
+  'way.check-for-updates': '再次检查更新',
+  'way.update-application': '更新此应用',
   'way.update-alone': '更新此客户机',
   'way.add-to-pool': '加入资源池 {{pool}}',
   'way.create-job': '创建备份作业',

@@ -2,7 +2,7 @@ import { readPath } from '@steward/pve-client'
 import { ReadRefused, type PveReader } from '@steward/runbooks'
 import { unixSeconds } from '../../../runtime/clock.ts'
 import { hasPrivilegeAt } from '../../../pve/permissions/visibility.ts'
-import { guestUpdateReader } from '../../guest-updates/reader.ts'
+import { guestUpdateReaders } from '../../guest-updates/reader.ts'
 import { noGuestUpdates } from '../../guest-updates/reader-sources.ts'
 import { restoreTestReader } from '../../restore-tests/reader.ts'
 import { toEngineError } from '../execute/errors.ts'
@@ -106,7 +106,7 @@ export function createPveReader({
     storage: storageReader(context, { backups, starts }),
     space: spaceReader(context),
     restoreTest: restoreTestReader(context, saveScreenshot),
-    guestUpdate: guestUpdateReader(context, { shell, sources: guestUpdates }),
+    ...guestUpdateReaders(context, { shell, sources: guestUpdates }),
     task: taskReader(context, hide),
   }
   for (const group of Object.values(groups)) catchRejections(group, rethrow)

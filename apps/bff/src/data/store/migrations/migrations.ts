@@ -266,4 +266,11 @@ export const migrations: Record<string, Migration> = {
       )
     },
   },
+  '0034-applications': {
+    async up(db) {
+      await sql`create table guest_applications (cluster text not null, vmid integer not null, record text not null, primary key (cluster, vmid)) strict`.execute(
+        db,
+      )
+    },
+  },
 }

@@ -1,4 +1,5 @@
-import type { StoredGuestUpdates, UpdateReport } from '@steward/runbooks'
+import type { ApplicationSettings } from '@steward/contracts'
+import type { StoredApplications, StoredGuestUpdates, UpdateReport } from '@steward/runbooks'
 import type { Database } from '../database.ts'
 
 type GuestKey = { cluster: string; vmid: number }
@@ -7,7 +8,16 @@ type GuestKey = { cluster: string; vmid: number }
 export type EnabledGuest = GuestKey & StoredGuestUpdates & { guestSince: number }
 export type StoredReport = GuestKey & { run: number; at: number; report: UpdateReport }
 
+/** `isTrusted`: an administrator has confirmed the web page, so Steward may request it. */
+export type ApplicationChoice = ApplicationSettings & { name: string; isTrusted: boolean }
+export type ApplicationHost = GuestKey &
+  Omit<StoredApplications, 'choices'> & { guestSince: number; choices: readonly ApplicationChoice[] }
+
 export type GuestUpdateStore = {
+  /** The guests whose applications are turned on. */
+  hosts(): Promise<ApplicationHost[]>
+  saveHost(host: ApplicationHost): Promise<void>
+  removeHost(guest: GuestKey): Promise<void>
   guests(): Promise<EnabledGuest[]>
   saveGuest(guest: EnabledGuest): Promise<void>
   removeGuest(guest: GuestKey): Promise<void>
@@ -19,6 +29,19 @@ export type GuestUpdateStore = {
 }
 
 export const guestUpdateStore = (database: Database): GuestUpdateStore => ({
+  async hosts() {
+    const rows = await database.selectFrom('guest_applications').selectAll().execute()
+    return rows.map(({ cluster, vmid, record }) => ({ ...JSON.parse(record), cluster, vmid }))
+  },
+  async saveHost({ cluster, vmid, ...record }) {
+    await database
+      .replaceInto('guest_applications')
+      .values({ cluster, vmid, record: JSON.stringify(record) })
+      .execute()
+  },
+  async removeHost({ cluster, vmid }) {
+    await database.deleteFrom('guest_applications').where('cluster', '=', cluster).where('vmid', '=', vmid).execute()
+  },
   async guests() {
     const rows = await database.selectFrom('guest_updates').selectAll().execute()
     return rows.map(({ cluster, vmid, guest_since: guestSince, settings, count, obstacle }) => ({
@@ -63,6 +86,7 @@ export const guestUpdateStore = (database: Database): GuestUpdateStore => ({
       .execute()
   },
   async forget(cluster) {
+    await database.deleteFrom('guest_applications').where('cluster', '=', cluster).execute()
     await database.deleteFrom('guest_updates').where('cluster', '=', cluster).execute()
     await database.deleteFrom('guest_update_reports').where('cluster', '=', cluster).execute()
   },

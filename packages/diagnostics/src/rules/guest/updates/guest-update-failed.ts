@@ -5,7 +5,10 @@ import { defineRule } from '../../../engine/define-rule.ts'
 import { evidenceFrom } from '../../../engine/evidence.ts'
 import { guestParams, guestSubject } from '../../../helpers/guests.ts'
 
-/** The last update of a guest broke it, was rolled back, did not finish, or could not be checked. */
+const applicationContext = (outcome: string): string =>
+  outcome === 'broken' || outcome === 'rolled-back' ? `application-${outcome}` : 'application'
+
+/** The last update of a guest or application broke it, was rolled back, did not finish, or could not be checked. */
 export const guestUpdateFailed = defineRule({
   id: 'guest-update-failed',
   area: 'guest',
@@ -17,7 +20,15 @@ export const guestUpdateFailed = defineRule({
   onlyInTests: 'a simulated world has no updates by Steward',
   fix: 'review-guest-update',
   repairs: [openChange],
-  alsoRepairedBy: ['guest-update', 'guest-rollback', 'guest-restore'],
+  alsoRepairedBy: [
+    'guest-update',
+    'guest-rollback',
+    'guest-restore',
+    'application-update',
+    'application-rollback',
+    'application-recheck',
+    'application-keep',
+  ],
   whenAbsent({ guest }) {
     if (!guest) return 'obsolete'
     // The guest's row learns of a repair with the next poll.
@@ -30,12 +41,18 @@ export const guestUpdateFailed = defineRule({
       return [
         {
           subject: guestSubject(guest),
-          params: { ...guestParams(guest), ...params, context: cause ?? outcome },
+          params: {
+            ...guestParams(guest),
+            ...params,
+            context: params.application ? applicationContext(outcome) : (cause ?? outcome),
+          },
           evidence: [evidenceFrom(guestUpdates, `R-${params.run}`, reason)],
           // The guest works again, and its user has been told.
           ...(outcome === 'rolled-back' && isAttended && { severity: 'notice' as const }),
           ...(outcome === 'broken' && { severity: 'critical' as const }),
-          ...(outcome === 'broken' && guestVerdict(guest).state === 'down' && { impact: 'outage' as const }),
+          ...(outcome === 'broken' &&
+            !params.application &&
+            guestVerdict(guest).state === 'down' && { impact: 'outage' as const }),
         },
       ]
     }),

@@ -1,0 +1,65 @@
+import type { ApplicationDetails, ApplicationUpdateRecord, GuestRow } from '@steward/contracts'
+import { brokenBy, lastInstalling, serviceErrorOf, servicesOf } from '@steward/runbooks'
+import type { StoredReport } from '../../data/store/tables/guest-updates.ts'
+import type { Viewer } from '../../users/access/actor.ts'
+import { keptReports, type UpdateRecords } from '../guest-updates/records.ts'
+import { maySeePackages, reportsOf } from '../guest-updates/rows.ts'
+import { toApplicationResult, toApplicationRows } from './rows.ts'
+
+function toRecord(
+  stored: StoredReport,
+  records: UpdateRecords,
+  { isVisible, isLatest }: Record<'isVisible' | 'isLatest', boolean>,
+): ApplicationUpdateRecord {
+  const { report } = stored
+  const { application, rollback, verdicts, verdictTimes } = report
+  const details = isVisible ? application : undefined
+  const isGuestBack = rollback === 'done' && !application?.isImagesOnly
+  return {
+    ...toApplicationResult(stored, records),
+    images: (details?.images ?? []).map(({ service, image, from, to }) => ({
+      service,
+      image,
+      from: from.version,
+      to: to.version,
+    })),
+    coverage: details?.coverage ?? null,
+    broken: brokenBy(report),
+    error: isVisible ? serviceErrorOf(report) : null,
+    log: details ? report.install?.log || details.log : null,
+    savedAt: report.savedAt,
+    startedAt: application?.startedAt ?? null,
+    checkedAt: verdictTimes?.check ?? null,
+    rolledBackAt: isGuestBack ? (report.rolledBackAt ?? null) : null,
+    restoredAt: verdicts['check-rollback']?.kind === 'works' ? (verdictTimes?.['check-rollback'] ?? null) : null,
+    rollback: rollback === 'done' ? (isGuestBack ? 'guest' : 'images') : null,
+    areTagsBack: application?.areTagsBack === true,
+    checkedPage: report.before?.webPage ?? null,
+    hasWayBack: isLatest && !isGuestBack && !report.wasReverted && !application?.isCleaned,
+  }
+}
+
+export function toApplicationDetails(
+  guest: GuestRow,
+  name: string,
+  viewer: Viewer,
+  records: UpdateRecords,
+): ApplicationDetails | null {
+  const { cluster } = viewer
+  const row = toApplicationRows(guest, viewer, records).find((it) => it.kind === 'compose' && it.name === name)
+  const project = records.host(cluster, guest.vmid)?.listing?.projects.find((it) => it.name === name)
+  if (!row || !project) return null
+  const isVisible = maySeePackages(viewer, guest.vmid)
+  const reports = reportsOf(records.reports(cluster, guest.vmid), name)
+  const latest = lastInstalling(
+    reports.map(({ report }) => report),
+    name,
+  )
+  return {
+    ...row,
+    services: isVisible ? servicesOf(project) : [],
+    history: reports
+      .filter((stored, at) => at < keptReports || stored.report === latest)
+      .map((stored) => toRecord(stored, records, { isVisible, isLatest: stored.report === latest })),
+  }
+}

@@ -1,0 +1,90 @@
+import type { TranslatableMessage } from '@steward/contracts'
+import type { GuestNow, ListedProject, PveReader, StoredListing } from '../../pve-reader.ts'
+import type { DockerContainer, DockerInventory } from '../../reader/application-reports.ts'
+import { say } from '../../say.ts'
+import { applicationObstacle } from '../access.ts'
+import { resolveIfRepaired } from '../count.ts'
+import { lastInstalling } from '../report.ts'
+import { coverageOf } from './coverage.ts'
+import { isActive, newerImagesOf } from './describe.ts'
+import { applicationScope } from './scopes.ts'
+
+export type ListingResult = { listing: StoredListing } | { obstacle: TranslatableMessage }
+
+/** A registry's answer holds for as long as the same image runs under the same reference. */
+function withEarlierAnswers(before: StoredListing | null) {
+  const earlier = before?.projects.flatMap(({ containers }) => containers) ?? []
+  return (container: DockerContainer): DockerContainer => {
+    const { registry } =
+      earlier.find(
+        (other) => other.registry && other.image === container.image && other.imageId === container.imageId,
+      ) ?? {}
+    return { ...(registry && { registry }), ...container }
+  }
+}
+
+const withoutMounts = <Container extends DockerContainer>(container: Container): Container => ({
+  ...container,
+  mounts: [],
+})
+
+/** Reads a guest's applications, and stores them. A failure keeps the last listing, with its age. */
+export async function listApplications(
+  guest: GuestNow,
+  pve: PveReader,
+  { asksRegistries }: { asksRegistries: boolean },
+): Promise<ListingResult> {
+  const { applications } = pve
+  const found =
+    (await applicationObstacle(guest, pve)) ??
+    (await (asksRegistries ? applications.count(guest) : applications.list(guest))) ??
+    say('guest-update.no-answer')
+  const before = (await applications.stored(guest.vmid))?.listing ?? null
+  if ('key' in found || found.kind === 'failed') {
+    const obstacle = 'key' in found ? found : say(`application.${found.reason}`)
+    const isGone = obstacle.key === 'application.no-docker'
+    await applications.saveListing(guest.vmid, { listing: isGone ? null : before, obstacle })
+    return { obstacle }
+  }
+  const { kind: _, ...inventory } = found
+  const listing = {
+    ...inventory,
+    projects: await listProjects(guest, inventory, withEarlierAnswers(before), pve),
+    containers: inventory.containers.map(withoutMounts),
+    listedAt: pve.now(),
+    checkedAt: asksRegistries ? pve.now() : (before?.checkedAt ?? null),
+  }
+  await applications.saveListing(guest.vmid, { listing, obstacle: null })
+  return { listing }
+}
+
+async function listProjects(
+  guest: GuestNow,
+  inventory: DockerInventory,
+  complete: (container: DockerContainer) => DockerContainer,
+  pve: PveReader,
+): Promise<ListedProject[]> {
+  const method = (await pve.guest.canSnapshot(guest)) ? 'snapshot' : 'backup'
+  const { values: config } = await pve.guest.config(guest)
+  return inventory.projects.map((project) => ({
+    ...project,
+    containers: project.containers.map(complete).map(withoutMounts),
+    coverage: coverageOf(project, inventory, { kind: guest.kind, config, method }),
+  }))
+}
+
+/** Brings the last update of each project up to date with what a user has done since, in Steward or not. */
+export async function reviewUpdates(guest: GuestNow, { projects }: StoredListing, pve: PveReader): Promise<void> {
+  const reports = await pve.guestUpdate.reports(guest.vmid)
+  for (const project of projects) {
+    const report = lastInstalling(reports, project.name)
+    if (!report?.application) continue
+    const running = project.containers.filter(isActive).map(({ imageId }) => imageId)
+    const { images } = report.application
+    const runsOld = images.every(({ from, to }) => running.includes(from.id) && !running.includes(to.id))
+    if (runsOld && report.rollback === null && report.install?.state === 'succeeded' && !report.wasReverted)
+      await pve.guestUpdate.saveReport(guest.vmid, { ...report, wasReverted: true })
+    const scope = applicationScope(project.name)
+    await resolveIfRepaired(guest, newerImagesOf(project).length, pve, { name: project.name, scope })
+  }
+}

@@ -1,0 +1,175 @@
+import type { RollbackCoverage, TranslatableMessage } from '@steward/contracts'
+import type { PveReader, StoredListing } from '../../pve-reader.ts'
+import type { UpdateReport } from '../../reader/guest-update.ts'
+import { say } from '../../say.ts'
+import type { Step } from '../../step.ts'
+import { isPassing } from '../count.ts'
+import { installGuard } from '../install-steps.ts'
+import { interruptionRemark } from '../interruptions.ts'
+import { hasWork, holdsBack, lastInstalling, mayHaveInstalled, newReport, wasCutOff } from '../report.ts'
+import { addToReport, polled, reportOf, when } from '../update-context.ts'
+import { refusalOf } from './checks.ts'
+import { isActive, newerImagesOf, serviceNameOf, servicesOf, stateOf, updateOf } from './describe.ts'
+import { addToApplication, applicationOf, jobOf, jobSteps, withApplication, type ProjectUpdate } from './jobs.ts'
+import { listApplications, reviewUpdates } from './listing.ts'
+import { factsOf, onFailureOf, undecidedBeside, type ApplicationInput, type ApplicationReadings } from './readings.ts'
+
+export type NewUpdate = ProjectUpdate & { input: ApplicationInput; readings: ApplicationReadings }
+
+/** Several updates in one guest share one count, because registries limit their requests. */
+const freshSec = 15 * 60
+
+/** Whether a rollback would now leave more, or take more with it, than the plan has said. */
+function isWorse(now: RollbackCoverage, planned: RollbackCoverage | undefined): boolean {
+  const isNew = (list: 'outside' | 'others') =>
+    now[list].some(({ name }) => !planned?.[list].some((known) => known.name === name))
+  return now.method !== planned?.method || isNew('outside') || isNew('others')
+}
+
+async function begin(update: NewUpdate, listing: StoredListing, pve: PveReader): Promise<TranslatableMessage | null> {
+  const { guest, name, input, readings, label } = update
+  const project = listing.projects.find((candidate) => candidate.name === name)
+  if (!project) return say('application.not-listed', { name })
+  const refusal = refusalOf(factsOf(project, listing))
+  if (refusal) return refusal.says
+  const { update: state, reason } = updateOf(project)
+  if (state === 'not-checked') return reason
+  const { coverage } = project
+  const packages = newerImagesOf(project)
+  if (input.by === 'user' && packages.length > 0 && isWorse(coverage, readings.project?.coverage))
+    return say('application.coverage-changed')
+  const reports = (await pve.guestUpdate.reports(guest.vmid)).filter((report) => report.label !== label)
+  const isInTheWay = holdsBack(lastInstalling(reports, name), packages) || undecidedBeside(reports, name) !== null
+  const rollsBack = onFailureOf(input, readings, coverage) === 'roll-back'
+  await pve.guestUpdate.saveReport(guest.vmid, {
+    ...newReport({ label, packages, digest: '', isHeldBack: input.by !== 'user' && isInTheWay }),
+    application: { name, coverage, rollsBack, pull: null, revert: null, images: [], log: '' },
+  })
+  return null
+}
+
+export function countStep(update: NewUpdate): Step {
+  const { vmid } = update.guest
+  let obstacle: TranslatableMessage | null = null
+  async function count(pve: PveReader): Promise<TranslatableMessage | null> {
+    const guest = await pve.guest.find(vmid)
+    if (!guest) return say('power.gone')
+    const { checkedAt, projects = [] } = (await pve.applications.stored(vmid))?.listing ?? {}
+    const known = projects.find(({ name }) => name === update.name)
+    const state = known ? updateOf(known).update : 'not-checked'
+    const mayReuse = update.input.by === 'user' ? state === 'available' : state !== 'not-checked'
+    const asksRegistries = !mayReuse || Math.abs(pve.now() - (checkedAt ?? 0)) > freshSec
+    const found = await listApplications(guest, pve, { asksRegistries })
+    if ('obstacle' in found) return found.obstacle
+    await reviewUpdates(guest, found.listing, pve)
+    return begin(update, found.listing, pve)
+  }
+  return {
+    id: 'count',
+    title: say('application.step-count'),
+    act: null,
+    verify: polled(async (pve) => (obstacle = await count(pve))),
+    abortReason: async () => (isPassing(obstacle) ? null : obstacle),
+    waitSec: 600,
+    undo: 'nothing-to-undo',
+  }
+}
+
+export const hasPulled = (report: UpdateReport): boolean =>
+  hasWork(report) && applicationOf(report).pull === 'succeeded'
+
+export const pullSteps = (update: ProjectUpdate): Step[] =>
+  jobSteps(update, { id: 'pull', job: jobOf(update, 'pull'), isNeeded: when(update, hasWork) })
+
+export function installSteps(update: ProjectUpdate): Step[] {
+  const job = jobOf(update, 'up')
+  const [start, wait] = jobSteps(update, { id: 'install', job, isNeeded: when(update, hasPulled) })
+  return [
+    { ...start, guard: installGuard(update) },
+    { ...wait, remark: async (pve) => interruptionRemark(await reportOf(update, pve)) },
+  ]
+}
+
+/** A reboot in the middle may have left some services old, and others new or missing. */
+export function resumeSteps(update: ProjectUpdate): Step[] {
+  const job = jobOf(update, 'up')
+  const [start, wait] = jobSteps(update, {
+    id: 'resume',
+    job: { ...job, assumed: (report, pve) => ({ ...job.assumed(report, pve), wasResumed: true }) },
+    // A restart of Steward may come between `capture` and the write.
+    isNeeded: when(update, (report) => report.wasResumed === true || wasCutOff(report)),
+  })
+  return [{ ...start, guard: installGuard(update) }, wait]
+}
+
+/** Compose may refuse before it replaces anything. Then no data is at stake, and only the tags have to go back. */
+export function resetTagsSteps(update: ProjectUpdate): Step[] {
+  async function isUntouched(pve: PveReader): Promise<boolean> {
+    const report = await reportOf(update, pve)
+    const { images, isUntouched: isKnown } = applicationOf(report)
+    if (isKnown || report.install?.state !== 'failed') return isKnown === true
+    const containers = (await pve.applications.health(update.guest, update.name)) ?? []
+    const isAsBefore = images.every(({ service, from }) => {
+      const replicas = containers.filter((container) => serviceNameOf(container) === service)
+      return replicas.length > 0 && replicas.every((it) => isActive(it) && it.imageId === from.id)
+    })
+    if (!isAsBefore) return false
+    const changes = withApplication(report, { isUntouched: true })
+    await addToReport(update, pve, { ...changes, install: { ...report.install, state: 'none' } })
+    return true
+  }
+  return jobSteps(update, { id: 'reset-tags', job: jobOf(update, 'revert'), isNeeded: isUntouched })
+}
+
+/** The snapshot has the old tags, but Docker's data may lie outside it, and a boot may not start every service. */
+export function revertSteps(update: ProjectUpdate, isNeeded: NonNullable<Step['isNeeded']>): Step[] {
+  const answers = async (pve: PveReader) => (await pve.applications.health(update.guest, update.name)) !== null
+  return [
+    {
+      id: 'wait-docker',
+      title: say('application.step-wait-docker'),
+      act: null,
+      isNeeded,
+      verify: polled(async (pve) => ((await answers(pve)) ? null : say('guest-update.no-answer'))),
+      waitSec: 600,
+      optional: true,
+      undo: 'nothing-to-undo',
+    },
+    ...jobSteps(update, { id: 'revert', job: jobOf(update, 'revert'), isNeeded }),
+  ]
+}
+
+/** Brings the lists up to date. A failure is stored like that of any other check. */
+export const relistStep = (update: ProjectUpdate): Step => ({
+  id: 'recount',
+  title: say('application.step-recount'),
+  act: null,
+  isNeeded: when(update, mayHaveInstalled),
+  async verify(pve) {
+    const guest = await pve.guest.find(update.guest.vmid)
+    const found = guest && (await listApplications(guest, pve, { asksRegistries: true }))
+    const project = found && 'listing' in found && found.listing.projects.find(({ name }) => name === update.name)
+    const report = await reportOf(update, pve)
+    const { images, stillFailing: _, ...rest } = applicationOf(report)
+    if (!project) return null
+    const replaced = servicesOf(project).filter(({ name }) => images.some(({ service }) => service === name))
+    const stillFailing = report.verdicts.check?.kind !== 'broken' && stateOf(replaced).fault?.service
+    await addToReport(update, pve, { application: { ...rest, images, ...(stillFailing && { stillFailing }) } })
+    return null
+  },
+  undo: 'nothing-to-undo',
+})
+
+export const noteStep = (
+  update: ProjectUpdate,
+  step: Pick<Step, 'id' | 'title'>,
+  changes: Parameters<typeof addToApplication>[2],
+): Step => ({
+  ...step,
+  act: null,
+  async verify(pve) {
+    await addToApplication(update, pve, changes)
+    return null
+  },
+  undo: 'nothing-to-undo',
+})
