@@ -7,7 +7,7 @@ import { resourceSources } from '@steward/runbooks'
 import { causesPage } from './generate/causes-page.ts'
 import { resourceCatalog } from './generate/resource-catalog.ts'
 import { joinShellSources } from './generate/shell-sources.ts'
-import { guestScriptModule, joinGuestScript } from './generate/guest-script.ts'
+import { guestScriptModule, joinGuestScript, scriptParts } from './generate/guest-script.ts'
 import { inlineCode, generatedPage, markdownTable } from './generate/markdown.ts'
 import { pveWrites } from './generate/pve-writes.ts'
 import { releaseNotesPage } from './generate/release-notes-page.ts'
@@ -122,7 +122,11 @@ put(join(root, 'packages/runbooks/src/generated/pve-writes.ts'), pveWrites())
 
 const guestUpdate = join(root, 'packages/runbooks/src/guest-update/script')
 const guestScript = joinGuestScript(join(guestUpdate, 'source'))
-put(join(guestUpdate, 'generated/guest-script.ts'), guestScriptModule(guestScript))
+for (const { file, name, without } of scriptParts)
+  put(
+    join(guestUpdate, 'generated', file),
+    guestScriptModule(name, joinGuestScript(join(guestUpdate, 'source'), without)),
+  )
 
 const channel = join(root, 'apps/bff/src/changes/channel')
 put(

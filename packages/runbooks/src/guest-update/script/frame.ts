@@ -14,10 +14,22 @@ const unprintable = /[^\P{Cc}\t]|[\p{Cf}\p{Cs}\u2028\u2029]/gu
 const colours = /\u001b\[[0-9;?]{0,20}[A-Za-z]/g
 const maxLineLength = 1000
 
-const plainLine = (line: string) => line.slice(0, maxLineLength).replaceAll(colours, '').replaceAll(unprintable, '')
+export const plainLine = (line: string): string =>
+  line.slice(0, maxLineLength).replaceAll(colours, '').replaceAll(unprintable, '')
 
 /** `node` is the dispatcher's own report. */
-type Verb = 'count' | 'health' | 'inspect' | 'state' | 'attachments' | 'shares' | 'access' | 'node'
+type Verb =
+  | 'count'
+  | 'health'
+  | 'inspect'
+  | 'state'
+  | 'attachments'
+  | 'shares'
+  | 'access'
+  | 'node'
+  | 'apps'
+  | 'app'
+  | 'app-state'
 
 /** Returns null unless the output has one whole report of this verb. Lines around it are warnings of `pct`. */
 export function readFrame(output: string, verb: Verb): Frame | null {

@@ -28,13 +28,19 @@ section() {
   lines "$3" | sed 's/^/|/'
 }
 
-# Runs a command until the deadline at most, and keeps its output in $out.
-ask() {
+allow() { deadline=$(($(now) + $1)); }
+in_time() { [ "$(now)" -lt "$deadline" ]; }
+# Runs a command until the deadline at most.
+timely() {
   left=$((deadline - $(now)))
   # A user waits for an inspection, so it leaves out what is late.
-  [ "$left" -gt 0 ] || [ "$verb" != inspect ] || { out=; return 1; }
+  [ "$left" -gt 0 ] || [ "$verb" != inspect ] || return 1
   [ "$left" -gt 0 ] || left=1
-  if has timeout; then out=$(timeout "$left" "$@" 2>&1); else out=$("$@" 2>&1); fi
+  if has timeout; then timeout "$left" "$@"; else "$@"; fi
+}
+# The same, and keeps its output in $out.
+ask() {
+  out=$(timely "$@" 2>&1)
   status=$?
   case $status in 124 | 143) out="$out
 $1 did not finish in time" ;; esac

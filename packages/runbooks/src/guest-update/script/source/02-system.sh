@@ -26,6 +26,11 @@ is_container() {
   [ -e "$top/run/systemd/container" ] || [ -d "$top/dev/.lxc" ] ||
     tr '\0' '\n' <"$top/proc/1/environ" | grep -q '^container='
 }
+# "POINT OPTIONS TYPE SOURCE ROOT". A share's own options may name its user, and its source a password.
+all_mounts() {
+  sed -En 's/^[^ ]+ [^ ]+ [^ ]+ ([^ ]+) ([^ ]+) (r[ow])[^ ]* .*- ([^ ]+) ([^ ]+) (r[ow]).*/\2 \3,\6 \4 \5 \1/p' "$top/proc/self/mountinfo" |
+    sed 's|[^/ ]*:[^/ ]*@||'
+}
 
 # Processes that have loaded a library which an update has replaced since. This script may be one of them.
 report_outdated() {

@@ -5,7 +5,7 @@ failed() {
   section words 4000 "$(lines "$out" | tail -n 12 | tail -c 3000)"
 }
 count() {
-  deadline=$(($(now) + 230))
+  allow 230
   wait_until=$(($(now) + 30))
   section system 4000 "$(lines "$release" | grep -E '^(ID|NAME|VERSION_ID)=')"
   # SELinux lets the guest agent's commands do very little.

@@ -10,10 +10,11 @@ report_systemd() {
     ask systemctl show -p Id,Type,ActiveState,Transient,TriggeredBy,BusName,UnitFileState -- $units || return
   section systemd 150000 "$out"
 }
+# Asking a daemon that was stopped would start it through its socket.
+docker_runs() { has docker && grep -qx dockerd "$top"/proc/[0-9]*/comm; }
 report_docker() {
   out=
-  # Asking a daemon that was stopped would start it through its socket.
-  if grep -qx dockerd "$top"/proc/[0-9]*/comm; then
+  if docker_runs; then
     ask docker ps -q --no-trunc || return
     ids=$(lines "$out" | grep -Ex '[0-9a-f]{64}')
     out=
@@ -40,8 +41,7 @@ recent_errors() {
       tail -n 500 "$top/var/log/messages" | grep -F "$unit" | grep -vF "ERROR: $unit failed to start" | from "$unit"
     done
   fi
-  if has docker && grep -qx dockerd "$top"/proc/[0-9]*/comm &&
-    ask docker ps -n 4 -f status=restarting -f status=exited --format '{{.Names}}'; then
+  if docker_runs && ask docker ps -n 4 -f status=restarting -f status=exited --format '{{.Names}}'; then
     for name in $out; do ask docker logs --tail 8 "$name" && lines "$out" | from "$name"; done
   fi
   lines "$web" | grep -q ' 5' || return 0
@@ -57,7 +57,7 @@ listening_sockets() {
 }
 health() {
   web=
-  deadline=$(($(now) + 40))
+  allow 40
   if [ -d "$top/run/systemd/system" ]; then report_systemd
   elif has rc-status; then
     [ ! -e "$top/run/openrc/rc.starting" ] || fact booting yes

@@ -6,11 +6,6 @@ list_processes() {
     sed -En 's/^Name: (.*) Uid: [0-9]+ ([0-9]+) .* Gid: [0-9]+ ([0-9]+) .* Groups:([0-9,]*)$/\2 \3 0\4 \1/p' |
     sort -u | head -n 400
 }
-# "POINT OPTIONS TYPE SOURCE ROOT". A share's own options may name its user, and its source a password.
-all_mounts() {
-  sed -En 's/^[^ ]+ [^ ]+ [^ ]+ ([^ ]+) ([^ ]+) (r[ow])[^ ]* .*- ([^ ]+) ([^ ]+) (r[ow]).*/\2 \3,\6 \4 \5 \1/p' "$top/proc/self/mountinfo" |
-    sed 's|[^/ ]*:[^/ ]*@||'
-}
 # Without what every system mounts by itself.
 list_mounts() {
   all_mounts |

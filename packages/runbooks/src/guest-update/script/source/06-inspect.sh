@@ -37,7 +37,7 @@ report_failed_services() {
   elif has rc-status; then
     ask rc-status --nocolor || mentions crashed && section openrc 60000 "$(lines "$out" | tr -s ' ')"
   fi
-  if has docker && grep -qx dockerd "$top"/proc/[0-9]*/comm; then
+  if docker_runs; then
     ask docker ps -f status=restarting --format '{{.Names}} {{.Status}}' && section restarting 8000 "$out"
   fi
   section errors 40000 "$(recent_errors)"
@@ -50,10 +50,11 @@ report_inside() {
   report_cloud_init
   report_file_systems
   report_failed_services
+  report_failed_containers
 }
 inspect() {
   web=
-  deadline=$(($(now) + 9))
+  allow 9
   ! find_nameservers || section nameservers 1000 "$nameservers"
   # The results wait in the pipe, so no temporary file is needed: the disk may be full.
   probe_all | {

@@ -1,18 +1,38 @@
 #: The verbs `start` and `state`, and the detached installation between them.
 age() { echo $(($(now) - $(stat -c %Y "$1" || now))); }
 
-start() {
-  mkdir -p "$home" || return
-  # Only one caller can create the directory, so an ID is never installed twice.
+# detach UNIT ARGUMENTS...: runs this script in the background, with $run as its directory.
+detach() {
+  mkdir -p "${run%/*}" || return
+  # Only one caller can create the directory, so nothing is started twice.
   mkdir -m 700 "$run" || { [ -d "$run" ]; return; }
   script_text >"$run/script" || { rm -rf "$run"; return 1; }
-  for old in "$home"/????????????????; do [ "$(age "$old")" -lt 2592000 ] || rm -rf "$old"; done
-  set -- /bin/sh "$run/script" install "$id" "$wanted"
+  unit=steward-update-$1
+  shift
+  set -- /bin/sh "$run/script" "$@"
   # As a child of the guest agent, it would be killed when the agent's package is updated.
-  if [ -d "$top/run/systemd/system" ] && ask systemd-run --unit="steward-update-$id" -p KillMode=process "$@"; then :
+  if [ -d "$top/run/systemd/system" ] && ask systemd-run --unit="$unit" -p KillMode=process "$@"; then :
   elif has setsid; then setsid "$@" >/dev/null &
   else nohup "$@" >/dev/null &
   fi
+}
+is_old() { [ "$(age "$1")" -ge 2592000 ]; }
+start() {
+  [ -d "$run" ] || for old in "$home"/????????????????; do ! is_old "$old" || rm -rf "$old"; done
+  detach "$id" install "$id" "$wanted"
+}
+begin_job() {
+  mkdir "$run/claimed" || return
+  echo $$ >"$run/pid"
+  exec >>"$run/log"
+  cd /
+  result=failed
+}
+end_job() {
+  tail -c 1000000 "$run/log" >"$run/log.new" && mv "$run/log.new" "$run/log"
+  # A snapshot or a hard stop may follow at once. "sync" alone would also wait for every other disk of a node.
+  sync -f "$run"
+  mv "$run/result.new" "$run/result"
 }
 
 # The changes of an earlier installation with this digest that has begun, and has not succeeded.
@@ -33,7 +53,7 @@ make_ready() {
       # This fails if a dependency has not been unpacked yet, which -f then installs.
       dpkg --force-confdef --force-confold --configure -a 2>&1
       apt_upgrade="-f $apt_upgrade"
-      deadline=$(($(now) + 300))
+      allow 300
       ;;
     # rpm may have been stopped with both versions of a package installed.
     dnf) ask dnf -C check --duplicates ;;
@@ -44,7 +64,7 @@ save_plan() { lines "$plan" >"$run/plan" && sync -f "$run"; }
 
 # Sets $result. Fails if it met another process's lock, and may be repeated then.
 try_install() {
-  deadline=$(($(now) + 300))
+  allow 300
   logged=$(wc -c <"$run/log")
   if ! make_ready || ! "${manager}_plan"; then
     is_locked && return 1
@@ -65,11 +85,7 @@ try_install() {
   fi
 }
 install_now() {
-  mkdir "$run/claimed" || return
-  echo $$ >"$run/pid"
-  exec >>"$run/log"
-  cd /
-  result=failed
+  begin_job || return
   unfinished=$(unfinished_plan)
   tried=
   wait_until=$(($(now) + 600))
@@ -78,21 +94,18 @@ install_now() {
     lines "$out"
     patiently "$wait_until" try_install || result=locked
   fi
-  deadline=$(($(now) + 120))
+  allow 120
   {
     fact state "$result"
     fact manager "$manager"
     ! "${manager}_plan" || section plan 350000 "$plan"
     report_reboot
   } >"$run/result.new"
-  tail -c 1000000 "$run/log" >"$run/log.new" && mv "$run/log.new" "$run/log"
-  # A snapshot or a hard stop may follow at once. "sync" alone would also wait for every other disk of a node.
-  sync -f "$run"
-  mv "$run/result.new" "$run/result"
+  end_job
 }
 
 is_running() {
-  if [ -s "$run/pid" ]; then tr '\0' ' ' <"/proc/$(cat "$run/pid")/cmdline" | grep -q "install $id"
+  if [ -s "$run/pid" ]; then tr '\0' ' ' <"/proc/$(cat "$run/pid")/cmdline" | grep -q "$job"
   else [ "$(age "$run")" -lt 120 ]; fi
 }
 state() {

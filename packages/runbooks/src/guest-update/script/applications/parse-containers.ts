@@ -1,0 +1,82 @@
+import { oneOf, shortName, type Frame } from '../frame.ts'
+import { maskLogLine } from '../mask-log.ts'
+import { composeLabel, type Labels } from './labels.ts'
+import { readRemoteDatabases } from './parse-databases.ts'
+import { registryAnswerOf } from './parse-registry.ts'
+import { byFirstWord, groupRows, readImages, valuesOf, wholeNumber, type Row } from './rows.ts'
+import type { Storage } from './parse-storage.ts'
+import type { DockerContainer } from '../../../reader/application-reports.ts'
+
+const maxContainers = 300
+
+function portsOf(rows: readonly Row[], answers: readonly string[] = []): DockerContainer['ports'] {
+  const statuses = new Map(answers.map((line) => [wholeNumber(line.split(' ')[0]), wholeNumber(line.split(' ')[1])]))
+  const ports = new Map<number, boolean>()
+  for (const [inner = '', address = '', published] of valuesOf(rows, 'port')) {
+    const port = wholeNumber(published)
+    if (port && inner.endsWith('/tcp')) ports.set(port, (ports.get(port) ?? true) && /^(?:127\.|::1$)/.test(address))
+  }
+  return Array.from(ports, ([port, isLoopback]) => ({
+    port,
+    isLoopback,
+    isWeb: statuses.has(port),
+    status: statuses.get(port) ?? null,
+  }))
+    .toSorted((a, b) => a.port - b.port)
+    .slice(0, 100)
+}
+
+/** By the guest's own clock, which may differ from Steward's. */
+function secondsSince(time: string, frame: Frame): number | null {
+  const seconds = (wholeNumber(frame.fact('now')) ?? Number.NaN) - Math.floor(Date.parse(time) / 1000)
+  return Number.isNaN(seconds) ? null : Math.max(0, seconds)
+}
+
+export type LabelledContainer = { container: DockerContainer; labels: Labels }
+
+/** Without those of `docker compose run`. null unless all could be read: a missing one would seem to be gone. */
+export function readContainers(frame: Frame, storage?: Storage): LabelledContainer[] | null {
+  const lines = frame.section('containers')
+  const groups = groupRows(lines, 'container')
+  if (!lines || groups.length > maxContainers || groups.some(({ head }) => head.values.length < 9)) return null
+  const images = readImages(frame.section('images'))
+  const [web, logs] = [byFirstWord(frame.section('web')), byFirstWord(frame.section('logs'))]
+  const answers = frame.section('registry') && byFirstWord(frame.section('registry'))
+  const addresses = groups.flatMap(({ rows }) => valuesOf(rows, 'address').flat())
+  const databasesOf = readRemoteDatabases(frame, addresses)
+
+  const all = groups.map(({ head, rows }): LabelledContainer => {
+    const [path = '', image = '', imageId = '', status, exitCode, health, restarts, startedAt = '', policy] =
+      head.values
+    const name = path.replace(/^\//, '')
+    const labels = new Map(valuesOf(rows, 'label').map(([key = '', value = '']) => [key, value]))
+    const state = oneOf(['running', 'restarting', 'paused', 'created'], status) ?? 'exited'
+    const isUp = state === 'running' || state === 'restarting'
+    const service = composeLabel(labels, 'project') && composeLabel(labels, 'service')
+    const container: DockerContainer = {
+      name: shortName(name),
+      service: service ? shortName(service) : null,
+      image: image.slice(0, 400).toWellFormed(),
+      imageId: shortName(imageId),
+      imageBytes: images.get(imageId)?.bytes ?? null,
+      version: images.get(imageId)?.version ?? null,
+      state,
+      exitCode: wholeNumber(exitCode) ?? 0,
+      // Docker calls every stopped container with a health check unhealthy.
+      health: state === 'running' ? (oneOf(['healthy', 'unhealthy', 'starting'], health) ?? null) : null,
+      restarts: wholeNumber(restarts) ?? 0,
+      uptimeSec: state === 'running' ? secondsSince(startedAt, frame) : null,
+      startsAtBoot: policy === 'always' || (policy === 'unless-stopped' && isUp),
+      ports: portsOf(rows, web.get(name)),
+      mounts: storage?.mountsOf(rows) ?? [],
+      remoteDatabases: databasesOf(name),
+      log: (logs.get(name) ?? []).slice(-12).map((line) => maskLogLine(line).slice(0, 300).toWellFormed()),
+    }
+    if (answers && isUp && !image.includes('@'))
+      container.registry = registryAnswerOf(answers.get(image) ?? [], imageId, images.get(imageId)?.digests)
+    return { container, labels }
+  })
+  return all
+    .filter(({ labels }) => composeLabel(labels, 'oneoff') !== 'True')
+    .toSorted((a, b) => (a.container.name < b.container.name ? -1 : 1))
+}
