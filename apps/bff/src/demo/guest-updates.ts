@@ -3,9 +3,10 @@ import type { ScheduleAction } from '@steward/contracts'
 import type { SshAccessService } from '../changes/channel/service.ts'
 import type { Actor } from '../users/access/actor.ts'
 import type { Runs } from '../changes/runs/area.ts'
+import { seedDemoApplications } from './applications.ts'
 
 type Deps = {
-  runs: Pick<Runs, 'schedules' | 'guestUpdates' | 'service'>
+  runs: Pick<Runs, 'schedules' | 'guestUpdates' | 'applications' | 'service'>
   channel: Pick<SshAccessService, 'setUp' | 'confirm' | 'prove'>
   nodes: readonly { name: string; host: string; sshPort: number | null }[]
 }
@@ -31,6 +32,7 @@ export async function seedDemoGuestUpdates(root: Actor, { runs, channel, nodes }
       settings: { rollBack: true, reboot: true, isCritical: looksCritical, backupStorage: null },
     }))
   await runs.guestUpdates.saveSettings(root, guests)
+  await seedDemoApplications(root, runs)
 
   async function save(kind: Extract<ScheduleAction['kind'], `guest-${string}`>, cron: string) {
     const { timeZone } = new Intl.DateTimeFormat().resolvedOptions()

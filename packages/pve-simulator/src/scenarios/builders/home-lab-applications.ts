@@ -18,7 +18,9 @@ export const homeLabRegistry: Readonly<Record<string, PublishedImageDescription>
   [immich]: { version: '2.2.0', migrates: true },
 }
 
-export const dockerHostApplications: DockerDescription = {
+const mongoFault = { fault: 'restarting', error: 'MongoDB 5.0+ requires a CPU with AVX support' } as const
+
+export const dockerHostApplications = ({ isWikiBroken = false } = {}): DockerDescription => ({
   projects: [
     {
       name: 'mealie',
@@ -48,11 +50,11 @@ export const dockerHostApplications: DockerDescription = {
       tool: 'Portainer',
       services: [
         { name: 'wiki', image: 'growilabs/growi:latest', port: 3001, volumes: ['uploads'] },
-        { name: 'mongo', image: 'mongo:8', volumes: ['db'] },
+        { name: 'mongo', image: 'mongo:8', volumes: ['db'], ...(isWikiBroken && mongoFault) },
       ],
     },
   ],
-}
+})
 
 export const immichApplications: DockerDescription = {
   projects: [
