@@ -2,10 +2,12 @@ import { z } from 'zod'
 import { containersIn } from '../guest-system/docker/containers.ts'
 import { migrationsOf } from '../guest-system/docker/data.ts'
 import { changeProject, changeService, dockerOf, projectOf } from '../guest-system/docker/in-guest.ts'
-import type { Image } from '../guest-system/docker/state.ts'
+import { actions, type Image } from '../guest-system/docker/state.ts'
+import { startJob } from '../guest-system/docker/jobs.ts'
 import { UsageError } from '../usage-error.ts'
 import { ProjectFiles, PublishedImage, ServiceFault } from '../world/description-docker.ts'
 import type { World } from '../world/world.ts'
+import { guestOf } from './event-target.ts'
 import type { JsonFields } from './input.ts'
 
 function parse<Schema extends z.ZodType>(schema: Schema, body: JsonFields): z.infer<Schema> {
@@ -20,6 +22,12 @@ export function publishImage(world: World, body: JsonFields): object {
   world.registry.set(image, published)
   return { ok: true }
 }
+
+const JobRequest = z.object({ id: z.string(), project: z.string(), action: z.enum(actions) })
+
+/** Carries out an action of the update script at once, as an earlier update would have. */
+export const finishJob = (world: World, body: JsonFields): void =>
+  startJob(world, guestOf(world, body), { ...parse(JobRequest, body), isInstant: true })
 
 const Change = z.strictObject({
   vmid: z.int(),

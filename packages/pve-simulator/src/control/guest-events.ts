@@ -3,6 +3,7 @@ import { startGuest } from '../guests/start.ts'
 import { runStates } from '../world/description.ts'
 import { isRunning } from '../world/guest.ts'
 import type { World } from '../world/world.ts'
+import { finishJob } from './docker.ts'
 import { guestOf, nodeOf, type WorldEvent } from './event-target.ts'
 import { jsonFieldsOf, arrayField, numberField, stringField, type JsonFields } from './input.ts'
 import { addSnapshot } from './snapshots.ts'
@@ -100,6 +101,7 @@ export const guestEvents: Readonly<Record<string, WorldEvent>> = {
     const guest = guestOf(world, body)
     guest.system = { ...guest.system, broken: body.on === false ? [] : [{ name: 'app', boot: guest.startedAt }] }
   },
+  'application-job': finishJob,
   'snapshot-add': (world, body) => addSnapshot(world, guestOf(world, body), body),
   'task-start': startTask,
   'task-kill': killTask,

@@ -1,32 +1,18 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { callAsRoot, type TestBrowser } from '../../testing/steward.ts'
+import type { TestBrowser } from '../../testing/steward.ts'
 import { cluster, params, type RunWorld } from '../runs/testing/world.ts'
-import { container, dns, openLab, setSystem, turnOn, update, vm } from './testing/lab.ts'
+import { container, dns, openLab, setSystem, turnOn, update, userWith, vm } from './testing/lab.ts'
 
 let world: RunWorld
 let owner: TestBrowser
 let auditor: TestBrowser
 
-async function userWith(userid: string, roles: string, vmids: readonly number[]) {
-  const { simulator, steward } = world
-  await callAsRoot(simulator, { method: 'POST', path: '/access/users', args: { userid, password: 'steward-demo' } })
-  for (const vmid of vmids)
-    await callAsRoot(simulator, {
-      method: 'PUT',
-      path: '/access/acl',
-      args: { path: `/vms/${vmid}`, users: userid, roles },
-    })
-  const browser = steward.browser()
-  await browser.signIn(cluster, userid)
-  return browser
-}
-
 beforeAll(async () => {
   world = await openLab()
   await turnOn(world, [vm, container, dns])
   await update(world, vm)
-  owner = await userWith('noor@pve', 'PVEVMAdmin', [vm, container])
-  auditor = await userWith('ada@pve', 'PVEAuditor', [vm])
+  owner = await userWith(world, 'noor@pve', 'PVEVMAdmin', [vm, container])
+  auditor = await userWith(world, 'ada@pve', 'PVEAuditor', [vm])
 })
 afterAll(() => world.end())
 
@@ -56,7 +42,7 @@ test('a user who may only look gets neither the log, nor the settings, nor an up
 })
 
 test('VM.Audit alone does not show which packages a guest has', async () => {
-  const viewer = await userWith('eli@pve', 'PVETemplateUser', [vm])
+  const viewer = await userWith(world, 'eli@pve', 'PVETemplateUser', [vm])
   expect(JSON.stringify(await auditor.call('readGuestUpdates', reading(vm)))).toContain('openssl')
   expect(JSON.stringify(await viewer.call('readGuestUpdates', reading(vm)))).not.toContain('openssl')
 })

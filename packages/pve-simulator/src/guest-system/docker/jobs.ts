@@ -66,8 +66,10 @@ function carryOut(world: World, guest: Guest, update: Update, action: Action): O
   return action === 'clean' ? clean(guest, update) : switchTo(world, guest, update, action === 'up' ? 'to' : 'from')
 }
 
+type Request = { id: string; project: string; action: Action; isInstant?: boolean }
+
 /** Starts a detached action of the update script, once for each ID. */
-export function startJob(world: World, guest: Guest, id: string, project: string, action: Action): void {
+export function startJob(world: World, guest: Guest, { id, project, action, isInstant }: Request): void {
   const read = (): Update => dockerOf(guest).updates[id] ?? { project, ran: [], images: [], isHeld: false, jobs: {} }
   if (read().jobs[action]) return
   const boot = guest.startedAt
@@ -75,12 +77,14 @@ export function startJob(world: World, guest: Guest, id: string, project: string
     const update = { ...read(), ...change, jobs: { ...read().jobs, [action]: job } }
     changeDocker(guest, { updates: { ...dockerOf(guest).updates, [id]: update } })
   }
-  save({ boot, log: [] })
-  const { pullSeconds = 15, upSeconds = 5 } = dockerOf(guest)
-  world.scheduler.after(action === 'pull' ? pullSeconds : action === 'clean' ? 1 : upSeconds, () => {
+  function finish(): void {
     // The job dies with the guest.
     if (!isRunning(guest) || guest.startedAt !== boot) return
     const { change, ...outcome } = carryOut(world, guest, read(), action)
     save({ boot, ...outcome }, change)
-  })
+  }
+  save({ boot, log: [] })
+  const { pullSeconds = 15, upSeconds = 5 } = dockerOf(guest)
+  if (isInstant) finish()
+  else world.scheduler.after(action === 'pull' ? pullSeconds : action === 'clean' ? 1 : upSeconds, finish)
 }

@@ -24,7 +24,7 @@ export function runApplicationVerb(world: World, guest: Guest, words: readonly s
     case 'app-start/3':
     case 'app-state/2':
       if (!isJob) return undefined
-      if (verb === 'app-start') startJob(world, guest, first, second, action)
+      if (verb === 'app-start') startJob(world, guest, { id: first, project: second, action })
       return ['app-state', jobReport(guest, first, action)]
     default:
       return undefined

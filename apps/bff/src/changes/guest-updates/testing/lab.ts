@@ -30,7 +30,7 @@ export async function openLab({ pve = '9.2', ssh = true, nodes = ['pve'], storag
   const world = await openWorldOf(
     {
       ...(nodes.length > 1 && { cluster: { name: 'lab' } }),
-      nodes: nodes.map((name) => ({ name, guestUpdates: true })),
+      nodes: nodes.map((name) => ({ name, guestUpdates: true, guestApplications: true })),
       storages: [
         { id: 'local-lvm', type: 'lvmthin', content: 'images,rootdir', total: 2 ** 40, used: 0, ...storage },
         { id: 'local', type: 'dir', content: 'backup', total: 2 ** 40, used: 0 },
@@ -130,3 +130,22 @@ export async function openLabFor(
 
 export const ranSteps = ({ steps }: RunReply): string[] =>
   steps.flatMap(({ id, state, act }) => (state === 'done' && act.kind !== 'look' ? id : []))
+
+/** Signs in a new user who has these roles on these guests. */
+export async function userWith(
+  { simulator, steward }: RunWorld,
+  userid: string,
+  roles: string,
+  vmids: readonly number[],
+) {
+  await callAsRoot(simulator, { method: 'POST', path: '/access/users', args: { userid, password: 'steward-demo' } })
+  for (const vmid of vmids)
+    await callAsRoot(simulator, {
+      method: 'PUT',
+      path: '/access/acl',
+      args: { path: `/vms/${vmid}`, users: userid, roles },
+    })
+  const browser = steward.browser()
+  await browser.signIn(cluster, userid)
+  return browser
+}

@@ -1,5 +1,6 @@
 import { resources, toEdits, withEdits, type Resource } from '@steward/runbooks'
 import { accessCases } from './harness-cases/access.ts'
+import { applicationCases } from './harness-cases/applications.ts'
 import { clusterCases } from './harness-cases/cluster.ts'
 import { copyCases } from './harness-cases/copies.ts'
 import { diskCases } from './harness-cases/disks.ts'
@@ -30,6 +31,7 @@ export const cases: readonly HarnessCase[] = [
   ...copyCases,
   ...restoreTestCases,
   ...guestUpdateCases,
+  ...applicationCases,
   ...newGuestCases,
   ...nodeCases,
   ...clusterCases,

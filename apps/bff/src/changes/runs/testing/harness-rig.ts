@@ -28,6 +28,7 @@ import { readClusterOnce } from '../../../pve/readers/read-once.ts'
 import { readSettings } from '../../../pve/saved-settings/read-settings.ts'
 import { systemClock, unixSeconds, type Clock } from '../../../runtime/clock.ts'
 import type { PermissionMap } from '../../../pve/permissions/visibility.ts'
+import { storeApplications, type StoredApplication } from '../../applications/testing/stored.ts'
 import { makeKeyPair } from '../../channel/keys.ts'
 import { fetchHostKey, runOverSsh, type SshResult } from '../../channel/ssh.ts'
 import { recordsInMemory } from '../../guest-updates/testing/records-in-memory.ts'
@@ -58,6 +59,8 @@ export type HarnessCase = {
   firstCall?: RawCall
   /** The runbook needs the polled configurations of all guests. */
   withConfigs?: true
+  /** The applications of this guest have been counted. */
+  withApplications?: StoredApplication
   /** Adds this running task to the input, as `upid`. */
   withTask?: { node: string; type: string }
   /** Adds the newest backup of the guest, or of another one, on this storage to the input, with a node that can read it. */
@@ -280,6 +283,7 @@ export async function openCase(rig: HarnessRig, testCase: HarnessCase) {
   // Both need a running server. `scenarios/attachments.slow.test.ts` has one.
   pve.access.moveRecords = async () => true
   pve.guest.testAttachment = async () => ({ verdict: 'reads', path: null, cause: null, checks: [] })
+  if (testCase.withApplications) await storeApplications(pve, testCase.withApplications)
   return { book, input, secrets, reach, pve }
 }
 

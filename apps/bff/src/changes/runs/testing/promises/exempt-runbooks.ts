@@ -53,6 +53,9 @@ export const exemptRunbooks: Readonly<Record<string, readonly RunbookId[]>> = {
     'qdevice-setup',
   ],
   'is offered by a version, a problem or an earlier run, which a trial does not keep': [
+    'application-keep',
+    'application-recheck',
+    'application-rollback',
     'guest-fix',
     'guest-put-back',
     'guest-snapshot-keep',
@@ -61,6 +64,7 @@ export const exemptRunbooks: Readonly<Record<string, readonly RunbookId[]>> = {
     'settings-put-back',
   ],
   'needs a token, address or consent that only a running server has': [
+    'application-update',
     'guest-update',
     'guest-update-check',
     'pve-notifications',
