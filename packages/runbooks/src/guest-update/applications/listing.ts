@@ -1,6 +1,7 @@
 import type { TranslatableMessage } from '@steward/contracts'
 import type { GuestNow, ListedProject, PveReader, StoredListing } from '../../pve-reader.ts'
-import type { DockerContainer, DockerInventory } from '../../reader/application-reports.ts'
+import type { ComposeProject, DockerContainer, DockerInventory } from '../../reader/application-reports.ts'
+import type { UpdateReport } from '../../reader/guest-update.ts'
 import { say } from '../../say.ts'
 import { applicationObstacle } from '../access.ts'
 import { resolveIfRepaired } from '../count.ts'
@@ -73,18 +74,21 @@ async function listProjects(
   }))
 }
 
+/** Whether the project runs its old images although its update has succeeded, as after a rollback in PVE. */
+export function wasReverted({ application, rollback, install }: UpdateReport, { containers }: ComposeProject): boolean {
+  const running = containers.filter(isActive).map(({ imageId }) => imageId)
+  const runsOld = application?.images.every(({ from, to }) => running.includes(from.id) && !running.includes(to.id))
+  return runsOld === true && rollback === null && install?.state === 'succeeded'
+}
+
 /** Brings the last update of each project up to date with what a user has done since, in Steward or not. */
 export async function reviewUpdates(guest: GuestNow, { projects }: StoredListing, pve: PveReader): Promise<void> {
   const reports = await pve.guestUpdate.reports(guest.vmid)
   for (const project of projects) {
-    const report = lastInstalling(reports, project.name)
-    if (!report?.application) continue
-    const running = project.containers.filter(isActive).map(({ imageId }) => imageId)
-    const { images } = report.application
-    const runsOld = images.every(({ from, to }) => running.includes(from.id) && !running.includes(to.id))
-    if (runsOld && report.rollback === null && report.install?.state === 'succeeded' && !report.wasReverted)
-      await pve.guestUpdate.saveReport(guest.vmid, { ...report, wasReverted: true })
-    const scope = applicationScope(project.name)
-    await resolveIfRepaired(guest, newerImagesOf(project).length, pve, { name: project.name, scope })
+    const { name } = project
+    const report = lastInstalling(reports, name)
+    if (!report || report.wasReverted) continue
+    if (wasReverted(report, project)) await pve.guestUpdate.saveReport(guest.vmid, { ...report, wasReverted: true })
+    else await resolveIfRepaired(guest, newerImagesOf(project).length, pve, { name, scope: applicationScope(name) })
   }
 }

@@ -11,7 +11,7 @@ import { addToReport, polled, reportOf, when } from '../update-context.ts'
 import { refusalOf } from './checks.ts'
 import { isActive, newerImagesOf, serviceNameOf, servicesOf, stateOf, updateOf } from './describe.ts'
 import { addToApplication, applicationOf, jobOf, jobSteps, withApplication, type ProjectUpdate } from './jobs.ts'
-import { listApplications, reviewUpdates } from './listing.ts'
+import { listApplications, reviewUpdates, wasReverted } from './listing.ts'
 import { factsOf, onFailureOf, undecidedBeside, type ApplicationInput, type ApplicationReadings } from './readings.ts'
 
 export type NewUpdate = ProjectUpdate & { input: ApplicationInput; readings: ApplicationReadings }
@@ -154,7 +154,10 @@ export const relistStep = (update: ProjectUpdate): Step => ({
     if (!project) return null
     const replaced = servicesOf(project).filter(({ name }) => images.some(({ service }) => service === name))
     const stillFailing = report.verdicts.check?.kind !== 'broken' && stateOf(replaced).fault?.service
-    await addToReport(update, pve, { application: { ...rest, images, ...(stillFailing && { stillFailing }) } })
+    await addToReport(update, pve, {
+      application: { ...rest, images, ...(stillFailing && { stillFailing }) },
+      ...(wasReverted(report, project) && { wasReverted: true }),
+    })
     return null
   },
   undo: 'nothing-to-undo',
