@@ -32,3 +32,8 @@ test('the output of a successful command is kept', () => {
 test('there is always a message to show', () => {
   expect(interpretExitStatus(unlock, end(1))).toMatchObject({ words: 'exit status 1', status: 1 })
 })
+
+test('a report of the guest script is not kept with the run', () => {
+  const output = 'a warning of pct\n@steward app\n@logs\n|DB_PASSWORD=secret\n@end\n'
+  expect(interpretExitStatus(restart, end(0, output))).toMatchObject({ words: 'a warning of pct\n' })
+})

@@ -7,7 +7,8 @@ export type ShellOutcome = WriteResult & { status: number | null }
 
 /** Interprets a command's exit status. 0 means "done"; any other status means "not done" only where that is certain. */
 export function interpretExitStatus(command: ShellCommand, { status, output, cut }: SshResult): ShellOutcome {
-  const said = output.slice(0, 2000)
+  // A report of the guest script has unmasked log lines, and everyone who sees the guest may read a run.
+  const said = output.replace(/^@steward .*/ms, '').slice(0, 2000)
   if (status === 0) return { kind: 'done', status, words: said }
   const words = said || `exit status ${status ?? '–'}`
   if (status === null || cut || timeoutExitStatuses.includes(status)) return { kind: 'doubt', words, status }
