@@ -1,5 +1,10 @@
 const entries = [
   {
+    version: '0.21.0',
+    steps: ['stepSshScript'],
+    keys: ['newApplications', 'newApplicationUpdates', 'newServiceDiagnosis'],
+  },
+  {
     version: '0.20.1',
     steps: ['stepSshScript'],
     keys: ['newPciInsideVm', 'newSteadyPlans', 'newSandboxedPrograms', 'newOriginalInUse', 'newMaskedServiceErrors'],

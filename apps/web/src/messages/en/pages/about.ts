@@ -317,6 +317,12 @@ export const about = {
     'Guest updates scheduled with 0.6 start again, and ignored backup failures stay ignored. Scripts need no confirm for a move to a pool, get params.words of a failed change again, and template as a number in world files. A guest’s recent backups cover all storages.',
   newRebuild:
     'A reinstalled node gets its network, storages, guests, users, jobs and firewall back in one change. A new Steward can begin from a backup file.',
+  newApplications:
+    'Docker Compose projects in guests are listed with their state, version, web page and waiting update. Turn them on in a guest’s Updates tab.',
+  newApplicationUpdates:
+    'An application is updated after a snapshot, and checked. The plan says what a rollback covers, what else it undoes, and what it leaves.',
+  newServiceDiagnosis:
+    'Diagnose names a Compose service that has exited, keeps restarting or is unhealthy, and offers to restart it.',
   newAttachments:
     '“Add share or device” gives a guest a NAS share, a directory of its node, a GPU or a USB device, and tests it from inside as the service’s user. In containers, the test has its own switch in SSH access.',
   newAttachmentDiagnosis:

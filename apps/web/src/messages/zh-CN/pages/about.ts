@@ -264,6 +264,11 @@ export const about = translationOf<typeof english>()({
   newKeptCompatibility:
     '用 0.6 计划的客户机更新可以正常开始，已忽略的备份失败保持忽略。脚本将客户机移入资源池时无需 confirm，失败的操作重新提供 params.words，导出文件中的 template 恢复为数字。客户机的近期备份涵盖所有存储。',
   newRebuild: '重装的节点可通过一次变更恢复网络、存储、客户机、用户、作业和防火墙。新的 Steward 可以从备份文件开始。',
+  newApplications:
+    '列出客户机中的 Docker Compose 项目及其状态、版本、网页和待安装的更新。可在客户机的“更新”标签页中开启。',
+  newApplicationUpdates:
+    '更新应用前先创建快照，更新后进行检查。执行计划会说明回滚能恢复什么、还会撤销什么，以及不会恢复什么。',
+  newServiceDiagnosis: '诊断会指出已退出、反复重启或不健康的 Compose 服务，并可单独重启该服务。',
   newAttachments:
     '“添加共享或设备”可为客户机提供 NAS 共享、节点目录、GPU 或 USB 设备，并以服务用户的身份从内部测试。在容器中，该测试在 SSH 访问里有单独的开关。',
   newAttachmentDiagnosis:
