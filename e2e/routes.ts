@@ -38,6 +38,7 @@ export const routes = [
   '/c/{cluster}/backups/setup',
   '/c/{cluster}/schedules',
   '/c/{cluster}/schedules/edit',
+  '/c/{cluster}/schedules/edit?action=application-updates&vmids={guest}',
   '/c/{cluster}/backup-files',
   '/c/{cluster}/updates/packages',
   '/c/{cluster}/updates',

@@ -25,6 +25,7 @@ const shots: readonly Shot[] = [
   { name: 'overview-zh', options: { locale: 'zh-CN' } },
   { name: 'phone', options: phone },
   { name: 'guest', open: editMemory },
+  { name: 'application', open: planApplicationUpdate },
   { name: 'clones', open: planClones },
   { name: 'board', open: pairBoard },
   // Last of its scenario, because it adds guests.
@@ -38,6 +39,12 @@ async function editMemory(page: Page) {
   await page.goto('/c/home-lab/guests/105/hardware?edit=memory')
   await page.getByRole('main').getByRole('textbox').fill('8')
   await page.getByRole('radio', { name: /^Reboot now/ }).check()
+}
+
+async function planApplicationUpdate(page: Page) {
+  await page.goto('/c/home-lab/guests/113')
+  await page.getByRole('link', { name: 'Update mealie' }).click({ timeout: 180_000 })
+  await page.getByRole('radio', { name: 'Ask me' }).waitFor()
 }
 
 async function planClones(page: Page) {

@@ -79,6 +79,7 @@ export {
   useStorages,
   useTasks,
 } from './use-rows.ts'
+export { applicationsQuery, useGuestApplications } from './applications.ts'
 export { useSummary } from './use-summary.ts'
 export { VotesDiagram } from './VotesDiagram.tsx'
 export { resourceLabel, resourceNoun, resourceQuery, resourcesOn } from './resources.ts'

@@ -11,6 +11,7 @@ import { pageResultsOf } from './pages.ts'
 import { pveFallbackOf, pveResultsOf } from './pve-results.ts'
 import type { SearchResult } from './result.ts'
 import { search, searchGuestsFor } from './search.ts'
+import { useApplicationResults } from './use-application-results.ts'
 import { useResourceResults } from './use-resource-results.ts'
 
 /** A function that searches everything, or the guests for a chosen verb. `isActive`: something was typed. */
@@ -22,6 +23,7 @@ export function useSearch(isActive: boolean): (typed: string, verb: string | nul
   const other = useOtherLanguage(locale) ?? t
   const elsewhere = useOtherClusters(isActive)
   const entries = useResourceResults(isActive && context?.hasOwnGuests === false, other)
+  const applications = useApplicationResults(isActive, guests, other)
   const user = {
     administers: useIsClusterAdmin(cluster),
     isFrozen: (useCluster().clusterStatus?.freeze ?? null) !== null,
@@ -35,7 +37,7 @@ export function useSearch(isActive: boolean): (typed: string, verb: string | nul
       ...pageResultsOf(source, user),
       ...actionResultsOf(source),
       ...pveResultsOf(source),
-      ...(typed === '' ? [] : [...entries, ...elsewhere]),
+      ...(typed === '' ? [] : [...applications, ...entries, ...elsewhere]),
     ])
     const id = typed.trim()
     if (!/^[1-9]\d{2,8}$/.test(id) || guests.some((guest) => guest.id === id))

@@ -24,6 +24,13 @@ export const paths = {
   guests: (cluster: string) => ({ to: '/c/$cluster/guests', params: { cluster } }) as const,
   guest: (cluster: string, vmid: string, tab?: GuestTab) =>
     ({ to: '/c/$cluster/guests/$vmid/{-$tab}', params: { cluster, vmid, tab: segmentOf(tab) } }) as const,
+  /** The guest's Summary, with the details of one application open. */
+  application: (cluster: string, vmid: string, application: string) =>
+    ({
+      to: '/c/$cluster/guests/$vmid/{-$tab}',
+      params: { cluster, vmid, tab: undefined },
+      search: { application },
+    }) as const,
   diagnose: (cluster: string, vmid: string) =>
     ({ to: '/c/$cluster/guests/$vmid/diagnose', params: { cluster, vmid } }) as const,
   attach: (cluster: string, vmid: string) =>
@@ -102,6 +109,8 @@ export const paths = {
   nodeShell: (cluster: string) => ({ to: '/settings/clusters/$cluster/shell', params: { cluster } }) as const,
   containerUpdateAccess: (cluster: string) =>
     ({ to: '/settings/clusters/$cluster/shell', params: { cluster }, search: { needs: 'updates' } }) as const,
+  containerApplicationAccess: (cluster: string) =>
+    ({ to: '/settings/clusters/$cluster/shell', params: { cluster }, search: { needs: 'applications' } }) as const,
   containerTestAccess: (cluster: string) =>
     ({ to: '/settings/clusters/$cluster/shell', params: { cluster }, search: { needs: 'tests' } }) as const,
   /** The same page as `nodeShell`, at an address that a problem's repair can name. */

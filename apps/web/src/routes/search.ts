@@ -17,8 +17,8 @@ export const activitySearch = picked('q', 'state', 'node', 'type', 'user', 'gues
 export const nodesSearch = picked('q', 'state', 'sort')
 export const storageSearch = picked('q', 'state', 'node', 'kind', 'content', 'sort', 'group')
 export const storageContentSearch = picked('q', 'content', 'guest', 'sort', 'span', 'days', 'do')
-/** `id`: the schedule to edit. The others are the initial values of a new one; `vmids` and `nodes` are lists with commas. */
-export const scheduleSearch = pickedUpTo(2000)('id', 'action', 'vmids', 'nodes', 'guests')
+/** `id`: the schedule to edit. The others are the initial values of a new one; lists have commas. */
+export const scheduleSearch = pickedUpTo(2000)('id', 'action', 'vmids', 'nodes', 'guests', 'applications')
 export type ScheduleSearch = ReturnType<typeof scheduleSearch>
 /** `edit`: the job whose editor is open. */
 export const backupsSearch = picked('edit')
@@ -27,7 +27,7 @@ export const firstBackupSearch = picked('storage', 'vmid')
 export const backupFilesSearch = pickedUpTo(5500)('node', 'volume', 'path')
 export const findingsSearch = picked('q', 'severity', 'state', 'area', 'id')
 /** `edit`: the setting whose row is open. `do=diagnose` is the former address of the Diagnose page. */
-export const guestSearch = picked('tab', 'span', 'days', 'edit', 'do', 'from', 'port')
+export const guestSearch = picked('tab', 'span', 'days', 'edit', 'do', 'from', 'port', 'application')
 /** `at`: the past time (Unix seconds) at which the guest was slow. */
 export const diagnoseSearch = picked('symptom', 'at', 'timeframe')
 /** `replace`: the setting that is chosen again, such as `dev0`. */

@@ -10,6 +10,7 @@ export {
 export { RunHost } from './RunHost.tsx'
 export { LazyPlanDialog } from './plan/LazyPlanDialog.tsx'
 export { Checks } from './plan/Checks.tsx'
+export { isPassed } from './plan/group-checks.ts'
 export { ForceStop } from './ForceStop.tsx'
 export { SuggestedRunLinks } from './SuggestedRunLinks.tsx'
 export { planKind } from './plan/plan-kind.ts'

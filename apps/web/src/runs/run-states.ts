@@ -82,7 +82,9 @@ export type StepDisplayState =
 
 /** A step of a guest update is done once it has a verdict, also if that is bad. Only the result can be good news. */
 const isUpdateWarning = (problem: RunStepView['problem'] | undefined): boolean =>
-  /^guest-update\.(?!result-(?:updated|up-to-date|restarted|needs-reboot)$)/.test(problem?.key ?? '')
+  /^(?:guest-update\.|application\.(?=result-))(?!result-(?:updated|up-to-date|restarted|needs-reboot|undone|old-images)$)/.test(
+    problem?.key ?? '',
+  )
 
 /** The state of a step as users see it: after the end of a run, no step is in progress. */
 export function stepDisplayState(

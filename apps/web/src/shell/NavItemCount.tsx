@@ -42,7 +42,8 @@ function ProblemCount() {
 function UpdateCount() {
   const t = useT()
   const { summary } = useSummary()
-  const count = (summary?.updates.packages ?? 0) + (summary?.guestUpdates?.packages ?? 0)
+  const { packages = 0, applications = 0 } = summary?.guestUpdates ?? {}
+  const count = (summary?.updates.packages ?? 0) + packages + applications
   if (count === 0) return null
   return (
     <span className="text-xs font-normal text-ink-3">

@@ -6,6 +6,7 @@ export { AddressLine, CallLine, CodeBlock, CodeLine, CodeLines, CopyButton } fro
 export { HeadlineClauses, Crumbs } from './page/Crumbs.tsx'
 export { cx } from './cx.ts'
 export { type Column, DataTable } from './table/DataTable.tsx'
+export { RowCheckbox } from './table/RowCheckbox.tsx'
 export { Dialog, Sheet } from './Dialog.tsx'
 export { Disclosure } from './Disclosure.tsx'
 export { Entries, Entry } from './Entries.tsx'

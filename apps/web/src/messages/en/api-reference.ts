@@ -35,6 +35,7 @@ export const apiReference = {
   'area-diagnosis': 'Problems and rules',
   'area-savedSettings': 'Saved settings',
   'area-guestUpdates': 'Guest updates',
+  'area-applications': 'Applications',
   'area-ups': 'UPS',
   'area-schedules': 'Schedules and restore tests',
   'area-runs': 'Changes',

@@ -37,6 +37,7 @@ export const apiReference = translationOf<typeof english>()({
   'area-diagnosis': '问题与规则',
   'area-savedSettings': '已保存的设置',
   'area-guestUpdates': '客户机更新',
+  'area-applications': '应用',
   'area-ups': 'UPS',
   'area-schedules': '计划任务和还原测试',
   'area-runs': '操作',

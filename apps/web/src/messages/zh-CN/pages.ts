@@ -2,6 +2,7 @@ import { refusals } from '@steward/messages/zh-CN/refusals'
 import type { pages as en } from '../en/pages.ts'
 import { about } from './pages/about.ts'
 import { activity } from './pages/activity.ts'
+import { applications } from './pages/applications.ts'
 import { backups } from './pages/backups.ts'
 import { boards } from './pages/boards.ts'
 import { causes } from './pages/causes.ts'
@@ -78,6 +79,7 @@ export const pages = {
   firstBackup,
   restoreTests,
   guestUpdates,
+  applications,
   schedules,
   resources,
   attach,

@@ -1,4 +1,5 @@
 import type { GuestUpdateResult } from '@steward/contracts'
+import type { ReactNode } from 'react'
 import { useClusterId } from '../../cluster/index.ts'
 import { formatDateTime } from '../../format/index.ts'
 import { localeOf, type T, useT } from '../../messages/index.ts'
@@ -40,13 +41,10 @@ export function GuestPackageLinks({ list: { waiting } }: { list: GuestUpdateList
   )
 }
 
-const resultColumns = (t: T, cluster: string): Column<{ line: GuestLine; last: GuestUpdateResult }>[] => [
-  {
-    id: 'name',
-    head: t('guestUpdates:guest'),
-    width: '13rem',
-    cell: ({ line }) => <GuestName line={line} cluster={cluster} />,
-  },
+type ResultRow = { key: string; name: ReactNode; last: GuestUpdateResult }
+
+const resultColumns = (t: T, head: string): Column<ResultRow>[] => [
+  { id: 'name', head, width: '13rem', cell: ({ name }) => name },
   {
     id: 'at',
     head: t('guestUpdates:time'),
@@ -65,18 +63,24 @@ const resultColumns = (t: T, cluster: string): Column<{ line: GuestLine; last: G
 export function LastGuestUpdates({ list: { lines } }: { list: GuestUpdateList }) {
   const t = useT()
   const cluster = useClusterId()
-  const rows = lines
-    .flatMap((line) => (line.last ? { line, last: line.last } : []))
-    .toSorted((a, b) => b.last.at - a.last.at)
+  const rows = lines.flatMap((line) =>
+    line.last ? [{ key: line.guest.id, name: <GuestName line={line} cluster={cluster} />, last: line.last }] : [],
+  )
+  return <LastUpdates label={t('guestUpdates:lastUpdates')} head={t('guestUpdates:guest')} rows={rows} />
+}
+
+/** The newest first. `head` is that of the names' column. */
+export function LastUpdates({ label, head, rows }: { label: string; head: string; rows: readonly ResultRow[] }) {
+  const t = useT()
   if (rows.length === 0) return null
   return (
-    <Section label={t('guestUpdates:lastUpdates')}>
+    <Section label={label}>
       <WithRunStrings fallback={<Loading rows={3} />}>
         <DataTable
-          label={t('guestUpdates:lastUpdates')}
-          rows={rows}
-          keyOf={({ line }) => line.guest.id}
-          columns={resultColumns(t, cluster)}
+          label={label}
+          rows={rows.toSorted((a, b) => b.last.at - a.last.at)}
+          keyOf={({ key }) => key}
+          columns={resultColumns(t, head)}
         />
       </WithRunStrings>
     </Section>

@@ -3,7 +3,7 @@ import { paths } from '../../routes/index.ts'
 import { UntrustedText } from '../../ui/index.ts'
 import type { GuestLine } from './groups.ts'
 
-export function GuestName({ line: { guest }, cluster }: { line: GuestLine; cluster: string }) {
+export function GuestName({ line: { guest }, cluster }: { line: Pick<GuestLine, 'guest'>; cluster: string }) {
   return (
     <>
       <Link {...paths.guest(cluster, guest.id, 'updates')}>

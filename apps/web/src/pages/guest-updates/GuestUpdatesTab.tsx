@@ -20,7 +20,7 @@ import {
   WithRunStrings,
 } from '../../ui/index.ts'
 import { isUpdating } from './groups.ts'
-import { ObstacleText } from './ObstacleText.tsx'
+import { PackageObstacle } from './ObstacleText.tsx'
 import { ResultLabel } from './ResultLabel.tsx'
 import { SettingFields } from './SettingFields.tsx'
 import { TurnOnDialog } from './TurnOnDialog.tsx'
@@ -61,7 +61,7 @@ function TurnedOff({ guest, details }: Props) {
   return (
     <div className="py-5">
       <EmptyState title={t(obstacle ? 'guestUpdates:notUpdated' : 'guestUpdates:isOff')} action={action}>
-        {obstacle ? <ObstacleText guest={guest} row={details} /> : t('guestUpdates:isOffWhy')}
+        {obstacle ? <PackageObstacle guest={guest} row={details} /> : t('guestUpdates:isOffWhy')}
       </EmptyState>
       {isOpen && <TurnOnDialog lines={[{ ...details, guest }]} onClose={() => setOpen(false)} />}
     </div>
@@ -105,7 +105,7 @@ function Waiting({ guest, details }: Props) {
   return (
     <Section label={t('guestUpdates:waiting')} small={about} action={actions}>
       <div className="grid grid-cols-1 gap-3 text-sm">
-        {(!isKnown || guest.state !== 'running') && <ObstacleText guest={guest} row={details} />}
+        {(!isKnown || guest.state !== 'running') && <PackageObstacle guest={guest} row={details} />}
         {removals.length > 0 && <Notice tone="warn">{t('guestUpdates:removals', { names: list(removals) })}</Notice>}
         {newRelease !== null && (
           <Notice tone="warn">{t('guestUpdates:newRelease', { release: list([newRelease]) })}</Notice>

@@ -1,26 +1,41 @@
-import type { GuestRow, GuestUpdateRow } from '@steward/contracts'
+import type { GuestRow, GuestUpdateRow, TranslatableMessage } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
 import { useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
-import { paths } from '../../routes/index.ts'
 import { translateRunMessage } from '../../runs/index.ts'
 import { StatusLabel } from '../../ui/index.ts'
+import { type Checked, sshAccessLinks } from './daily-check.ts'
 
 const aboutSsh = /\.(?:no-ssh|old-dispatcher|not-enabled)$/
 
+type Props = {
+  of: Checked
+  guest: GuestRow
+  obstacle: TranslatableMessage | null
+  isOn: boolean
+  isSupported?: boolean
+}
+
+export const PackageObstacle = ({
+  guest,
+  row: { obstacle, settings, isSupported },
+}: {
+  guest: GuestRow
+  row: GuestUpdateRow
+}) => <ObstacleText of="guestUpdates" isOn={settings !== null} {...{ guest, obstacle, isSupported }} />
+
 /** Why a guest's updates are not known, and where to go on. */
-export function ObstacleText({ guest, row }: { guest: GuestRow; row: GuestUpdateRow }) {
+export function ObstacleText({ of, guest, obstacle, isOn, isSupported = true }: Props) {
   const t = useT()
   const cluster = useClusterId()
-  const { obstacle, isSupported, settings } = row
-  const isOff = isSupported && settings !== null && guest.state !== 'running'
+  const isOff = isSupported && isOn && guest.state !== 'running'
   const reason = isOff
     ? t('guestUpdates:notRunning')
     : obstacle
       ? translateRunMessage(t, obstacle)
       : t('guestUpdates:notCheckedYet')
   const wayOut = aboutSsh.test(obstacle?.key ?? '') ? (
-    <Link {...paths.containerUpdateAccess(cluster)} data-apart className="relative z-1 link-action">
+    <Link {...sshAccessLinks[of](cluster)} data-apart className="relative z-1 link-action">
       {t('guestUpdates:sshLink')}
     </Link>
   ) : (
@@ -31,7 +46,7 @@ export function ObstacleText({ guest, row }: { guest: GuestRow; row: GuestUpdate
       </a>
     )
   )
-  if (!isSupported || !settings)
+  if (!isSupported || !isOn)
     return (
       <>
         <span className="me-1">{reason}</span> {wayOut}

@@ -7,19 +7,23 @@ import { paths } from '../../routes/index.ts'
 import { Button, type Column, DataTable, Loading, sanitizeInlineName, Section, WithRunStrings } from '../../ui/index.ts'
 import type { GuestLine } from './groups.ts'
 import { GuestName } from './GuestName.tsx'
-import { ObstacleText } from './ObstacleText.tsx'
+import { PackageObstacle } from './ObstacleText.tsx'
 import { isNoteworthy, ResultLabel } from './ResultLabel.tsx'
 import { TurnOnDialog } from './TurnOnDialog.tsx'
 import { useDailyCheck } from './use-daily-check.ts'
 import type { GuestUpdateList } from './use-guest-updates.ts'
 
-/** The guests that the next update leaves out, with the reason. */
-export function OtherGuests({ list }: { list: GuestUpdateList }) {
+export type ReasonRow = { key: string; name: ReactNode; text: ReactNode }
+/** `more`: rows that follow those of the guests. */
+type Props = { list: GuestUpdateList; more: readonly ReasonRow[] }
+
+/** What the next update leaves out, with the reason. */
+export function OtherGuests({ list, more }: Props) {
   if (list.error) return <ErrorNotice error={list.error} onAgain={list.again} />
   if (list.isLoading) return <Loading rows={4} />
   return (
     <WithRunStrings fallback={<Loading rows={4} />}>
-      <NotIncluded list={list} />
+      <NotIncluded list={list} more={more} />
     </WithRunStrings>
   )
 }
@@ -67,8 +71,8 @@ export function ScheduleLink({ list }: { list: GuestUpdateList }) {
 /** Longer lists end with a count. */
 const maxNames = 30
 
-const reasonColumns = (t: T): Column<{ key: string; name: ReactNode; text: ReactNode }>[] => [
-  { id: 'name', head: t('guestUpdates:guest'), width: '12rem', cell: ({ name }) => name },
+const reasonColumns = (t: T): Column<ReasonRow>[] => [
+  { id: 'name', head: t('updates:name'), width: '14rem', cell: ({ name }) => name },
   {
     id: 'reason',
     head: t('guestUpdates:state'),
@@ -77,7 +81,7 @@ const reasonColumns = (t: T): Column<{ key: string; name: ReactNode; text: React
   },
 ]
 
-function NotIncluded({ list }: { list: GuestUpdateList }) {
+function NotIncluded({ list, more }: Props) {
   const t = useT()
   const cluster = useClusterId()
   const [isTurningOn, setTurningOn] = useState(false)
@@ -116,16 +120,17 @@ function NotIncluded({ list }: { list: GuestUpdateList }) {
         <div className="grid gap-1">
           {line.last && isNoteworthy(line.last) && <ResultLabel result={line.last} />}
           <span>
-            <ObstacleText guest={line.guest} row={line} />
+            <PackageObstacle guest={line.guest} row={line} />
           </span>
         </div>,
       ),
     ),
     summary('upToDate', quiet),
     summary('off', off),
+    more,
   ].flat()
   if (rows.length === 0) return null
-  const label = t(waiting.length > 0 ? 'guestUpdates:notIncluded' : 'guestUpdates:guests')
+  const label = t(waiting.length + more.length > 0 ? 'guestUpdates:notIncluded' : 'guestUpdates:guests')
   const turnOn = candidates.length > 0 && (
     <Button size="small" onClick={() => setTurningOn(true)}>
       {t('guestUpdates:turnOn')}

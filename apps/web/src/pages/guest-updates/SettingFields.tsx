@@ -1,9 +1,8 @@
 import type { GuestRow, GuestUpdateSettings } from '@steward/contracts'
 import { api, invalidate, useSubmit } from '../../api/index.ts'
-import { FormError, useClusterId, useStorages } from '../../cluster/index.ts'
+import { FormError, useClusterId, useGuestApplications, useStorages } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { Button, SelectField, SwitchField } from '../../ui/index.ts'
-import { removeFromDailyCheck } from './daily-check.ts'
 import { useDailyCheck } from './use-daily-check.ts'
 
 function Explained({ label, why }: { label: string; why: string }) {
@@ -26,11 +25,11 @@ export function SettingFields({ guest, settings, mayConfigure, canSnapshot }: Pr
   const t = useT()
   const cluster = useClusterId()
   const daily = useDailyCheck()
+  const applications = useGuestApplications(guest)
   const { vmid, node } = guest
   const storages = useStorages().rows.filter((row) => row.node === node && row.content.includes('backup'))
   const submit = useSubmit(async (next: GuestUpdateSettings | null) => {
-    const others = daily.vmids.filter((candidate) => candidate !== vmid)
-    if (!next && daily.vmids.includes(vmid)) await removeFromDailyCheck(cluster, daily.schedule, others)
+    if (!next && !applications.status?.isEnabled) await daily.remove(vmid)
     await api.saveGuestUpdateSettings({ params: { cluster }, body: { guests: [{ vmid, settings: next }] } })
     await invalidate('readGuestUpdates')
   })
@@ -70,7 +69,11 @@ export function SettingFields({ guest, settings, mayConfigure, canSnapshot }: Pr
       )}
       <FormError error={submit.error} />
       {mayConfigure && (
-        <Button size="small" busy={submit.busy || daily.isLoading} onClick={() => submit.run(null)}>
+        <Button
+          size="small"
+          busy={submit.busy || daily.isLoading || applications.isLoading}
+          onClick={() => submit.run(null)}
+        >
           {t('guestUpdates:turnOff')}
         </Button>
       )}

@@ -38,8 +38,7 @@ export function PackageTable({ packages }: { packages: readonly GuestPackageRow[
 /** How near the end the user must be for new lines to scroll into view, in pixels. */
 const followWithin = 60
 
-function InstallLog({ log }: { log: string }) {
-  const t = useT()
+export function InstallLog({ log, label }: { log: string; label: string }) {
   const box = useRef<HTMLDivElement>(null)
   const follows = useRef(true)
   useLayoutEffect(() => {
@@ -49,7 +48,7 @@ function InstallLog({ log }: { log: string }) {
     <div
       ref={box}
       role="group"
-      aria-label={t('guestUpdates:log')}
+      aria-label={label}
       // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a box that scrolls must be reachable by keyboard
       tabIndex={0}
       className="max-h-80 overflow-auto rounded-md bg-sunk px-4 py-3 text-xs leading-normal"
@@ -78,7 +77,7 @@ export function UpdateDetails({ update: { packages, log, error } }: { update: Gu
         </p>
       )}
       {log === null && <p className="text-sm text-ink-2">{t('guestUpdates:logForbidden')}</p>}
-      {log && <InstallLog log={log} />}
+      {log && <InstallLog log={log} label={t('guestUpdates:log')} />}
       <Disclosure summary={t('updates:count', { count: packages.length })}>
         <PackageTable packages={packages} />
       </Disclosure>

@@ -1,7 +1,16 @@
 import type { ScheduleDefinition, ScheduleRow } from '@steward/contracts'
 import { api, invalidate } from '../../api/index.ts'
 import { browserTimeZone } from '../../format/index.ts'
+import { paths } from '../../routes/index.ts'
 import { newIdempotencyKey } from '../../runs/index.ts'
+
+/** What the daily check counts in a guest. Each is turned on by itself, and has its own switch for containers. */
+export type Checked = 'guestUpdates' | 'applications'
+
+export const sshAccessLinks = {
+  guestUpdates: paths.containerUpdateAccess,
+  applications: paths.containerApplicationAccess,
+} satisfies Record<Checked, unknown>
 
 const listedIn = ({ definition: { action } }: ScheduleRow): readonly number[] | null =>
   action.kind === 'guest-update-check' && 'vmids' in action.guests ? action.guests.vmids : null

@@ -23,6 +23,9 @@ export { prefetchGuestPage } from './guest/use-guest.ts'
 const GuestUpdatesTab = lazy(() =>
   import('../guest-updates/index.ts').then((module) => ({ default: module.GuestUpdatesTab })),
 )
+const ApplicationsSwitch = lazy(async () => ({
+  default: (await import('../applications/index.ts')).ApplicationsSwitch,
+}))
 
 /** It builds all actions of the guest, which neither a change of tab nor a tab's count affects. */
 const Head = memo(GuestHead)
@@ -74,6 +77,7 @@ function Tab({ guest, tab, tabs }: { guest: GuestRow; tab: GuestTab; tabs: reado
     return (
       <Suspense fallback={<Loading rows={4} />}>
         <GuestUpdatesTab guest={guest} />
+        <ApplicationsSwitch guest={guest} />
       </Suspense>
     )
   if (tab === 'activity') return <ActivityTab guest={guest} />

@@ -1,3 +1,4 @@
+import { useState } from 'react'
 import { type T, useT } from '../../messages/index.ts'
 import {
   Badge,
@@ -11,6 +12,7 @@ import {
   Progress,
   Readout,
   Readouts,
+  RowCheckbox,
   Sparkline,
   StatusLabel,
   Tag,
@@ -84,7 +86,19 @@ const lines: readonly Line[] = [
   { name: 'jellyfin', node: 'birch', load: 0.7 },
 ]
 
+function Tick({ label }: { label: string }) {
+  const [checked, setChecked] = useState(true)
+  return <RowCheckbox label={label} checked={checked} onChange={setChecked} />
+}
+
 const columnsOf = (t: T): Column<Line>[] => [
+  {
+    id: 'pick',
+    head: t('applications:selected'),
+    width: '2rem',
+    onPhone: 'actions',
+    cell: ({ name }) => <Tick label={t('guests:select', { name })} />,
+  },
   { id: 'name', head: t('guests:name'), sortBy: ({ name }) => name, cell: ({ name }) => name },
   { id: 'node', head: t('overview:node'), onPhone: 'beside', from: 'md', cell: ({ node }) => node },
   {
@@ -98,7 +112,7 @@ const columnsOf = (t: T): Column<Line>[] => [
 export function TableExamples() {
   const t = useT()
   return (
-    <KitSection name="DataTable, Loading, Empty">
+    <KitSection name="DataTable, RowCheckbox, Loading, Empty">
       <DataTable label={t('guests:title')} columns={columnsOf(t)} rows={lines} keyOf={({ name }) => name} />
       <Loading />
       <EmptyState title={t('guests:none')}>{t('guests:noneWhy')}</EmptyState>

@@ -54,6 +54,13 @@ test('updates are only free of security fixes once every list and changelog has 
   expect(say({ packages: 41, security: ['a', 'b'] })).toEqual({ value: '2 security fixes', note: 'Among 41 packages' })
 })
 
+test('waiting applications are counted beside the packages', () => {
+  const onNodes = { security: [], unchecked: 0, unknown: [], isReading: false }
+  const inGuests = { packages: 0, security: [], unmarked: 0, unchecked: 0, applications: 2 }
+  const say = (packages: number) => summarizeUpdates(t, { ...onNodes, packages }, [], inGuests).value
+  expect([say(0), say(21)]).toEqual(['2 applications', '21 packages, 2 applications'])
+})
+
 test('a full storage is named even if others are unknown, and space is not enough while one is', () => {
   const [storage] = mergeSharedStorages([testStorage('alder', 'nas', { used: 99, max: 100 })])
   const given = { storage, tone: undefined, days: null, unknown: [] }

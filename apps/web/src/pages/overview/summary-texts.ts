@@ -42,7 +42,7 @@ export function summarizeUpdates(
   t: T,
   { unchecked, unknown, isReading, ...onNodes }: UpdatesSummary,
   findings: readonly Pick<FindingRow, 'rule' | 'severity' | 'state'>[],
-  inGuests: GuestUpdatesSummary = { packages: 0, security: [], unmarked: 0, unchecked: 0 },
+  inGuests: GuestUpdatesSummary = { packages: 0, security: [], unmarked: 0, unchecked: 0, applications: 0 },
 ): SummaryText {
   const packages = onNodes.packages + inGuests.packages
   const security = [...new Set([...onNodes.security, ...inGuests.security])]
@@ -65,6 +65,12 @@ export function summarizeUpdates(
     : findings.some(isRepositoryProblem)
       ? t('overview:updatesBadRepository')
       : guestGap
+  const applications = inGuests.applications > 0 && t('overview:updatesApplications', { count: inGuests.applications })
+  const withApplications = (text: string) => (applications ? `${text}${t('comma')}${applications}` : text)
+  if (packages === 0 && applications)
+    return why
+      ? { value: applications, note: why, tone: 'unknown' }
+      : { value: applications, note: t('overview:updatesNewerImages') }
   if (packages === 0)
     return why ? unknownSummary(t, why) : { value: t('overview:updatesNone'), note: t('overview:updatesNoneNote') }
   const open =
@@ -72,9 +78,9 @@ export function summarizeUpdates(
   if (security.length > 0)
     return {
       value: t('overview:updatesSecurity', { count: security.length }),
-      note: open ?? t('overview:updatesAmong', { count: packages }),
+      note: open ?? withApplications(t('overview:updatesAmong', { count: packages })),
     }
-  const value = t('overview:updatesCount', { count: packages })
+  const value = withApplications(t('overview:updatesCount', { count: packages }))
   return open ? { value, note: open, tone: 'unknown' } : { value, note: t('overview:updatesNoSecurity') }
 }
 

@@ -67,7 +67,7 @@ export function RunHeaderActions({ run, cancelNote }: { run: RunReply; cancelNot
       {run.cancels && !cancels && (
         <p className="w-full text-xs whitespace-pre-line text-ink-3">
           {(!isAhead && cancelNote) || whatCancels(run.cancels, run, t)}
-          {run.runbook === 'guest-update' && `\n${t('run:cancelUpdate')}`}
+          {(run.runbook === 'guest-update' || run.runbook === 'application-update') && `\n${t('run:cancelUpdate')}`}
         </p>
       )}
       {run.children && !isAhead && !cancels && <p className="w-full text-xs text-ink-3">{leads}</p>}

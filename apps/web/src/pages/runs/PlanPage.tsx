@@ -1,6 +1,6 @@
 import { traitsOf, propertiesOf, type RunPlan } from '@steward/contracts'
 import { Link, useRouter, useSearch } from '@tanstack/react-router'
-import { type ReactNode, useMemo } from 'react'
+import { lazy, type ReactNode, Suspense, useMemo } from 'react'
 import { useClusterId } from '../../cluster/index.ts'
 import { useLocale, useT } from '../../messages/index.ts'
 import { paths, useUrlSearch } from '../../routes/index.ts'
@@ -39,6 +39,8 @@ import { SavePointOffer } from './SavePointOffer.tsx'
 import { useRunOfHistoryEntry } from './started-here.ts'
 import { StartedAlready } from './StartedAlready.tsx'
 
+const ApplicationPlan = lazy(async () => ({ default: (await import('./ApplicationPlan.tsx')).ApplicationPlan }))
+
 export function PlanPage() {
   return (
     <WithRunStrings fallback={<Loading rows={4} />}>
@@ -57,7 +59,7 @@ function RequestedPlan() {
   )
   const { run: started, forget } = useRunOfHistoryEntry()
   if (started !== null) return <StartedAlready id={started} onAnew={forget} />
-  if (runRequest) return <PlanLoader key={JSON.stringify(runRequest)} runRequest={runRequest} />
+  if (runRequest) return <PlanLoader key={keyOf(runRequest)} runRequest={runRequest} />
   return (
     <>
       <RunCrumbs />
@@ -68,6 +70,10 @@ function RequestedPlan() {
     </>
   )
 }
+
+/** A choice that is made on the plan itself keeps the page, and with it the focus. */
+const keyOf = (runRequest: RunRequest): string =>
+  JSON.stringify(runRequest, (name, value: unknown) => (name === 'onFailure' ? undefined : value))
 
 /** Drops the parameters that are absent from the URL. */
 const given = <Values extends Record<string, string | undefined>>(values: Values) =>
@@ -92,6 +98,16 @@ export function PlanLoader({ runRequest, onStarted, onBack, renderSummary }: Pla
     void router.navigate(paths.run(cluster, id))
   })
   const { plan, error } = view
+  if (plan?.application && !plan.blocked)
+    return (
+      <Suspense fallback={<Loading rows={5} />}>
+        <ApplicationPlan
+          {...{ view, plan, runRequest }}
+          summary={plan.application}
+          details={<Details view={view} plan={plan} runRequest={runRequest} />}
+        />
+      </Suspense>
+    )
   if (plan)
     return <Shown view={view} plan={plan} runRequest={runRequest} onBack={onBack} summary={renderSummary?.(plan)} />
   return (
@@ -173,22 +189,29 @@ function Shown({ view, plan, runRequest, onBack, summary }: Props) {
         </StartBar>
       </div>
       {plan.shutdown && !plan.blocked && <ShutdownOrder summary={plan.shutdown} />}
-      <PlanDetails
-        plan={plan}
-        open={isComparison(plan.runbook) || plan.steps.some(({ wayBack }) => wayBack)}
-        onOverride={view.override}
-        steps={
-          plan.steps.length > 0 && (
-            <div>
-              <PlannedSteps plan={plan} open />
-              <FoldedSection label={t('run:exportTitle')} small={t('run:exportSmall')}>
-                <ExportSection runRequest={runRequest} />
-              </FoldedSection>
-            </div>
-          )
-        }
-      />
+      <Details view={view} plan={plan} runRequest={runRequest} />
     </>
+  )
+}
+
+function Details({ view, plan, runRequest }: Pick<Props, 'view' | 'plan' | 'runRequest'>) {
+  const t = useT()
+  return (
+    <PlanDetails
+      plan={plan}
+      open={isComparison(plan.runbook) || plan.steps.some(({ wayBack }) => wayBack)}
+      onOverride={view.override}
+      steps={
+        plan.steps.length > 0 && (
+          <div>
+            <PlannedSteps plan={plan} open />
+            <FoldedSection label={t('run:exportTitle')} small={t('run:exportSmall')}>
+              <ExportSection runRequest={runRequest} />
+            </FoldedSection>
+          </div>
+        )
+      }
+    />
   )
 }
 

@@ -8,12 +8,14 @@ import { Crumbs, Icon, UntrustedText } from '../../ui/index.ts'
 
 type Props = {
   subject?: RunSubject
+  /** The application in that guest. */
+  application?: string
   id?: number
   parent?: number | null
 }
 
 /** A run's breadcrumbs: its navigation item › its subject › the run, or its parent run. */
-export function RunCrumbs({ subject, id, parent }: Props) {
+export function RunCrumbs({ subject, application, id, parent }: Props) {
   const t = useT()
   const place = useRunNavItem()
   const cluster = useClusterId()
@@ -27,6 +29,12 @@ export function RunCrumbs({ subject, id, parent }: Props) {
         </>
       )}
       {subject && subject.kind !== 'bulk' && <SubjectCrumb subject={subject} />}
+      {application !== undefined && (
+        <>
+          <Icon name="right" size={12} />
+          <UntrustedText text={application} max={63} />
+        </>
+      )}
       {id !== undefined && (
         <>
           <Icon name="right" size={12} />

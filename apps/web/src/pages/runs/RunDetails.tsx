@@ -8,8 +8,11 @@ import { RunLog } from './RunLog.tsx'
 import { RunSteps } from './RunSteps.tsx'
 import { TaskSection } from './TaskSection.tsx'
 
+/** `isFolded`: the page explains a failure itself. */
+type Props = { run: RunReply; isFolded?: boolean; children?: ReactNode }
+
 /** How a run got to its result. It is one fold, except for what the user has to follow or repair. */
-export function RunDetails({ run, children }: { run: RunReply; children?: ReactNode }) {
+export function RunDetails({ run, isFolded = false, children }: Props) {
   const t = useT()
   const task = stepWithTask(run)
   const warnings = run.checks.filter(({ level }) => level !== 'ok').length
@@ -17,7 +20,7 @@ export function RunDetails({ run, children }: { run: RunReply; children?: ReactN
     t('run:checksPassed', { count: run.checks.length - warnings }),
     ...(warnings > 0 ? [t('run:checksWarned', { count: warnings })] : []),
   ]
-  const isDone = run.state === 'succeeded'
+  const isDone = isFolded || run.state === 'succeeded'
   const isRunning = run.state === 'running'
   const steps = run.children ? (
     <ChildRuns run={run} />

@@ -1,5 +1,5 @@
 import type { RunReply } from '@steward/contracts'
-import type { ReactNode } from 'react'
+import type { ComponentProps, ReactNode } from 'react'
 import { useNow } from '../../api/index.ts'
 import { formatDateTime, formatDuration } from '../../format/index.ts'
 import { type T, useLocale } from '../../messages/index.ts'
@@ -21,16 +21,18 @@ type Props = {
   guests: readonly ResultGuest[]
   actions: ReactNode
   headline?: { head: string; leads: string[] } | null
+  /** Replaces the run's state, where later changes have overtaken it. */
+  badge?: Pick<ComponentProps<typeof Badge>, 'kind'> & { text: string }
 }
 
-export function RunHead({ run, guests, actions, headline }: Props) {
+export function RunHead({ run, guests, actions, headline, badge }: Props) {
   const { t, locale } = useLocale()
   const { head, leads } = headline ??
     resultHeadlineOf(run, guests, t) ?? {
       head: runHeadlineOf(run, t, locale),
       leads: runSubtitlesOf(run, t, locale),
     }
-  const { kind, text } = badgeOf(run, t)
+  const { kind, text } = badge ?? badgeOf(run, t)
   return (
     <>
       <div className="mt-4 mb-2 flex flex-wrap items-center gap-x-3 gap-y-1 text-sm text-ink-2">

@@ -1,4 +1,4 @@
-import type { RunReply } from '@steward/contracts'
+import { type RunReply, traitsOf } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { useParams } from '@tanstack/react-router'
 import { lazy, Suspense } from 'react'
@@ -28,6 +28,7 @@ import { RunProgressLine } from './RunProgressLine.tsx'
 const RebuildRun = lazy(async () => ({ default: (await import('./rebuild/RebuildRun.tsx')).RebuildRun }))
 const ShutdownRun = lazy(async () => ({ default: (await import('./ShutdownRun.tsx')).ShutdownRun }))
 const AttachmentRun = lazy(async () => ({ default: (await import('./AttachmentRun.tsx')).AttachmentRun }))
+const ApplicationRun = lazy(async () => ({ default: (await import('./ApplicationRun.tsx')).ApplicationRun }))
 const UpdateOfRun = lazy(() => import('../guest-updates/index.ts').then((module) => ({ default: module.UpdateOfRun })))
 
 /** The polling interval: a fallback in case the live stream is lost. */
@@ -40,6 +41,10 @@ const showsTest = ({ state, steps, changedSince }: RunReply): boolean =>
   ['succeeded', 'needs-attention', 'given-up', 'failed'].includes(state) &&
   changedSince.length === 0 &&
   steps.every((step) => !step.state.startsWith('undo'))
+
+/** Any other end needs the cause of the failure, not the state of the application. */
+const showsApplication = ({ runbook, state }: RunReply): boolean =>
+  traitsOf(runbook).result === 'application' && ['succeeded', 'partly', 'undone'].includes(state)
 
 export function RunPage() {
   const { run: id = '' } = useParams({ strict: false })
@@ -72,6 +77,10 @@ function OneRun({ id }: { id: string }) {
     ) : query.data.result.attachment && showsTest(query.data) ? (
       <Suspense fallback={<Loading rows={6} />}>
         <AttachmentRun run={query.data} test={query.data.result.attachment} />
+      </Suspense>
+    ) : showsApplication(query.data) ? (
+      <Suspense fallback={<Loading rows={6} />}>
+        <ApplicationRun run={query.data} fallback={<Shown run={query.data} />} />
       </Suspense>
     ) : (
       <Shown run={query.data} />

@@ -2,13 +2,16 @@ import { useId, useState } from 'react'
 import { useGuests, useNodes } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { CheckField, sanitizeInlineName, Segmented, SelectField, TextField } from '../../ui/index.ts'
+import { ApplicationChoice } from './ApplicationChoice.tsx'
 import { actionKinds, type Draft, targets, toggled } from './draft.ts'
+import { useUpdatableApplications } from './use-updatable-applications.ts'
 
 type Props = { draft: Draft; onChange: (change: Partial<Draft>) => void }
 
 export function ActionFields({ draft, onChange }: Props) {
   const t = useT()
   const { kind } = draft
+  const offered = useUpdatableApplications(draft).map(({ name }) => name)
   return (
     <>
       <SelectField
@@ -28,6 +31,9 @@ export function ActionFields({ draft, onChange }: Props) {
         <NodeFields draft={draft} onChange={onChange} />
       ) : (
         <GuestFields draft={draft} onChange={onChange} />
+      )}
+      {kind === 'application-updates' && (
+        <ApplicationChoice names={draft.applications} offered={offered} onChange={onChange} />
       )}
       {kind === 'snapshot' && (
         <div className="grid grid-cols-2 gap-3 max-sm:grid-cols-1">

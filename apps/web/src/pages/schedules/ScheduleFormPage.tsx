@@ -34,6 +34,7 @@ import { weekdayName } from './timing.ts'
 import { TimingFields } from './TimingFields.tsx'
 import { useSchedulePlan } from './use-schedule-plan.ts'
 import { useSchedules } from './use-schedules.ts'
+import { useUpdatableApplications } from './use-updatable-applications.ts'
 
 export function ScheduleFormPage() {
   const t = useT()
@@ -95,7 +96,8 @@ function Form({ id, initial }: { id: number | null; initial: Draft }) {
     !busy && (needsStart ? [main, start] : [main]).some(({ plan }) => plan === undefined || plan.blocked)
   const missing = typeof parsed === 'string' ? parsed : startsAgain && !startDefinition ? 'start' : null
   const off = missing ? t(`schedules:missing-${missing}`) : isBlocked ? t('run:blockedOff') : null
-  const once = definition && id === null ? onceRequestOf(definition.action, guests) : null
+  const applications = useUpdatableApplications(draft)
+  const once = definition && id === null ? onceRequestOf(definition.action, guests, applications) : null
   return (
     <form
       className="grid grid-cols-1 items-start gap-x-12 gap-y-6 pt-4 md:grid-cols-2"

@@ -110,6 +110,7 @@ function noteOf(t: T, schedule: ScheduleRow, all: readonly ScheduleRow[]): strin
   const period = offPeriodOf(schedule, all)
   if (period) return t('schedules:offPeriod', period)
   if (paused?.by) return t('schedules:pausedBy', { user: sanitizeInlineName(paused.by, 64) })
+  if (action.kind === 'application-updates') return action.applications?.join(t('comma')) ?? t('applications:all')
   if (action.kind !== 'snapshot') return ''
   const { keepCount, keepDays } = action
   return [

@@ -1,4 +1,4 @@
-import type { GuestRow, GuestSelector, ScheduleAction, ScheduleDefinition } from '@steward/contracts'
+import type { ApplicationRow, GuestRow, GuestSelector, ScheduleAction, ScheduleDefinition } from '@steward/contracts'
 import { suggestSnapshotName } from '@steward/pve-format'
 import { browserTimeZone } from '../../format/index.ts'
 import type { search } from '../../routes/index.ts'
@@ -13,6 +13,7 @@ export const actionKinds = [
   'restore-test',
   'guest-updates',
   'guest-update-check',
+  'application-updates',
   'node-updates',
 ] as const
 export const targets = ['vmids', 'tag', 'pool', 'all'] as const
@@ -24,6 +25,8 @@ export type Draft = {
   vmids: readonly number[]
   tag: string
   pool: string
+  /** null for all. */
+  applications: readonly string[] | null
   keepCount: string
   keepDays: string
   /** null until the user has chosen: all nodes. */
@@ -45,12 +48,13 @@ const usualTimes: Readonly<Record<Draft['kind'], string>> = {
   'restore-test': '0 11 * * *',
   'guest-updates': '30 4 * * 0',
   'guest-update-check': '0 6 * * *',
+  'application-updates': '30 3 * * 0',
   'node-updates': '0 5 * * 0',
 }
 
 export const timingOf = ({ timing, kind }: Draft): Timing => timing ?? toTiming(usualTimes[kind])
 
-export function newDraft({ action, vmids, nodes, guests }: search.ScheduleSearch): Draft {
+export function newDraft({ action, vmids, nodes, guests, applications }: search.ScheduleSearch): Draft {
   const kind = actionKinds.find((candidate) => candidate === action) ?? 'shutdown'
   return {
     kind,
@@ -58,6 +62,7 @@ export function newDraft({ action, vmids, nodes, guests }: search.ScheduleSearch
     vmids: vmids?.split(',').map(Number).filter(Number.isSafeInteger) ?? [],
     tag: '',
     pool: '',
+    applications: applications?.split(',') ?? null,
     keepCount: '7',
     keepDays: '',
     nodes: nodes?.split(',') ?? null,
@@ -76,10 +81,17 @@ export function draftOf({ action, recurrence: { cron, timeZone } }: ScheduleDefi
     keepCount: String(action.keepCount ?? ''),
     keepDays: String(action.keepDays ?? ''),
   }
-  return { ...draft, ...keep, ...action.guests, target: targets.find((target) => target in action.guests) ?? 'all' }
+  const names = action.kind === 'application-updates' && { applications: action.applications }
+  return {
+    ...draft,
+    ...keep,
+    ...names,
+    ...action.guests,
+    target: targets.find((target) => target in action.guests) ?? 'all',
+  }
 }
 
-function selectorOf({ target, vmids, tag, pool }: Draft): GuestSelector | null {
+export function selectorOf({ target, vmids, tag, pool }: Draft): GuestSelector | null {
   if (target === 'all') return { all: true }
   if (target === 'vmids') return vmids.length > 0 ? { vmids: [...vmids] } : null
   if (target === 'tag') return tag.trim() === '' ? null : { tag: tag.trim() }
@@ -92,7 +104,7 @@ function limitOf(text: string, max: number): number | null | undefined {
   return Number.isInteger(Number(text)) && Number(text) >= 1 && Number(text) <= max ? Number(text) : undefined
 }
 
-export type Missing = 'guests' | 'nodes' | 'keep' | 'time'
+export type Missing = 'guests' | 'nodes' | 'applications' | 'keep' | 'time'
 
 function actionOf(draft: Draft, allNodes: readonly string[]): ScheduleAction | Missing {
   const { kind, runningGuests } = draft
@@ -100,6 +112,10 @@ function actionOf(draft: Draft, allNodes: readonly string[]): ScheduleAction | M
   if (kind === 'node-updates') return nodes.length > 0 ? { kind, nodes, runningGuests } : 'nodes'
   const guests = selectorOf(draft)
   if (!guests) return 'guests'
+  if (kind === 'application-updates')
+    return draft.applications?.length === 0
+      ? 'applications'
+      : { kind, guests, applications: draft.applications && [...draft.applications] }
   if (kind !== 'snapshot') return { kind, guests }
   const [keepCount, keepDays] = [limitOf(draft.keepCount, 1000), limitOf(draft.keepDays, 3650)]
   if (keepCount === undefined || keepDays === undefined || (keepCount === null && keepDays === null)) return 'keep'
@@ -119,12 +135,28 @@ function isSelected({ vmid, tags, pool, template }: GuestRow, selector: GuestSel
   return 'tag' in selector ? tags.includes(selector.tag) : 'all' in selector || pool === selector.pool
 }
 
-/** The same change as an ordinary plan, which can be started now or later; null if no guest matches. */
-export function onceRequestOf(action: ScheduleAction, rows: readonly GuestRow[]): RunRequest | null {
+export const selectedVmids = (rows: readonly GuestRow[], selector: GuestSelector): number[] =>
+  rows.flatMap((guest) => (isSelected(guest, selector) ? guest.vmid : []))
+
+/**
+ * The same change as an ordinary plan, which can be started now or later; null if nothing matches. `updatable`: the
+ * applications in the action's guests.
+ */
+export function onceRequestOf(
+  action: ScheduleAction,
+  rows: readonly GuestRow[],
+  updatable: readonly Pick<ApplicationRow, 'vmid' | 'name'>[],
+): RunRequest | null {
+  if (action.kind === 'application-updates') {
+    const applications = updatable.flatMap(({ vmid, name }) =>
+      (action.applications?.includes(name) ?? true) ? { vmid, name } : [],
+    )
+    return applications.length > 0 ? { runbook: 'guests-update', input: { vmids: [], applications } } : null
+  }
   if (action.kind === 'node-updates')
     return { runbook: 'cluster-update', input: { nodes: action.nodes, guests: action.runningGuests } }
   const { kind, guests } = action
-  const vmids = rows.flatMap((guest) => (isSelected(guest, guests) ? guest.vmid : []))
+  const vmids = selectedVmids(rows, guests)
   if (vmids.length === 0) return null
   if (kind === 'guest-updates') return { runbook: 'guests-update', input: { vmids } }
   if (kind === 'guest-update-check') return { runbook: kind, input: { vmids } }

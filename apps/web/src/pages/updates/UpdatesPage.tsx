@@ -2,6 +2,7 @@ import { ClusterFrame, useClusterId, useNodes } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { tabsOfUpdates, updateTabs, useTab } from '../../routes/index.ts'
 import { PageTabs, sortRows } from '../../ui/index.ts'
+import { LastApplicationUpdates, leftOutRows, useApplicationList, WaitingApplications } from '../applications/index.ts'
 import { ObjectProblems } from '../findings/index.ts'
 import { GuestPackageLinks, LastGuestUpdates, OtherGuests, useGuestUpdateList } from '../guest-updates/index.ts'
 import { PackageList } from './PackageList.tsx'
@@ -25,6 +26,7 @@ export function UpdatesPage() {
   )
   const found = useUpdates(nodes)
   const guests = useGuestUpdateList()
+  const applications = useApplicationList()
   const selection = useNodeSelection(nodes, found)
   const inGuests = guests.waiting.reduce((sum, { count }) => sum + (count?.packages ?? 0), 0)
   const tabs = tabsOfUpdates(t, cluster).map((candidate) =>
@@ -35,14 +37,28 @@ export function UpdatesPage() {
       <UpdatesHead
         found={found}
         guests={guests}
-        isLoading={source.isLoading || found.isLoading || guests.isLoading}
+        applications={applications}
+        isLoading={source.isLoading || found.isLoading || guests.isLoading || applications.isLoading}
         selection={selection}
       />
       <PageTabs tabs={tabs} current={tab} />
       <ClusterFrame source={source}>
         {tab === 'available' && <ObjectProblems rows={found.repositoryProblems} />}
-        {tab === 'available' && <UpdatesTable nodes={nodes} found={found} selection={selection} guests={guests} />}
-        {tab === 'available' && <OtherGuests list={guests} />}
+        {tab === 'available' && (
+          <UpdatesTable
+            nodes={nodes}
+            found={found}
+            selection={selection}
+            guests={guests}
+            onSelectAll={applications.selectAll}
+          />
+        )}
+        {tab === 'available' && !applications.isLoading && (
+          <>
+            <WaitingApplications list={applications} />
+            <OtherGuests list={guests} more={leftOutRows(applications, cluster, t)} />
+          </>
+        )}
         {tab === 'packages' && <PackageList found={found} />}
         {tab === 'packages' && <GuestPackageLinks list={guests} />}
         {tab === 'repositories' &&
@@ -50,6 +66,7 @@ export function UpdatesPage() {
             .filter(({ state }) => state === 'online')
             .map((node) => <RepositoriesSection key={node.id} node={node} named />)}
         {tab === 'history' && <LastGuestUpdates list={guests} />}
+        {tab === 'history' && <LastApplicationUpdates list={applications} />}
         {tab === 'history' && <UpdateHistory />}
       </ClusterFrame>
     </>

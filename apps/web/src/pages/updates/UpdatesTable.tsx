@@ -3,7 +3,7 @@ import { useNow } from '../../api/index.ts'
 import { useClusterId } from '../../cluster/index.ts'
 import { formatAge } from '../../format/index.ts'
 import { localeOf, type T, useT } from '../../messages/index.ts'
-import { type Column, DataTable, sanitizeInlineName, Segmented, StatusLabel } from '../../ui/index.ts'
+import { type Column, DataTable, RowCheckbox, sanitizeInlineName, Segmented, StatusLabel } from '../../ui/index.ts'
 import { type GuestUpdateList, ScheduleLink, timelineOf } from '../guest-updates/index.ts'
 import { totalMinutesOf } from './estimate.ts'
 import { ManualInstallNote } from './ManualInstallNote.tsx'
@@ -13,32 +13,31 @@ import { type NodeLine, useNodeLines } from './use-node-lines.ts'
 import type { NodeSelection } from './use-node-selection.ts'
 import type { Updates } from './use-updates.ts'
 
-type Props = { nodes: readonly NodeRow[]; found: Updates; selection: NodeSelection; guests: GuestUpdateList }
+type Props = {
+  nodes: readonly NodeRow[]
+  found: Updates
+  selection: NodeSelection
+  guests: GuestUpdateList
+  onSelectAll: (to: boolean) => void
+}
 
 const choices = ['migrate', 'shutdown'] as const
 
-function Checkbox({ label, checked, onChange }: { label: string; checked: boolean; onChange: (to: boolean) => void }) {
-  return (
-    <label className="grid size-6 cursor-pointer place-items-center touch:size-touch *:size-4 *:accent-accent">
-      <input type="checkbox" aria-label={label} checked={checked} onChange={({ target }) => onChange(target.checked)} />
-    </label>
-  )
-}
-
-function selectColumn({ selection, guests }: Props, t: T): Column<UpdateRow> {
+function selectColumn({ selection, guests, onSelectAll }: Props, t: T): Column<UpdateRow> {
   const selectable = { nodes: new Set(selection.selectable), guests: new Set(guests.selectable.map(String)) }
   const selected = { nodes: new Set(selection.selected), guests: new Set(guests.selected.map(({ guest }) => guest.id)) }
   const total = selectable.nodes.size + selectable.guests.size
   function selectAll(to: boolean) {
     selection.select(selection.selectable, to)
     guests.select(guests.selectable, to)
+    onSelectAll(to)
   }
   return {
     id: 'pick',
     head: t('guests:selectAll'),
     headCell:
       total > 0 ? (
-        <Checkbox
+        <RowCheckbox
           label={t('guests:selectAll')}
           checked={selected.nodes.size + selected.guests.size === total}
           onChange={selectAll}
@@ -50,7 +49,7 @@ function selectColumn({ selection, guests }: Props, t: T): Column<UpdateRow> {
     width: total > 0 ? '2rem' : '0',
     cell: ({ group, id, label }) =>
       selectable[group].has(id) && (
-        <Checkbox
+        <RowCheckbox
           label={t('guests:select', { name: sanitizeInlineName(label, 63) })}
           checked={selected[group].has(id)}
           onChange={(to) => (group === 'nodes' ? selection.select([id], to) : guests.select([Number(id)], to))}
@@ -138,7 +137,7 @@ export function UpdatesTable(props: Props) {
     checkedAt < Infinity && t('updates:guestsChecked', { age: formatAge(now - checkedAt, localeOf(t)) }),
   ].filter(Boolean)
   return (
-    <div className="grid grid-cols-1 gap-3">
+    <div className="grid grid-cols-1 gap-3 pb-4">
       <DataTable
         label={t('updates:title')}
         rows={rows}

@@ -1,5 +1,5 @@
 import type { RunPlan } from '@steward/contracts'
 
-/** A change that destroys data, or offers a save point first, is only confirmed on the plan's page. */
-export const needsFullPlan = ({ impact, saves }: RunPlan): boolean =>
-  impact.data === 'lost' || impact.data === 'if-alive' || saves !== undefined
+/** A change that destroys data, offers a save point first or updates an application is only confirmed on the plan's page. */
+export const needsFullPlan = ({ impact, saves, application }: RunPlan): boolean =>
+  impact.data === 'lost' || impact.data === 'if-alive' || saves !== undefined || application !== undefined

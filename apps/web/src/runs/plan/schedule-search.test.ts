@@ -10,3 +10,10 @@ test('a plan can be repeated if all its guests get the same schedulable action',
   expect(batch(power(101, 'start'), power(102, 'shutdown'))).toBeNull()
   expect(scheduleSearchOf(power(101, 'stop'))).toBeNull()
 })
+
+test('an update of applications is repeated by name, unless it includes packages', () => {
+  const applications = ['notes', 'wiki'].map((name) => ({ vmid: 113, name }))
+  const search = (vmids: number[]) => scheduleSearchOf({ runbook: 'guests-update', input: { vmids, applications } })
+  expect(search([])).toEqual({ action: 'application-updates', vmids: '113', applications: 'notes,wiki' })
+  expect(search([101])).toBeNull()
+})

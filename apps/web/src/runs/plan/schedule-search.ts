@@ -23,6 +23,14 @@ export function scheduleSearchOf({ runbook, input }: Pick<RunPlan, 'runbook' | '
     }
   if (runbook === 'node-update')
     return { action: 'node-updates', nodes: String(fieldOf(input, 'node')), guests: String(fieldOf(input, 'guests')) }
+  const applications = fieldOf(input, 'applications')
+  if (runbook === 'guests-update' && Array.isArray(applications) && applications.length > 0) {
+    const all = (name: string) => [...new Set(applications.map((entry) => String(fieldOf(entry, name))))].join()
+    const vmids = fieldOf(input, 'vmids')
+    // One schedule updates either packages or applications.
+    if (Array.isArray(vmids) && vmids.length > 0) return null
+    return { action: 'application-updates', vmids: all('vmid'), applications: all('name') }
+  }
   if (runbook === 'guests-update' || runbook === 'guest-update-check')
     return { action: runbook === 'guests-update' ? 'guest-updates' : runbook, vmids: String(fieldOf(input, 'vmids')) }
   const children = runbook === 'many' ? fieldOf(input, 'runs') : null

@@ -13,7 +13,7 @@ export const guestUpdates = {
   offList: 'Updates are off: {{names}}',
   guestsHave_one: '{{count}} guest has updates',
   guestsHave_other: '{{count}} guests have updates',
-  bothHave: '{{nodes}} and {{guests}} have updates',
+  bothHave: '{{first}} and {{last}} have updates',
   nodes_one: '{{count}} node',
   nodes_other: '{{count}} nodes',
   nodesUpToDate: 'No updates for the nodes',

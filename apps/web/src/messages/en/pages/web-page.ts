@@ -3,6 +3,7 @@ export const webPage = {
   edit: 'Edit web page',
   confirm: 'Confirm',
   proposed: 'Proposed from the notes or name, not confirmed yet',
+  proposals: 'Proposed addresses',
   title: 'Web page of {{name}}',
   address: 'Address',
   hint: 'The link is added to the notes in PVE, and checked every minute',

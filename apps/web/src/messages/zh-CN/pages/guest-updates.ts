@@ -15,7 +15,7 @@ export const guestUpdates = translationOf<typeof english>()({
   upToDateList: '已是最新：{{names}}',
   offList: '更新未开启：{{names}}',
   guestsHave_other: '{{count}} 台客户机有更新',
-  bothHave: '{{nodes}}和 {{guests}}有更新',
+  bothHave: '{{first}}和 {{last}}有更新',
   nodes_other: '{{count}} 个节点',
   nodesUpToDate: '节点没有可用更新',
   uncheckedCount_other: '{{count}} 台客户机无法检查',

@@ -6,6 +6,7 @@ export const webPage = translationOf<typeof english>()({
   edit: '编辑网页',
   confirm: '确认',
   proposed: '根据备注或名称推荐，尚未确认',
+  proposals: '建议的地址',
   title: '{{name}} 的网页',
   address: '地址',
   hint: '链接将添加到 PVE 的备注中，并每分钟检查一次',

@@ -123,6 +123,8 @@ export const overview = translationOf<typeof english>()({
   updatesNone: '已是最新',
   updatesNoneNote: '没有待安装的软件包',
   updatesCount_other: '{{count}} 个软件包',
+  updatesApplications_other: '{{count}} 个应用',
+  updatesNewerImages: '有待更新的新镜像',
   updatesSecurity_other: '{{count}} 个安全修复',
   updatesAmong_other: '共 {{count}} 个软件包',
   updatesNoSecurity: '没有安全修复',

@@ -136,7 +136,7 @@ export const shell = translationOf<typeof english>()({
   'tab-tasks': '任务',
   'tab-versions': '设置版本',
   allClusters: '全部集群',
-  updateCount_other: '{{count}} 个软件包',
+  updateCount_other: '{{count}} 项更新',
   demo: '演示',
   demoSimulated: '一切均为模拟',
   demoTry: '一切均为模拟。试一试：',

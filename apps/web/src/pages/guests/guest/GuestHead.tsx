@@ -4,7 +4,7 @@ import { Link } from '@tanstack/react-router'
 import { GuestActions } from '../../../actions/index.ts'
 import { GuestAddress, GuestWebPage } from '../../../addresses/index.ts'
 import { apiQuery, useSeesOnlyOwnGuests, useNow } from '../../../api/index.ts'
-import { isOnUnreachableNode, useClusterId, useGuestState } from '../../../cluster/index.ts'
+import { isOnUnreachableNode, useClusterId, useGuestApplications, useGuestState } from '../../../cluster/index.ts'
 import { formatDuration } from '../../../format/index.ts'
 import { osTypeLabel } from '../../../guest-config/index.ts'
 import { useLocale, useT } from '../../../messages/index.ts'
@@ -28,12 +28,18 @@ export function GuestHead({ guest }: { guest: GuestRow }) {
   const cluster = useClusterId()
   const hasOwnGuests = useSeesOnlyOwnGuests(cluster)
   const config = useGuestConfig(guest)
-  const found = useQuery({
+  const count = useQuery({
     ...apiQuery('readGuestUpdates', { params: { cluster, vmid: guest.id } }),
     enabled: !guest.template,
     staleTime: 600_000,
-  }).data?.count?.system
-  const system = found || (config.data ? osTypeLabel(config.data.data, t) : config.isLoading ? '' : '?')
+  }).data?.count
+  const packages = count?.packages ?? 0
+  const applications = useGuestApplications(guest).rows.filter(({ update }) => update === 'available').length
+  const waiting = [
+    ...(packages > 0 ? [t('updates:count', { count: packages })] : []),
+    ...(applications > 0 ? [t('applications:count', { count: applications })] : []),
+  ].join(t('comma'))
+  const system = count?.system || (config.data ? osTypeLabel(config.data.data, t) : config.isLoading ? '' : '?')
   const reachable: HeadValue[] = [
     { label: t('guestSettings:webPage'), value: <GuestWebPage guest={guest} />, onPhone: true },
     { label: t('guestSettings:address'), value: <GuestAddress guest={guest} />, onPhone: true },
@@ -49,6 +55,7 @@ export function GuestHead({ guest }: { guest: GuestRow }) {
       ),
     },
     { label: t('guestSettings:lastBackup'), value: <LastBackupValue guest={guest} /> },
+    ...(waiting === '' ? [] : [{ label: t('updates:title'), value: waiting }]),
     ...(hasOwnGuests ? [] : [{ label: t('guestSettings:tags'), value: <Tags guest={guest} /> }]),
   ]
   return (

@@ -4,7 +4,7 @@ import { useQuery } from '@tanstack/react-query'
 import { useParams } from '@tanstack/react-router'
 import { pveQuery, apiQuery, queryClient, useSession } from '../../../api/index.ts'
 import type { ChartSpan } from '../../../charts/index.ts'
-import { isOnUnreachableNode, useClusterId, useGuests } from '../../../cluster/index.ts'
+import { applicationsQuery, isOnUnreachableNode, useClusterId, useGuests } from '../../../cluster/index.ts'
 import { useOfferedRunbooks, useRuns } from '../../../runs/index.ts'
 
 /** The guest in the URL, from the live list. */
@@ -67,6 +67,8 @@ export function prefetchGuestPage(cluster: string, vmid: string, tab: string | u
   if (!guest || isOnUnreachableNode(guest)) return
   void queryClient.prefetchQuery(pendingQuery(cluster, guest))
   if (tab === undefined && !guest.template) void queryClient.prefetchQuery(historyQuery(cluster, guest, 'day'))
+  // They are above the charts, which they would push down if they came later.
+  if (tab === undefined && !guest.template) void queryClient.prefetchQuery(applicationsQuery(cluster, vmid))
   if (tab === 'backups') void queryClient.prefetchQuery(apiQuery('listBackups', { params: { cluster, vmid } }))
 }
 

@@ -3,9 +3,11 @@ import { arrayMove, SortableContext, sortableKeyboardCoordinates, verticalListSo
 import type { BoardPreview, BoardTile } from '@steward/contracts'
 import { useT } from '../../../messages/index.ts'
 import { newIdempotencyKey } from '../../../runs/index.ts'
-import { Button, cleanText } from '../../../ui/index.ts'
+import { Button, cleanText, Menu } from '../../../ui/index.ts'
 import { tileFor } from './suggest.ts'
 import { TileEditor } from './TileEditor.tsx'
+import { UrlTestOutcome } from './UrlTest.tsx'
+import { useApplicationTiles } from './use-application-tiles.ts'
 import { tileSubjectKey, useTileSubjects } from './use-subjects.ts'
 
 const empty: Omit<BoardTile, 'id'> = {
@@ -24,6 +26,7 @@ type Props = { tiles: readonly BoardTile[]; preview: BoardPreview | undefined; o
 export function TileList({ tiles, preview, onChange }: Props) {
   const t = useT()
   const { choices, running } = useTileSubjects()
+  const applications = useApplicationTiles(choices.guests, (tile) => onChange([...tiles, tile]))
   const taken = new Set(tiles.flatMap(({ watches }) => watches.map(tileSubjectKey)))
   const suggested = running.filter(
     ({ row: { id }, cluster }) => !taken.has(tileSubjectKey({ cluster, kind: 'guest', id })),
@@ -78,6 +81,13 @@ export function TileList({ tiles, preview, onChange }: Props) {
         <Button icon="plus" onClick={() => onChange([...tiles, { ...empty, id: newIdempotencyKey() }])}>
           {t('boards:addTile')}
         </Button>
+        {applications.items.length > 0 && (
+          <Menu
+            label={t('applications:addTile')}
+            text={t('applications:addTile')}
+            groups={() => [{ items: applications.items }]}
+          />
+        )}
         {suggested.length > 0 && (
           <Button
             onClick={() =>
@@ -88,6 +98,7 @@ export function TileList({ tiles, preview, onChange }: Props) {
           </Button>
         )}
       </div>
+      <UrlTestOutcome {...applications.outcome} />
     </div>
   )
 }

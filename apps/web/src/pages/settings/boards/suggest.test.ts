@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { isSuggested, suggestTiles } from './suggest.ts'
+import { applicationTileFor, isSuggested, suggestTiles } from './suggest.ts'
 
 const running = (...names: (string | null)[]) =>
   names.map((name, at) => ({ row: { id: String(100 + at), name }, cluster: 'home' }))
@@ -41,4 +41,14 @@ test('running guests are suggested, except the one in which Steward runs', () =>
   expect(isSuggested({ state: 'running' })).toBe(true)
   expect(isSuggested({ state: 'stopped' })).toBe(false)
   expect(isSuggested({ state: 'running', runsSteward: true })).toBe(false)
+})
+
+test('an application’s tile watches its guest and its page, and has no actions for the whole guest', () => {
+  const page = { cluster: '', kind: 'url', id: 'https://photos.example.org/', isOpened: false } as const
+  expect(applicationTileFor({ cluster: 'home', vmid: 113, name: 'immich' }, page, 'a')).toMatchObject({
+    name: 'Immich',
+    picture: 'photo',
+    watches: [{ cluster: 'home', kind: 'guest', id: '113' }, page],
+    actions: [],
+  })
 })

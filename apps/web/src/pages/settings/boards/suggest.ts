@@ -1,4 +1,4 @@
-import type { BoardTile, GuestRow, TilePicture } from '@steward/contracts'
+import type { BoardTile, GuestRow, TilePicture, TileSubject } from '@steward/contracts'
 
 /** Common services at home, by the usual names of their guests. */
 const known: readonly [RegExp, TilePicture][] = [
@@ -66,4 +66,14 @@ export function tileFor({ id, name }: Pick<GuestRow, 'id' | 'name'>, cluster: st
     isCaredFor: false,
     actions: [],
   }
+}
+
+/** It has no actions, because they would reboot or shut down the whole guest. */
+export function applicationTileFor(
+  { cluster, vmid, name }: { cluster: string; vmid: number; name: string },
+  page: TileSubject,
+  key: string,
+): BoardTile {
+  const tile = tileFor({ id: String(vmid), name }, cluster, key)
+  return { ...tile, watches: [...tile.watches, page], actions: [] }
 }

@@ -1,0 +1,104 @@
+import type { ApplicationDetails, ApplicationUpdateRecord, RunReply } from '@steward/contracts'
+import { useQuery } from '@tanstack/react-query'
+import { type ActionTarget, usePerformAction } from '../../../actions/index.ts'
+import { apiQuery } from '../../../api/index.ts'
+import { useClusterId } from '../../../cluster/index.ts'
+import { useT } from '../../../messages/index.ts'
+import { paths } from '../../../routes/index.ts'
+import { toPlanSearch, translateRunMessage, useOfferedRunbooks } from '../../../runs/index.ts'
+import { Button, buttonClass, ButtonLink, CopyButton, Icon, Menu } from '../../../ui/index.ts'
+import { reportOf, scheduleLink, type UpdateStory, type Verdict, versionsOf } from '../../applications/index.ts'
+import { linkToNextRun } from './next-runs.ts'
+
+/** The ways back from an update: the `whole` guest, or the `images` alone. */
+export function useWaysBack(run: RunReply, application?: ApplicationDetails, record?: ApplicationUpdateRecord) {
+  const t = useT()
+  const cluster = useClusterId()
+  const offered = useOfferedRunbooks()
+  const isBackup = record?.coverage?.method === 'backup'
+  // Only the update's own run knows its backup.
+  const update = useQuery({
+    ...apiQuery('readRun', { params: { cluster, run: String(record?.run ?? run.id) } }),
+    enabled: isBackup,
+  })
+  if (!application || !record || !offered.has('application-rollback')) return { whole: null, images: null }
+  const input = { vmid: application.vmid, name: application.name, label: record.label }
+  const planOf = (more: { imagesOnly?: true }) =>
+    paths.planRun(cluster, toPlanSearch({ runbook: 'application-rollback', input: { ...input, ...more } }))
+  if (!record.hasWayBack) {
+    // A rollback is only complete once the tags name the old images.
+    const isIncomplete = record.rollback !== null && !record.areTagsBack && application.last?.run === record.run
+    return { whole: null, images: isIncomplete ? planOf({ imagesOnly: true }) : null }
+  }
+  const restore = update.data?.next.find(({ runbook }) => runbook === 'guest-restore')
+  const fromBackup = restore && { label: translateRunMessage(t, restore.title), link: linkToNextRun(cluster, restore) }
+  return {
+    whole: isBackup ? (fromBackup ?? null) : { label: t('applications:rollback'), link: planOf({}) },
+    images: planOf({ imagesOnly: true }),
+  }
+}
+
+type Props = {
+  application: ApplicationDetails
+  story: UpdateStory
+  verdict: Verdict
+  headline: { head: string; leads: string[] }
+  waysBack: ReturnType<typeof useWaysBack>
+}
+
+/** Beside the headline of an application's update. */
+export function ApplicationActions({ application, story, verdict, headline, waysBack: { whole, images } }: Props) {
+  const t = useT()
+  const cluster = useClusterId()
+  const offered = useOfferedRunbooks()
+  const { perform, busy } = usePerformAction()
+  const { vmid, name, webPage, last } = application
+  const { record } = story
+  const isLatest = last?.run === record.run
+  const page = webPage ?? record.checkedPage
+  const { to } = versionsOf(record)
+  const decision = (runbook: 'application-recheck' | 'application-keep', label: string) =>
+    offered.has(runbook) && (
+      <Button
+        wrap
+        busy={busy === label}
+        onClick={() => perform({ label, target: { start: { runbook, input: { vmid, name, label: record.label } } } })}
+      >
+        {label}
+      </Button>
+    )
+  const item = (label: string, target: ActionTarget) => ({ label, onChoose: () => perform({ label, target }) })
+  const items = [
+    ...(images
+      ? [{ ...item(t('applications:imagesOnly'), { link: images }), hint: t('applications:imagesOnlyWhy') }]
+      : []),
+    ...(page !== null && verdict === 'open' ? [item(t('run:openPage'), { url: page })] : []),
+    item(t('applications:detailsOf', { name: story.name }), { link: paths.application(cluster, String(vmid), name) }),
+    item(t('run:goTo', { place: t('shell:updates') }), { link: paths.updates(cluster) }),
+  ]
+  return (
+    <div className="flex flex-wrap items-center gap-2 sm:justify-end">
+      {verdict === 'open' && whole && (
+        <ButtonLink wrap variant="primary" {...whole.link}>
+          {whole.label}
+        </ButtonLink>
+      )}
+      {verdict === 'open' && isLatest && (
+        <>
+          {decision('application-recheck', t('applications:recheck'))}
+          {decision('application-keep', to ? t('applications:keep', { version: to }) : t('applications:keepNew'))}
+        </>
+      )}
+      {verdict !== 'open' && page !== null && (
+        <a href={page} target="_blank" rel="noopener noreferrer" className={buttonClass({ variant: 'primary' })}>
+          {t('run:openPage')} <Icon name="web" size={14} />
+        </a>
+      )}
+      {verdict === 'working' && offered.has('application-update') && (
+        <ButtonLink {...scheduleLink(cluster, application)}>{t('applications:weekly')}</ButtonLink>
+      )}
+      {verdict === 'undone' && <CopyButton plain text={reportOf(story, headline)} label={t('diagnose:copyReport')} />}
+      <Menu label={t('applications:menuOf', { name: story.name })} groups={() => [{ items }]} />
+    </div>
+  )
+}
