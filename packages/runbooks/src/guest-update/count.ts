@@ -60,5 +60,8 @@ export async function resolveIfRepaired(
   if (needsInstall && waiting > 0) return
   const sample = await scope.sample(guest, before.webPage, pve)
   const { kind } = await judgeSample(guest, { before, sample, hasBooted: true }, pve)
-  if (kind === 'works') await pve.guestUpdate.saveReport(guest.vmid, { ...report, isResolved: true })
+  // A rollback may have begun while the sample was taken.
+  const current = (await pve.guestUpdate.reports(guest.vmid)).find(({ label }) => label === report.label)
+  if (kind === 'works' && current?.rollback === report.rollback)
+    await pve.guestUpdate.saveReport(guest.vmid, { ...current, isResolved: true })
 }

@@ -34,6 +34,8 @@ export type ApplicationUpdate = {
   isRolledBackByUser?: true
   isImagesOnly?: boolean
   isCleaned?: true
+  /** The last run that has rolled this update back, or has checked it again. */
+  followUpRun?: number
 }
 
 /** What one update has found and done so far. It is stored outside the guest, so that it survives a rollback. */

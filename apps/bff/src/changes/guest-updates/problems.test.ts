@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { notificationTranslator } from '../../outbound/notifications/phrases.ts'
 import { accessFilterOf } from '../../pve/permissions/visibility.ts'
-import { endOfLog, isBrokenByUpdate, isBrokenDuringUpdate } from './problems.ts'
+import { endOfLog, isBrokenByUpdate, isBrokenDuringUpdate, updateProblemsOf } from './problems.ts'
 
 test('a notification ends with the last lines of the log', async () => {
   const log = endOfLog(`Get:1 http://deb.debian.org/debian trixie/main amd64 nginx amd64 1.26.3-3 [609 kB]
@@ -59,4 +59,27 @@ test.each([
   const report = { packages: [{}], install: { state: 'succeeded' }, verdicts }
   const records = { guest: () => ({}), reports: () => [{ report }], isRunning: () => true }
   expect(isBrokenDuringUpdate({} as never, 101, records as never)).toBe(expected)
+})
+
+test.each([
+  ['works', true, []],
+  ['broken', true, ['broken']],
+  ['works', false, ['check-failed']],
+])('the rollback of an application that %s, under way: %s, is reported as %j', (kind, isUnderWay, outcomes) => {
+  const report = {
+    application: { name: 'notes' },
+    packages: [{}],
+    install: { state: 'succeeded' },
+    verdicts: { check: { kind, lost: [] } },
+    rollback: 'done',
+  }
+  const records = {
+    guest: () => null,
+    host: () => ({ listing: { projects: [{ name: 'notes', containers: [] }] } }),
+    reports: () => [{ report }],
+    isRunning: () => false,
+    isFollowedUp: () => isUnderWay,
+  }
+  const { failed } = updateProblemsOf({} as never, [{ vmid: 101 }], records as never, { now: 0, backupsOn: () => [] })
+  expect(failed.map(({ outcome }) => outcome)).toEqual(outcomes)
 })

@@ -44,6 +44,17 @@ export function isBrokenByUpdate(cluster: ClusterRef, vmid: number, records: Upd
   return last !== null && needsUser(last) && resultOfUpdate(last).outcome === 'broken'
 }
 
+/** Whether a user may still want to roll the guest back, which a newer snapshot prevents on ZFS. */
+export const awaitsRollback = (cluster: ClusterRef, vmid: number, records: UpdateRecords): boolean =>
+  isBrokenByUpdate(cluster, vmid, records) ||
+  latestInstallations(records.reports(cluster, vmid).map(({ report }) => report)).some(
+    (report) =>
+      report.application &&
+      waitingFor(cluster, vmid, records, report) &&
+      needsUser(report) &&
+      resultOfUpdate(report).outcome === 'broken',
+  )
+
 /** Whether a running update has found the guest broken, and has not repaired it yet. */
 export const isBrokenDuringUpdate = (cluster: ClusterRef, vmid: number, records: UpdateRecords): boolean =>
   Boolean(records.guest(cluster, vmid)) &&
@@ -72,7 +83,13 @@ function failureOf(
   now: number,
 ): UpdateProblems['failed'][number] | null {
   // While another update runs, the result of the one before it stands.
-  const ended = records.reports(cluster, vmid).filter((candidate) => !records.isRunning(candidate))
+  const ended = records
+    .reports(cluster, vmid)
+    .filter((candidate) => !records.isRunning(candidate))
+    // A rollback that is under way has neither failed nor succeeded.
+    .map((stored) =>
+      records.isFollowedUp(stored) ? { ...stored, report: { ...stored.report, rollback: null } } : stored,
+    )
   const latest = latestInstallations(ended.map(({ report }) => report))
   const failed = ended.filter(({ report, at }) => {
     const waiting = latest.includes(report) && waitingFor(cluster, vmid, records, report)

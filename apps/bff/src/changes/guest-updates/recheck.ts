@@ -42,7 +42,7 @@ export function createRecheck({
     const [stored, host] = [records.guest(cluster, vmid), records.host(cluster, vmid)]
     if (!(stored ?? host) || state !== 'running' || !startedAt || unixSeconds(clock) - startedAt < bootSec) return false
     const reports = records.reports(cluster, vmid)
-    if (reports.some((report) => records.isRunning(report))) return false
+    if (reports.some((report) => records.isRunning(report) || records.isFollowedUp(report))) return false
     return latestInstallations(reports.map(({ report }) => report)).some((last) => {
       const seenAt = last.application ? host && (host.listing?.checkedAt ?? 0) : stored && (stored.count?.at ?? 0)
       const triedAt = checkedAt.get(`${cluster.record.id} ${vmid}`) ?? 0

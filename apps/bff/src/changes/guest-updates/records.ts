@@ -1,5 +1,5 @@
 import type { GuestUpdateSettings } from '@steward/contracts'
-import { latestInstallations, type GuestUpdateRecords, type RunRecord } from '@steward/runbooks'
+import { latestInstallations, type GuestUpdateRecords, type RunRecord, type UpdateReport } from '@steward/runbooks'
 import type {
   ApplicationHost,
   EnabledGuest,
@@ -25,6 +25,8 @@ export type UpdateRecords = {
   /** null turns updates off. */
   saveSettings(cluster: ClusterRef, vmid: number, settings: GuestUpdateSettings | null): Promise<void>
   isRunning(report: Pick<StoredReport, 'run'>): boolean
+  /** Whether a later run is rolling the update back, or checking it again. */
+  isFollowedUp(report: StoredReport): boolean
   /** The records as a run uses them. `run` is null for a plan. */
   forRun(cluster: ClusterRef, run: number | null): GuestUpdateRecords
   forget(cluster: string): Promise<void>
@@ -35,6 +37,8 @@ type Deps = { clock: Clock; store: GuestUpdateStore; liveRun: (id: number) => Ru
 export const keptReports = 5
 /** A clean-up decides by the update's report, and may be scheduled up to 30 days late. */
 const keptAtLeastSec = 35 * 86_400
+
+const followUps: readonly string[] = ['application-rollback', 'application-recheck']
 
 const keyOf = ({ cluster, vmid }: { cluster: string; vmid: number }): string => `${cluster} ${vmid}`
 const keyIn = ({ record }: ClusterRef, vmid: number): string => keyOf({ cluster: record.id, vmid })
@@ -69,6 +73,11 @@ export async function createUpdateRecords({ clock, store, liveRun }: Deps): Prom
     cluster.publishChange('guest-updates')
   }
 
+  function withFollowUp(report: UpdateReport, run: number | null): UpdateReport {
+    if (run === null || !report.application || !followUps.includes(liveRun(run)?.runbook ?? '')) return report
+    return { ...report, application: { ...report.application, followUpRun: run } }
+  }
+
   const records: UpdateRecords = {
     guest(cluster, vmid) {
       const guest = guests.get(keyIn(cluster, vmid))
@@ -98,6 +107,8 @@ export async function createUpdateRecords({ clock, store, liveRun }: Deps): Prom
       cluster.publishChange('guest-updates')
     },
     isRunning: ({ run }) => ['running', 'paused'].includes(liveRun(run)?.state ?? ''),
+    isFollowedUp: ({ report: { application } }) =>
+      application?.followUpRun !== undefined && records.isRunning({ run: application.followUpRun }),
     forRun: (cluster, run) => ({
       stored: async (vmid) => records.guest(cluster, vmid),
       async saveCheck(vmid, check) {
@@ -107,12 +118,15 @@ export async function createUpdateRecords({ clock, store, liveRun }: Deps): Prom
       reports: async (vmid) => records.reports(cluster, vmid).map(({ report }) => report),
       async saveReport(vmid, report) {
         const known = records.reports(cluster, vmid).find((candidate) => candidate.report.label === report.label)
-        if (known) return saveReport(cluster, { ...known, report })
+        if (known)
+          return saveReport(cluster, { ...known, report: withFollowUp(report, run === known.run ? null : run) })
         if (run === null) throw new TypeError('only a run begins a report')
         await saveReport(cluster, { cluster: cluster.record.id, vmid, run, at: unixSeconds(clock), report })
       },
       isUpdating: (vmid) =>
-        records.reports(cluster, vmid).some((report) => report.run !== run && records.isRunning(report)),
+        records
+          .reports(cluster, vmid)
+          .some((report) => (report.run !== run && records.isRunning(report)) || records.isFollowedUp(report)),
     }),
     async forget(cluster) {
       await store.forget(cluster)

@@ -30,7 +30,8 @@ export const reportsOf = (all: readonly StoredReport[], application?: string): S
 
 export function toResult(stored: StoredReport, records: UpdateRecords): GuestUpdateResult {
   const { run, at, report } = stored
-  const result = records.isRunning(stored) ? { outcome: null, says: null } : resultOfUpdate(report)
+  const isRollingBack = records.isFollowedUp(stored) && report.rollback !== null
+  const result = records.isRunning(stored) || isRollingBack ? { outcome: null, says: null } : resultOfUpdate(report)
   return { run, at, ...result, isResolved: report.isResolved }
 }
 

@@ -4,7 +4,7 @@ import type { RecurringSchedule } from '../../data/store/tables/schedules.ts'
 import { AppError } from '../../runtime/app-error.ts'
 import type { Cluster } from '../../pve/clusters/cluster.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
-import { isBrokenByUpdate } from '../guest-updates/problems.ts'
+import { awaitsRollback } from '../guest-updates/problems.ts'
 import type { UpdateRecords } from '../guest-updates/records.ts'
 import type { RestoreTestResults } from '../restore-tests/results.ts'
 import { toEngineError } from '../runs/execute/errors.ts'
@@ -66,7 +66,7 @@ export function createRecurringStartCheck(deps: Deps): (schedule: RecurringSched
       firing,
       action,
       deps.schedules().filter(({ cluster }) => cluster === schedule.cluster),
-      ({ vmid }) => isBrokenByUpdate(actor.cluster, vmid, deps.updateRecords),
+      ({ vmid }) => awaitsRollback(actor.cluster, vmid, deps.updateRecords),
     )
   }
 
