@@ -26,6 +26,7 @@ const afterUpdate = {
 
 export const applicationCases: readonly HarnessCase[] = [
   { ...listed, runbook: 'application-update', input: { vmid, name } },
+  { ...listed, runbook: 'application-restart', input: { vmid, name, service: 'web' }, waitsForNodeClock: true },
   { ...afterUpdate, runbook: 'application-rollback' },
   { ...afterUpdate, runbook: 'application-recheck' },
   { ...afterUpdate, runbook: 'application-keep' },
