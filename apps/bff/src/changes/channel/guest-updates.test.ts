@@ -1,6 +1,6 @@
 import { rmSync } from 'node:fs'
 import { join } from 'node:path'
-import { commandOutputBytes, guestScript } from '@steward/runbooks'
+import { applicationScript, commandOutputBytes, guestScript } from '@steward/runbooks'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { fakeNode, sampleCommands, type FakeNode } from './testing/node.ts'
 
@@ -65,9 +65,11 @@ test('applications have their own switch, which also allows the check of the gue
   ])
 })
 
-test('a container gets the same script as a VM, and none of the caller’s input', () => {
+test('a container gets both scripts of a VM in one, and none of the caller’s input', () => {
   node.program('pct', 'cat')
-  for (const command of inGuest) expect(node.send(command, { input: 'id\n' }).out).toBe(guestScript)
+  const linesOf = (script: string) => new Set(script.split('\n'))
+  for (const command of inGuest)
+    expect(linesOf(node.send(command, { input: 'id\n' }).out)).toEqual(linesOf(guestScript + applicationScript))
   expect(node.calls()).toEqual(
     ['count', 'health', `start 0123456789abcdef ${'0'.repeat(64)}`, 'state 0123456789abcdef'].map(
       (args) => `pct exec 108 -- /bin/sh -s -- ${args}`,
