@@ -9,8 +9,6 @@ test('an application is updated within four presses, and a failed update is roll
   page,
   openSignedIn,
 }) => {
-  // Each of the three checks watches its application for half a minute, whatever the simulator's speed.
-  test.slow()
   await openSignedIn(page, '/c/home-lab/guests/113/updates')
   await page.getByRole('button', { name: 'Turn on applications' }).click()
   await page.getByRole('dialog').getByRole('button', { name: 'Turn on and check' }).click()

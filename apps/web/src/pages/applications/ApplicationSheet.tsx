@@ -100,9 +100,7 @@ function Services({ services }: { services: readonly ApplicationService[] }) {
             <b className="font-medium">
               <UntrustedText text={name} max={63} />
             </b>{' '}
-            {[version && inline(version), t(`applications:state-${state}`), t(`applications:update-${update}`)]
-              .filter(Boolean)
-              .join(' · ')}
+            {version && inline(version)} · {t(`applications:state-${state}`)} · {t(`applications:update-${update}`)}
             <span className="block text-xs text-ink-3">
               <UntrustedText text={image} max={160} mono />
             </span>

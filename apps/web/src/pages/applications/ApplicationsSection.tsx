@@ -1,7 +1,7 @@
 import type { ApplicationGuest, ApplicationRow, GuestRow } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { Link, useRouter } from '@tanstack/react-router'
-import { useState } from 'react'
+import { lazy, Suspense, useState } from 'react'
 import { GuestWebLink, linkHostOf } from '../../addresses/index.ts'
 import { api, useTimeDerivedValue } from '../../api/index.ts'
 import { useClusterId } from '../../cluster/index.ts'
@@ -9,14 +9,15 @@ import { formatAge, formatDateTime } from '../../format/index.ts'
 import { type T, useLocale, useT } from '../../messages/index.ts'
 import { paths, useUrlSearch } from '../../routes/index.ts'
 import { type Column, DataTable, Menu, Section, StatusLabel, UntrustedText } from '../../ui/index.ts'
-import { ApplicationSheet } from './ApplicationSheet.tsx'
-import { stateMarks, UpdateLink, UpdateText, Version } from './cells.tsx'
+import { stateMarks, UpdateLink, Version, VersionAndUpdate } from './cells.tsx'
 import type { ApplicationLine } from './groups.ts'
 import { GuestObstacle } from './GuestObstacle.tsx'
 import { LastResult, needsAttention } from './LastResult.tsx'
 import { scheduleLink } from './links.ts'
 import { inline } from './names.ts'
-import { PageDialog } from './PageDialog.tsx'
+
+const ApplicationSheet = lazy(async () => ({ default: (await import('./ApplicationSheet.tsx')).ApplicationSheet }))
+const PageDialog = lazy(async () => ({ default: (await import('./PageDialog.tsx')).PageDialog }))
 
 /** An older state is shown with its age. */
 const currentForSec = 300
@@ -67,8 +68,10 @@ export function ApplicationsSection({ guest, status, rows }: Props) {
           detailOf={resultOf}
         />
       )}
-      {opened && <ApplicationSheet line={opened} onClose={() => change({ application: undefined })} />}
-      {edited && <PageDialog row={edited} onClose={() => setEdited(null)} />}
+      <Suspense>
+        {opened && <ApplicationSheet line={opened} onClose={() => change({ application: undefined })} />}
+        {edited && <PageDialog row={edited} onClose={() => setEdited(null)} />}
+      </Suspense>
     </Section>
   )
 }
@@ -91,12 +94,12 @@ const columnsOf = (t: T, checked: string, onEditPage: EditPage): Column<Applicat
     onPhone: 'below',
     cell: (line) => <PageOrFault line={line} onEditPage={onEditPage} />,
   },
-  { id: 'version', head: t('guestUpdates:version'), onPhone: 'below', cell: (line) => <Version of={line} /> },
+  { id: 'version', head: t('guestUpdates:version'), onPhone: 'never', cell: (line) => <Version of={line} /> },
   {
     id: 'update',
     head: checked,
     onPhone: 'below',
-    cell: (line) => <UpdateText row={line} isLong={line.update === 'not-checked'} />,
+    cell: (line) => <VersionAndUpdate row={line} isLong={line.update === 'not-checked'} />,
   },
   {
     id: 'actions',

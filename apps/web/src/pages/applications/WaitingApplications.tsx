@@ -1,7 +1,7 @@
 import { ErrorNotice } from '../../cluster/index.ts'
 import { type T, useT } from '../../messages/index.ts'
 import { type Column, DataTable, RowCheckbox, Section, StatusLabel } from '../../ui/index.ts'
-import { ApplicationName, UpdateLink, UpdateText, Version } from './cells.tsx'
+import { ApplicationName, UpdateLink, Version, VersionAndUpdate } from './cells.tsx'
 import { applicationKey, type ApplicationLine } from './groups.ts'
 import { LastResult, needsAttention } from './LastResult.tsx'
 import { guestNameOf, inline, listNames } from './names.ts'
@@ -60,8 +60,13 @@ const columnsOf = ({ selectable, selected, select }: ApplicationList, t: T): Col
       ),
   },
   { id: 'name', head: t('updates:name'), cell: (line) => <ApplicationName line={line} /> },
-  { id: 'version', head: t('guestUpdates:version'), onPhone: 'below', cell: (line) => <Version of={line} /> },
-  { id: 'update', head: t('applications:update'), onPhone: 'below', cell: (line) => <UpdateText row={line} isLong /> },
+  { id: 'version', head: t('guestUpdates:version'), onPhone: 'never', cell: (line) => <Version of={line} /> },
+  {
+    id: 'update',
+    head: t('applications:update'),
+    onPhone: 'below',
+    cell: (line) => <VersionAndUpdate row={line} isLong />,
+  },
   { id: 'rollback', head: t('applications:rollback'), onPhone: 'below', cell: (line) => <Rollback line={line} /> },
   {
     id: 'actions',
@@ -81,7 +86,14 @@ function Rollback({ line: { coverage } }: { line: ApplicationLine }) {
   const t = useT()
   if (!coverage) return null
   const method = t(`applications:method-${coverage.method}`)
-  if (coverage.outside.length === 0) return method
+  // A phone shows no column heads.
+  if (coverage.outside.length === 0)
+    return (
+      <>
+        <span className="sm:hidden">{t('applications:rollback')} · </span>
+        {method}
+      </>
+    )
   const names = coverage.outside.map(({ name }) => name)
   return (
     <StatusLabel mark="warn" wrap>

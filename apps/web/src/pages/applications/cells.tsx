@@ -76,6 +76,18 @@ export function UpdateText({ row, isLong = false }: { row: ApplicationRow; isLon
   )
 }
 
+/** On a phone the version has no column, and shares the update's line. */
+export const VersionAndUpdate = ({ row, isLong }: { row: ApplicationRow; isLong: boolean }) => (
+  <>
+    {(row.version ?? row.tag) !== null && (
+      <span className="sm:hidden">
+        <Version of={row} /> ·{' '}
+      </span>
+    )}
+    <UpdateText row={row} isLong={isLong} />
+  </>
+)
+
 function Reason({ row: { reason, update } }: { row: ApplicationRow }) {
   const t = useT()
   const text = reason && translateRunMessage(t, reason)

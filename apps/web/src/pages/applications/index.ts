@@ -1,7 +1,6 @@
 export { ApplicationPlanColumns, planLeadOf } from './ApplicationPlanColumns.tsx'
-export { ApplicationsSection } from './ApplicationsSection.tsx'
-export { ApplicationsSwitch } from './ApplicationsSwitch.tsx'
 export { LastApplicationUpdates } from './LastApplicationUpdates.tsx'
+export { LazyApplicationsSection, LazyApplicationsSwitch } from './lazy-sections.tsx'
 export { leftOutRows } from './left-out-rows.tsx'
 export { scheduleLink } from './links.ts'
 export { OnFailureChoice } from './OnFailureChoice.tsx'

@@ -67,6 +67,7 @@ test.each([
   [undone, 'notes 2.0 did not work, and 1.0 runs again'],
   [{ ...undone, broken: [] }, 'notes runs 1.0 again'],
   [{ ...undone, restoredAt: null }, 'notes is rolled back, but was not seen working'],
+  [{ ...undone, restoredAt: null, rollback: 'images' }, 'notes was not seen working with its old images'],
   [{ outcome: 'not-installed' }, null],
 ])('a result says only what its record shows: %j', (more, head) => {
   const story = storyOf(more)

@@ -53,7 +53,10 @@ function undoneHeadlineOf(story: UpdateStory) {
   const { record, name, t } = story
   const { restoredAt, startedAt, says } = record
   if (restoredAt === null)
-    return { head: t('applications:headNotBack', { name }), leads: says ? [translateRunMessage(t, says)] : [] }
+    return {
+      head: t(record.rollback === 'images' ? 'applications:headImagesNotBack' : 'applications:headNotBack', { name }),
+      leads: says ? [translateRunMessage(t, says)] : [],
+    }
   const old = versionsOf(record).from ?? t('applications:oldImage')
   const wasDown = hasBroken(record) && startedAt !== null
   return {

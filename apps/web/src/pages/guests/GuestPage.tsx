@@ -6,6 +6,7 @@ import { useT } from '../../messages/index.ts'
 import { type GuestTab, guestTabs, useTab } from '../../routes/index.ts'
 import { ActiveRunList } from '../../runs/index.ts'
 import { WithHelpStrings, Loading, PageHead, type PageTab, PageTabs } from '../../ui/index.ts'
+import { LazyApplicationsSwitch } from '../applications/index.ts'
 import { ObjectProblems } from '../findings/index.ts'
 import { LazyFirewallTab } from '../firewall/index.ts'
 import { ActivityTab } from './guest/ActivityTab.tsx'
@@ -23,9 +24,6 @@ export { prefetchGuestPage } from './guest/use-guest.ts'
 const GuestUpdatesTab = lazy(() =>
   import('../guest-updates/index.ts').then((module) => ({ default: module.GuestUpdatesTab })),
 )
-const ApplicationsSwitch = lazy(async () => ({
-  default: (await import('../applications/index.ts')).ApplicationsSwitch,
-}))
 
 /** It builds all actions of the guest, which neither a change of tab nor a tab's count affects. */
 const Head = memo(GuestHead)
@@ -77,7 +75,7 @@ function Tab({ guest, tab, tabs }: { guest: GuestRow; tab: GuestTab; tabs: reado
     return (
       <Suspense fallback={<Loading rows={4} />}>
         <GuestUpdatesTab guest={guest} />
-        <ApplicationsSwitch guest={guest} />
+        <LazyApplicationsSwitch guest={guest} />
       </Suspense>
     )
   if (tab === 'activity') return <ActivityTab guest={guest} />

@@ -47,7 +47,9 @@ export function ApplicationRun({ run, fallback }: { run: RunReply; fallback: Rea
     t,
   }
   const headline = resultHeadlineOf(story, verdict, minute)
-  const { kind, key } = badges[verdict]
+  // Going back has not helped if the old version does not work either.
+  const needsDecision = verdict === 'open' || (verdict === 'undone' && record.restoredAt === null && !record.isResolved)
+  const { kind, key } = badges[needsDecision ? 'open' : verdict]
   return (
     <>
       <RunCrumbs subject={run.subject} application={story.name} id={run.id} parent={run.parent} />
@@ -56,11 +58,11 @@ export function ApplicationRun({ run, fallback }: { run: RunReply; fallback: Rea
         guests={[]}
         headline={headline}
         badge={{ kind, text: t(key) }}
-        actions={<ApplicationActions {...{ application, story, verdict, headline, waysBack }} />}
+        actions={<ApplicationActions {...{ application, story, verdict, needsDecision, headline, waysBack }} />}
       />
       <div className="border-t-2 border-ink pt-2">
         {verdict !== 'working' && verdict !== 'unchecked' && <UpdateEvidence story={story} />}
-        {verdict !== 'open' && waysBack.whole && record.savedAt !== null && (
+        {!needsDecision && waysBack.whole && record.savedAt !== null && (
           <p className="flex min-h-10.5 items-center justify-between gap-4 pb-2 text-sm text-ink-2">
             {t(`applications:since-${record.coverage?.method ?? 'snapshot'}`, {
               time: formatDateTime(record.savedAt, locale),

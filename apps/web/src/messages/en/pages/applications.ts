@@ -134,6 +134,7 @@ export const applications = {
   headUndone: '{{version}} did not work, and {{old}} runs again',
   headReverted: '{{name}} runs {{old}} again',
   headNotBack: '{{name}} is rolled back, but was not seen working',
+  headImagesNotBack: '{{name}} was not seen working with its old images',
   leadWorking: 'All that worked before the update still works',
   leadPage: 'All that worked before the update still works, including {{host}}',
   leadRollback: 'A rollback restarts {{guest}}, and loses what it has saved in the last {{time}}',

@@ -129,6 +129,7 @@ export const applications = translationOf<typeof english>()({
   headUndone: '{{version}} 无法正常工作，已恢复运行 {{old}}',
   headReverted: '{{name}} 已恢复运行 {{old}}',
   headNotBack: '{{name}} 已回滚，但未确认恢复正常',
+  headImagesNotBack: '未确认 {{name}} 使用旧镜像后恢复正常',
   leadWorking: '更新前正常的功能仍然正常',
   leadPage: '{{host}} 可以打开，更新前正常的功能仍然正常',
   leadRollback: '回滚会重启 {{guest}}，并丢失其最近 {{time}}内保存的内容',

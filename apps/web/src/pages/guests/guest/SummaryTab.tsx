@@ -1,10 +1,10 @@
 import type { GuestRow } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
-import { lazy, Suspense } from 'react'
 import { apiQuery, useSeesOnlyOwnGuests } from '../../../api/index.ts'
-import { isOnUnreachableNode, useClusterId, useGuestApplications } from '../../../cluster/index.ts'
+import { isOnUnreachableNode, useClusterId } from '../../../cluster/index.ts'
 import { NotesSection } from '../../../notes/index.ts'
-import { AfterFirstPaint, Loading, type PageTab, TabRows } from '../../../ui/index.ts'
+import { AfterFirstPaint, type PageTab, TabRows } from '../../../ui/index.ts'
+import { LazyApplicationsSection } from '../../applications/index.ts'
 import { TemplateSection } from '../../templates/index.ts'
 import { BackupStrip } from './BackupStrip.tsx'
 import { FileSystems } from './FileSystems.tsx'
@@ -15,10 +15,6 @@ import { NodeUnreachableNotice } from './NodeUnreachableNotice.tsx'
 import { UsageSection } from './UsageSection.tsx'
 import { useGuestConfig } from './use-guest.ts'
 
-const ApplicationsSection = lazy(async () => ({
-  default: (await import('../../applications/index.ts')).ApplicationsSection,
-}))
-
 export function SummaryTab({ guest, tabs }: { guest: GuestRow; tabs: readonly PageTab[] }) {
   const cluster = useClusterId()
   const hasOwnGuests = useSeesOnlyOwnGuests(cluster)
@@ -27,7 +23,7 @@ export function SummaryTab({ guest, tabs }: { guest: GuestRow; tabs: readonly Pa
       {!hasOwnGuests && <GuestProblems guest={guest} />}
       <div className="grid grid-cols-1 gap-x-12 sm:pt-2.5 lg:grid-cols-[minmax(0,1fr)_20.625rem] lg:grid-rows-[auto_1fr]">
         <div>
-          <Applications guest={guest} />
+          <LazyApplicationsSection guest={guest} />
           {guest.template ? (
             <TemplateSection guest={guest} />
           ) : isOnUnreachableNode(guest) ? (
@@ -42,17 +38,6 @@ export function SummaryTab({ guest, tabs }: { guest: GuestRow; tabs: readonly Pa
         </AfterFirstPaint>
       </div>
     </>
-  )
-}
-
-/** Few guests have applications, so only they load the table's code. */
-function Applications({ guest }: { guest: GuestRow }) {
-  const { status, rows } = useGuestApplications(guest)
-  if (!status?.isEnabled && rows.length === 0) return null
-  return (
-    <Suspense fallback={<Loading rows={rows.length + 2} />}>
-      <ApplicationsSection guest={guest} status={status} rows={rows} />
-    </Suspense>
   )
 }
 

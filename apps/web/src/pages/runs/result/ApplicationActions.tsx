@@ -1,11 +1,12 @@
 import type { ApplicationDetails, ApplicationUpdateRecord, RunReply } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
+import { useRouter } from '@tanstack/react-router'
 import { type ActionTarget, usePerformAction } from '../../../actions/index.ts'
-import { apiQuery } from '../../../api/index.ts'
-import { useClusterId } from '../../../cluster/index.ts'
+import { apiQuery, useSubmit } from '../../../api/index.ts'
+import { FormError, useClusterId } from '../../../cluster/index.ts'
 import { useT } from '../../../messages/index.ts'
 import { paths } from '../../../routes/index.ts'
-import { toPlanSearch, translateRunMessage, useOfferedRunbooks } from '../../../runs/index.ts'
+import { startIfHarmless, toPlanSearch, translateRunMessage, useOfferedRunbooks } from '../../../runs/index.ts'
 import { Button, buttonClass, ButtonLink, CopyButton, Icon, Menu } from '../../../ui/index.ts'
 import { reportOf, scheduleLink, type UpdateStory, type Verdict, versionsOf } from '../../applications/index.ts'
 import { linkToNextRun } from './next-runs.ts'
@@ -38,32 +39,46 @@ export function useWaysBack(run: RunReply, application?: ApplicationDetails, rec
   }
 }
 
+type Decision = 'application-recheck' | 'application-keep'
 type Props = {
   application: ApplicationDetails
   story: UpdateStory
   verdict: Verdict
+  needsDecision: boolean
   headline: { head: string; leads: string[] }
   waysBack: ReturnType<typeof useWaysBack>
 }
 
 /** Beside the headline of an application's update. */
-export function ApplicationActions({ application, story, verdict, headline, waysBack: { whole, images } }: Props) {
+export function ApplicationActions({
+  application,
+  story,
+  verdict,
+  needsDecision,
+  headline,
+  waysBack: { whole, images },
+}: Props) {
   const t = useT()
   const cluster = useClusterId()
   const offered = useOfferedRunbooks()
-  const { perform, busy } = usePerformAction()
+  const router = useRouter()
+  const { perform } = usePerformAction()
   const { vmid, name, webPage, last } = application
   const { record } = story
   const isLatest = last?.run === record.run
   const page = webPage ?? record.checkedPage
   const { to } = versionsOf(record)
-  const decision = (runbook: 'application-recheck' | 'application-keep', label: string) =>
+  // Its own page shows the new state, and the plan's page whatever is in the way.
+  const decide = useSubmit(async (runbook: Decision) => {
+    const request = { runbook, input: { vmid, name, label: record.label } }
+    const id = await startIfHarmless(cluster, request)
+    await (id === null
+      ? router.navigate(paths.planRun(cluster, toPlanSearch(request)))
+      : router.navigate(paths.run(cluster, id)))
+  })
+  const decision = (runbook: Decision, label: string) =>
     offered.has(runbook) && (
-      <Button
-        wrap
-        busy={busy === label}
-        onClick={() => perform({ label, target: { start: { runbook, input: { vmid, name, label: record.label } } } })}
-      >
+      <Button wrap busy={decide.busy} onClick={() => decide.run(runbook)}>
         {label}
       </Button>
     )
@@ -72,13 +87,13 @@ export function ApplicationActions({ application, story, verdict, headline, ways
     ...(images
       ? [{ ...item(t('applications:imagesOnly'), { link: images }), hint: t('applications:imagesOnlyWhy') }]
       : []),
-    ...(page !== null && verdict === 'open' ? [item(t('run:openPage'), { url: page })] : []),
+    ...(page !== null && needsDecision ? [item(t('run:openPage'), { url: page })] : []),
     item(t('applications:detailsOf', { name: story.name }), { link: paths.application(cluster, String(vmid), name) }),
     item(t('run:goTo', { place: t('shell:updates') }), { link: paths.updates(cluster) }),
   ]
   return (
     <div className="flex flex-wrap items-center gap-2 sm:justify-end">
-      {verdict === 'open' && whole && (
+      {needsDecision && whole && (
         <ButtonLink wrap variant="primary" {...whole.link}>
           {whole.label}
         </ButtonLink>
@@ -89,7 +104,7 @@ export function ApplicationActions({ application, story, verdict, headline, ways
           {decision('application-keep', to ? t('applications:keep', { version: to }) : t('applications:keepNew'))}
         </>
       )}
-      {verdict !== 'open' && page !== null && (
+      {!needsDecision && page !== null && (
         <a href={page} target="_blank" rel="noopener noreferrer" className={buttonClass({ variant: 'primary' })}>
           {t('run:openPage')} <Icon name="web" size={14} />
         </a>
@@ -99,6 +114,7 @@ export function ApplicationActions({ application, story, verdict, headline, ways
       )}
       {verdict === 'undone' && <CopyButton plain text={reportOf(story, headline)} label={t('diagnose:copyReport')} />}
       <Menu label={t('applications:menuOf', { name: story.name })} groups={() => [{ items }]} />
+      <FormError error={decide.error} />
     </div>
   )
 }
