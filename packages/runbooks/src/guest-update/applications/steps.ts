@@ -147,7 +147,10 @@ export const relistStep = (update: ProjectUpdate): Step => ({
   isNeeded: when(update, mayHaveInstalled),
   async verify(pve) {
     const guest = await pve.guest.find(update.guest.vmid)
-    const found = guest && (await listApplications(guest, pve, { asksRegistries: true }))
+    const { verdicts, rollback } = await reportOf(update, pve)
+    // While the user has to decide, each minute is one more that a rollback loses.
+    const asksRegistries = verdicts.check?.kind === 'works' || rollback !== null
+    const found = guest && (await listApplications(guest, pve, { asksRegistries }))
     const project = found && 'listing' in found && found.listing.projects.find(({ name }) => name === update.name)
     const report = await reportOf(update, pve)
     const { images, stillFailing: _, ...rest } = applicationOf(report)

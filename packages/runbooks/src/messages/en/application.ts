@@ -23,7 +23,7 @@ export const application = {
   'application.left-edited':
     'The Compose files or their variables differ from what runs, and an update would apply that too. Run docker compose up -d in the guest, or undo the edit.',
   'application.left-unreadable':
-    'Compose cannot read this project’s files. Run docker compose config -q in the guest to see why.',
+    'Compose could not read this project’s files, or not in time. Run docker compose config -q in the guest to see why.',
   'application.left-no-compose': 'The guest lacks docker compose, version 2 or later',
   'application.left-stopped': 'Not running, and an update starts nothing that is stopped',
   'application.left-built': 'Built in the guest, so no registry has a newer image',

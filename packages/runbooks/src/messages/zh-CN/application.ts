@@ -25,7 +25,8 @@ export const application = translationOf<typeof english>()({
   'application.left-steward': 'Steward 不会更新自身。请按其更新说明操作。',
   'application.left-edited':
     'Compose 文件或其变量与正在运行的不一致，更新会一并应用这些修改。请在客户机中运行 docker compose up -d，或撤销修改。',
-  'application.left-unreadable': 'Compose 无法读取此项目的文件。请在客户机中运行 docker compose config -q 查看原因。',
+  'application.left-unreadable':
+    'Compose 未能读取此项目的文件，或读取超时。请在客户机中运行 docker compose config -q 查看原因。',
   'application.left-no-compose': '客户机缺少 docker compose（版本 2 或更高）',
   'application.left-stopped': '未运行，更新不会启动已停止的服务',
   'application.left-built': '镜像在客户机中构建，镜像仓库中没有更新的版本',
