@@ -7,6 +7,7 @@ export type RunbookInputs = {
   'api-token-remove': { id: string }
   'application-keep': { vmid: number; name: string; label: string }
   'application-recheck': { vmid: number; name: string; label: string }
+  'application-restart': { vmid: number; name: string; service: string }
   'application-rollback': { vmid: number; name: string; label: string; imagesOnly?: boolean | undefined }
   'application-update': { vmid: number; by?: "user" | "batch" | "schedule" | undefined; name: string; onFailure?: "ask" | "roll-back" | undefined }
   'backup-delete': { node: string; volid: string }

@@ -31,6 +31,8 @@ const link = (name: string, more: object) => ({
 const service = (name: string, more = {}) => ({
   failedServices: [{ name, exitStatus: 1, signal: null, log: ['no'], ...more }],
 })
+const composed = (state: string) =>
+  service('cloud-db (notes)', { compose: { project: 'notes', service: 'cloud-db', state, logLine: 'no' } })
 const root = (freeBytes: number, freeInodes: number) => ({
   fileSystems: [{ mount: '/', totalBytes: 1e9, freeBytes, freeInodes }],
 })
@@ -219,6 +221,9 @@ const cases: Record<CauseId, [Situation, RegExp?]> = {
   'file-system-full': [{ page: { status: 500 }, inside: { ...root(0, 9), ...service('db') } }, /disk/],
   'inodes-exhausted': [{ page: { status: 500 }, inside: root(5e8, 0) }, /disk/],
   'service-failed': [{ ...refused, inside: { listeners: [], ...service('nginx') } }, /Console/],
+  'compose-service-exited': [{ ...refused, inside: { listeners: [], ...composed('exited') } }, /Restart cloud-db/],
+  'compose-service-restarting': [{ inside: composed('restarting') }, /Restart cloud-db/],
+  'compose-service-unhealthy': [{ page: { status: 502 }, inside: composed('unhealthy') }, /Restart cloud-db/],
   'service-needs-nesting': [{ inside: service('docker') }, /nesting/],
   'service-out-of-memory': [
     { inside: service('db', { log: ["Failed with result 'oom-kill'."] }) },

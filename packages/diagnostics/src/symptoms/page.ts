@@ -6,6 +6,7 @@ import {
   openConsole,
   openGuest,
   rebootGuest,
+  restartComposeService,
   setWebPage,
   showBlockingRule,
 } from '@steward/causes/repairs'
@@ -151,7 +152,7 @@ function checkSpace(facts: SymptomFacts): Outcome {
 
 /** These fail on many healthy guests, or have a check of their own. */
 const systemService =
-  /^(systemd-|cloud-|apt-|dnf-|e2scrub|fwupd|motd-news|logrotate|man-db|openipmi|smart|auditd|apparmor|kdump|ifupdown|networking|NetworkManager|console-|keyboard-|user@|grub-)|getty|\.(mount|socket)$/
+  /^(systemd-|cloud-|apt-|dnf-|e2scrub|fwupd|motd-news|logrotate|man-db|openipmi|smart|auditd|apparmor|kdump|ifupdown|networking|NetworkManager|console-|keyboard-|user@|grub-|steward-update-)|getty|\.(mount|socket)$/
 
 /** What a container lacks, by the words of the service that has failed. */
 function missingFeatureOf(log: readonly string[], { guest }: SymptomFacts): 'keyctl' | 'fuse' | '/dev/net/tun' | null {
@@ -181,7 +182,7 @@ const dockerCauses = (facts: SymptomFacts): Cause[] =>
 
 function serviceCause(
   facts: SymptomFacts,
-  { name, exitStatus, signal, log }: NonNullable<GuestInspection['failedServices']>[number],
+  { name, exitStatus, signal, log, compose }: NonNullable<GuestInspection['failedServices']>[number],
 ): Cause {
   const [strength, type] = [strengthInside(facts), cpuTypeOf(facts)]
   const withRepairs = (repairs: Repair[]) => ({
@@ -224,13 +225,20 @@ function serviceCause(
       { service: name },
       withRepairs(moreMemory(facts.guest, { reboot: true })),
     )
-  const message = log.at(-1) ?? (signal ? `signal ${signal}` : `exit status ${exitStatus ?? '?'}`)
+  const message = compose?.logLine ?? log.at(-1) ?? (signal ? `signal ${signal}` : `exit status ${exitStatus ?? '?'}`)
   if (facts.guest.config['lxc.idmap'] !== undefined && /Permission denied|EACCES/.test(message))
     return cause(
       'service-denied-with-idmap',
       strength,
       { service: name, message, vmid: facts.guest.vmid },
       withRepairs([]),
+    )
+  if (compose)
+    return cause(
+      `compose-service-${compose.state}`,
+      strength,
+      { service: name, message: log.length > 0 || signal || exitStatus !== null ? message : text('none', '无') },
+      withRepairs(restartComposeService(facts.guest.vmid, compose)),
     )
   // A service that was killed from outside starts again; one with an error of its own would only repeat it.
   return cause(
@@ -243,7 +251,9 @@ function serviceCause(
 
 function checkService(facts: SymptomFacts, page: Page | undefined): Outcome {
   const { guest, inside } = facts
-  const services = (inside?.failedServices ?? []).filter(({ name }) => !systemService.test(name)).slice(0, 3)
+  const services = (inside?.failedServices ?? [])
+    .filter(({ name, compose }) => compose ?? !systemService.test(name))
+    .slice(0, 3)
   const causes = [...dockerCauses(facts), ...services.map((service) => serviceCause(facts, service))]
   const healthy = inside?.failedServices ? ok(text('none has failed', '没有失败的服务')) : notChecked()
   if (!page || page.status !== null || !inside?.listeners || !isOwnPage(facts)) return failedOr(causes, healthy)
@@ -261,6 +271,8 @@ function checkService(facts: SymptomFacts, page: Page | undefined): Outcome {
     return failedOr([cause('page-loopback-only', 'certain', { port, address: sockets[0].address }, more)], healthy)
   // A service that hangs leaves a request unanswered: it does not say "no route".
   if (sockets.length > 0 && failure === 'no-route') return healthy
+  // Docker keeps a published port open for a container that does not work.
+  if (services.some(({ compose }) => compose)) return failedOr(causes, healthy)
   if (sockets.length > 0)
     return failure === 'tls' || inside.gateways?.some(({ answers }) => answers === false)
       ? healthy

@@ -1,5 +1,14 @@
 import type { GuestAttachments } from './attachment-reports.ts'
 
+type FailedService = {
+  name: string
+  exitStatus: number | null
+  signal: number | null
+  log: string[]
+  /** For a service of a Compose project. `logLine` is the line of `log` that tells most. */
+  compose?: { project: string; service: string; state: 'restarting' | 'unhealthy' | 'exited'; logLine: string | null }
+}
+
 /** What the read-only script has seen inside a guest. All text is untrusted, and null means "not checked". */
 export type GuestInspection = {
   /** Without loopback. `mac` is in upper case, and addresses have their prefix length. */
@@ -14,7 +23,7 @@ export type GuestInspection = {
   /** TCP sockets. `0.0.0.0` and `::` stand for all addresses. */
   listeners: { address: string; port: number }[] | null
   /** Services that have failed or keep restarting, each with its own last error. `signal` is a number: 4 is SIGILL. */
-  failedServices: { name: string; exitStatus: number | null; signal: number | null; log: string[] }[] | null
+  failedServices: FailedService[] | null
   /** Local, writable file systems. */
   fileSystems: { mount: string; totalBytes: number; freeBytes: number; freeInodes: number | null }[] | null
   memory: { totalBytes: number; availableBytes: number } | null

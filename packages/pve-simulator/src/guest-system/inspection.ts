@@ -5,6 +5,7 @@ import { bootDiskBytes, isRunning, maxMemory, type Guest } from '../world/guest.
 import type { World } from '../world/world.ts'
 import { attachmentSections } from './attachments.ts'
 import { containersOf } from './docker/containers.ts'
+import { composeSections } from './docker/reports.ts'
 import { fact, section, socketOf, usualServices } from './reports.ts'
 import { brokenNames } from './state.ts'
 
@@ -14,6 +15,7 @@ export const inspectionReport = (world: World, guest: Guest, target: string | un
     ? ''
     : networkSections(world, guest, target) +
       serviceSections(world, guest) +
+      composeSections(world, guest) +
       usageSections(guest) +
       cloudInitSection(guest) +
       attachmentSections(world, guest)

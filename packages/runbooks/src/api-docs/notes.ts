@@ -364,6 +364,10 @@ export const inputNotes: Partial<Record<RunbookId, readonly [summary: string, fi
     { ...updateTarget, imagesOnly: 'Only runs the old images again, with the data as it is' },
   ],
   'application-recheck': ['Check an application again whose update has not passed its check', updateTarget],
+  'application-restart': [
+    'Restart one service of an application, and check that it keeps running',
+    { name: updateTarget.name, service: 'The name of the service in the Compose project' },
+  ],
   'application-keep': ['Accept an update of an application that has not passed its check', updateTarget],
   'guest-update': ['Update the packages in a guest, and roll it back if it no longer works', startedBy],
   'guest-update-check': ['Check guests for newer packages and images, without installing any', startedBy],

@@ -2,7 +2,7 @@ import type { RunCheck, TranslatableMessage } from '@steward/contracts'
 import { block, listChecks, inform, ok, warn } from '../define-runbook.ts'
 import { excludedDiskChecks } from '../shared/guest/excluded-volumes.ts'
 import { guestExistsCheck, notTemplateChecks, unlockedChecks } from '../shared/guest/checks.ts'
-import { requireGuest } from '../shared/guest/read-guest.ts'
+import { requireGuest, type GuestReadings } from '../shared/guest/read-guest.ts'
 import { say } from '../say.ts'
 import { quorateCheck } from '../shared/quorum.ts'
 import { keepDays } from './order.ts'
@@ -30,7 +30,7 @@ export function updateChecks(input: UpdateInput, readings: UpdateReadings): RunC
   )
 }
 
-export function obstacleChecks(obstacle: TranslatableMessage, readings: SharedReadings): RunCheck[] {
+export function obstacleChecks(obstacle: TranslatableMessage, readings: GuestReadings): RunCheck[] {
   const guest = requireGuest(readings)
   // The agent starts some time after its VM, for example after the reboot of a node.
   const isBooting = obstacle.key === 'guest-update.agent-silent' && guest.uptime < 300

@@ -14,6 +14,7 @@ import { exported } from './en/export.ts'
 import { fields } from './en/fields.ts'
 import { firewall } from './en/firewall.ts'
 import { fixes } from './en/fixes.ts'
+import { applicationRestart } from './en/application-restart.ts'
 import { application } from './en/application.ts'
 import { guestUpdate } from './en/guest-update.ts'
 import { system } from './en/system.ts'
@@ -70,6 +71,7 @@ export const en = {
     ...restoreTest,
     ...guestUpdate,
     ...application,
+    ...applicationRestart,
     ...schedule,
     ...snapshot,
     ...snippet,

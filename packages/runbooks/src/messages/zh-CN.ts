@@ -14,6 +14,7 @@ import { exported } from './zh-CN/export.ts'
 import { fields } from './zh-CN/fields.ts'
 import { firewall } from './zh-CN/firewall.ts'
 import { fixes } from './zh-CN/fixes.ts'
+import { applicationRestart } from './zh-CN/application-restart.ts'
 import { application } from './zh-CN/application.ts'
 import { guestUpdate } from './zh-CN/guest-update.ts'
 import { system } from './zh-CN/system.ts'
@@ -69,6 +70,7 @@ export const zhCN = {
     ...restoreTest,
     ...guestUpdate,
     ...application,
+    ...applicationRestart,
     ...schedule,
     ...snapshot,
     ...snippet,

@@ -811,13 +811,19 @@ section() {
   lines "$3" | sed 's/^/|/'
 }
 
-# Runs a command until the deadline at most, and keeps its output in $out.
-ask() {
+allow() { deadline=$(($(now) + $1)); }
+in_time() { [ "$(now)" -lt "$deadline" ]; }
+# Runs a command until the deadline at most.
+timely() {
   left=$((deadline - $(now)))
   # A user waits for an inspection, so it leaves out what is late.
-  [ "$left" -gt 0 ] || [ "$verb" != inspect ] || { out=; return 1; }
+  [ "$left" -gt 0 ] || [ "$verb" != inspect ] || return 1
   [ "$left" -gt 0 ] || left=1
-  if has timeout; then out=$(timeout "$left" "$@" 2>&1); else out=$("$@" 2>&1); fi
+  if has timeout; then timeout "$left" "$@"; else "$@"; fi
+}
+# The same, and keeps its output in $out.
+ask() {
+  out=$(timely "$@" 2>&1)
   status=$?
   case $status in 124 | 143) out="$out
 $1 did not finish in time" ;; esac
@@ -863,6 +869,11 @@ find_manager() {
 is_container() {
   [ -e "$top/run/systemd/container" ] || [ -d "$top/dev/.lxc" ] ||
     tr '\0' '\n' <"$top/proc/1/environ" | grep -q '^container='
+}
+# "POINT OPTIONS TYPE SOURCE ROOT". A share's own options may name its user, and its source a password.
+all_mounts() {
+  sed -En 's/^[^ ]+ [^ ]+ [^ ]+ ([^ ]+) ([^ ]+) (r[ow])[^ ]* .*- ([^ ]+) ([^ ]+) (r[ow]).*/\2 \3,\6 \4 \5 \1/p' "$top/proc/self/mountinfo" |
+    sed 's|[^/ ]*:[^/ ]*@||'
 }
 
 # Processes that have loaded a library which an update has replaced since. This script may be one of them.
@@ -984,7 +995,7 @@ failed() {
   section words 4000 "$(lines "$out" | tail -n 12 | tail -c 3000)"
 }
 count() {
-  deadline=$(($(now) + 230))
+  allow 230
   wait_until=$(($(now) + 30))
   section system 4000 "$(lines "$release" | grep -E '^(ID|NAME|VERSION_ID)=')"
   # SELinux lets the guest agent's commands do very little.
@@ -1003,6 +1014,51 @@ count() {
     report_reboot
   fi
 }
+
+dock() { timely docker "$@"; }
+label=com.docker.compose
+container_rows='{{if .Id}}["container",{{json .Name}},{{json .Config.Image}},{{json .Image}},{{json .State.Status}},{{.State.ExitCode}},"{{with index .State "Health"}}{{.Status}}{{end}}",{{.RestartCount}},{{json .State.StartedAt}},{{json .HostConfig.RestartPolicy.Name}},{{.State.Pid}}]
+{{range $k,$v := .Config.Labels}}["label",{{json $k}},{{json (printf "%.400s" $v)}}]
+{{end}}{{range $k,$v := .NetworkSettings.Ports}}{{range $v}}["port",{{json $k}},{{json .HostIp}},{{json .HostPort}}]
+{{end}}{{end}}{{range .NetworkSettings.Networks}}["address",{{json .IPAddress}},{{json .GlobalIPv6Address}}]
+{{end}}{{range .Mounts}}["mount",{{json .Source}},{{json .Type}},{{json (index . "Name")}},{{.RW}}]
+{{end}}{{end}}'
+needed_labels='com\.docker\.(compose\.(project(\.working_dir)?|service|oneoff|config-hash)|swarm\.service\.name)|org\.opencontainers\.image\.title|(coolify|runtipi)\.managed|com\.centurylinklabs\.watchtower\.(enable|monitor-only)|homepage\.href|glance\.url|caddy(_[0-9]+)?|traefik\.http\.routers\.[^."]+\.(rule|entrypoints|tls|tls\.certresolver)'
+
+inspect_all() {
+  format=$1
+  shift
+  ids=$(dock ps -aq "$@") || return
+  [ -z "$ids" ] || dock container inspect -f "$format" $ids || { [ $? = 1 ] && dock ps -q >/dev/null; }
+}
+read_containers() {
+  docker_runs && rows=$(inspect_all "$container_rows" "$@") || return
+  rows=$(lines "$rows" | sed -En "/^\[\"label\",/{/^\[\"label\",\"($needed_labels)\",/!d;/(Header|Query)[A-Za-z]*\(/d;};/./p")
+  brief=$(lines "$rows" | sed -En 's/^\["container","\/([^" ]+)","([^" ]+)","([^" ]+)","([a-z]+)",([-0-9]+),"([a-z]*)",([0-9]+),.*,([0-9]+)]$/\1 \2 \3 \4 \5 \8 \7 \6/p')
+  fact now "$(now)"
+  section containers 280000 "$rows"
+}
+report_logs() {
+  section logs 70000 "$(
+    lines "$brief" | while read -r name _ _ status code _ restarts health; do
+      case $status:$code:$health in
+        exited:0:* | created:0:*) [ "$verb" = app ] || continue ;;
+        running:*:unhealthy | restarting:* | exited:* | created:*) ;;
+        *) [ "$restarts" != 0 ] || lines "$web" | grep -q "^$name [0-9]* 5" || continue ;;
+      esac
+      echo "$name $status$health"
+    done | head -n 20 | while read -r name status; do
+      {
+        dock logs -t --tail 8 "$name" 2>&1 | sort | sed -E 's/^[0-9T:.-]+Z //'
+        case $status in
+          runningunhealthy) dock container inspect -f '{{range .State.Health.Log}}{{println .Output}}{{end}}' "$name" | grep . | tail -n 1 ;;
+          created* | exited*) dock container inspect -f '{{.State.Error}}' "$name" ;;
+        esac
+      } | grep . | from "$name"
+    done
+  )"
+}
+report_failed_containers() { ! read_containers -f "label=$label.config-hash" || report_logs; }
 
 report_network() {
   ask ip -o addr show || return
@@ -1073,10 +1129,11 @@ report_systemd() {
     ask systemctl show -p Id,Type,ActiveState,Transient,TriggeredBy,BusName,UnitFileState -- $units || return
   section systemd 150000 "$out"
 }
+# Asking a daemon that was stopped would start it through its socket.
+docker_runs() { has docker && grep -qx dockerd "$top"/proc/[0-9]*/comm; }
 report_docker() {
   out=
-  # Asking a daemon that was stopped would start it through its socket.
-  if grep -qx dockerd "$top"/proc/[0-9]*/comm; then
+  if docker_runs; then
     ask docker ps -q --no-trunc || return
     ids=$(lines "$out" | grep -Ex '[0-9a-f]{64}')
     out=
@@ -1103,8 +1160,7 @@ recent_errors() {
       tail -n 500 "$top/var/log/messages" | grep -F "$unit" | grep -vF "ERROR: $unit failed to start" | from "$unit"
     done
   fi
-  if has docker && grep -qx dockerd "$top"/proc/[0-9]*/comm &&
-    ask docker ps -n 4 -f status=restarting -f status=exited --format '{{.Names}}'; then
+  if docker_runs && ask docker ps -n 4 -f status=restarting -f status=exited --format '{{.Names}}'; then
     for name in $out; do ask docker logs --tail 8 "$name" && lines "$out" | from "$name"; done
   fi
   lines "$web" | grep -q ' 5' || return 0
@@ -1120,7 +1176,7 @@ listening_sockets() {
 }
 health() {
   web=
-  deadline=$(($(now) + 40))
+  allow 40
   if [ -d "$top/run/systemd/system" ]; then report_systemd
   elif has rc-status; then
     [ ! -e "$top/run/openrc/rc.starting" ] || fact booting yes
@@ -1170,17 +1226,422 @@ access() {
   section test 2000 "$(as_user "$tester" "$access_script" "$target" "$name")"
 }
 
+read_table() {
+  table=$(inspect_all '{{json (index .Config.Labels "com.docker.compose.service")}} {{.State.Status}} {{.Config.Image}} {{.Image}} {{json (index .Config.Labels "com.docker.compose.config-hash")}} {{.Created}} {{.Id}} {{if or .HostConfig.VolumesFrom (eq (printf "%.10s" .HostConfig.NetworkMode) "container:")}}tied{{else}}free{{end}}' \
+    -f "label=$label.project=$project" -f "label=$label.oneoff=False" -f "label=$label.config-hash") || return
+  ! lines "$table" | grep -Eqvx '|"[A-Za-z0-9_][A-Za-z0-9_.-]*" [a-z]+ [A-Za-z0-9][A-Za-z0-9_.:/@-]* [a-z0-9:]+ "[0-9a-f]+"( [^ ]+){3}' &&
+    table=$(lines "$table" | tr -d '"')
+}
+running() { lines "$table" | grep -E '^[^ ]+ (running|restarting) '; }
+column() { cut -d ' ' -f "$1"; }
+running_services() {
+  for service in $(running | column 1 | sort -u); do
+    echo "$service $(running | column 1 | grep -cFx "$service") $(running | column 1,3,4 | grep -m 1 "^$service " | column 2,3)"
+  done
+}
+read_project() {
+  read_table && [ -n "$table" ] || return
+  ! dock image inspect -f '{{json .Config.Labels}}' $(lines "$table" | column 4 | sort -u) |
+    grep -Eq "\"$label\.project\.(config_files|environment_file)\":" || return
+  setup=$(dock container inspect -f '{{$l := .Config.Labels}}{{index $l "com.docker.compose.project.working_dir" | printf "%q"}}{{range split (index $l "com.docker.compose.project.config_files") ","}}
+--file={{printf "%q" .}}{{end}}{{with index $l "com.docker.compose.project.environment_file"}}{{range split . ","}}
+--env-file={{printf "%q" .}}{{end}}{{end}}' "$({ running; lines "$table"; } | head -n 1 | column 7)") || return
+  case $setup in *\\*) return 1 ;; esac
+  setup=$(lines "$setup" | tr -d '"')
+}
+enter_project() {
+  set -f
+  IFS='
+'
+  case $setup in /*) cd "${setup%%"$IFS"*}" ;; *) false ;; esac
+}
+in_project() (
+  enter_project || exit
+  unset LC_ALL LANGUAGE
+  export PWD
+  dock compose --ansi never -p "$project" --project-directory "$PWD" "$@"
+)
+compose() (
+  enter_project && in_project ${setup#*"$IFS"} "$@"
+)
+compose_up() {
+  chosen=$(lines "$1" | sed -En 's/^([^ ]+) ([0-9]+).*/--scale=\1=\2 \1/p')
+  shift
+  [ -z "$chosen" ] || compose --profile '*' up -d --no-build --pull never "$@" $chosen 2>&1
+}
+recreate() { compose_up "$1" --no-start || compose_up "$1" --no-start --no-deps; }
+start_only() { compose_up "$1" --no-recreate --no-deps; }
+file_times() (
+  enter_project || exit
+  for option in ${setup#*"$IFS"}; do [ -f "${option#*=}" ] && date -u -r "${option#*=}" +%Y-%m-%dT%H:%M:%S || exit; done
+)
+one_shots() {
+  found=$(compose --profile '*' config $(running | column 1) | sed -En '/^  [^ ]+:$/h; /^    image: /{G;s/^    image: (.*)\n  (.*):$/\2 \1/p;}; /^      [^ ]+:$/{N;s/^ *(.*):\n *condition: service_completed_successfully$/\1/p;}')
+  lines "$found" | while read -r service image; do
+    is_service "$service" && lines "$found" | grep -Fqx "$service" && running | column 3 | grep -Fqx -- "$image" &&
+      ! running | column 1 | grep -Fqx "$service" && echo "$service 1"
+  done
+}
+differing() { while read -r line; do lines "$hashes" | grep -Fqx "$(lines "$line" | column 1,5)" || lines "$line"; done; }
+resolved_hashes() {
+  parents=$(running | while read -r service _ _ _ _ _ container _; do echo "s/^\(    network_mode: \)service:$service\$/\1container:$container/"; done)
+  compose --profile '*' config | sed "$parents" | in_project -f - --profile '*' config --hash '*'
+}
+state_of_files() {
+  written=$(file_times) || { echo missing; return; }
+  hashes=$(compose --profile '*' config --hash '*') || { echo unreadable; return; }
+  suspects=$(lines "$table" | grep . | differing)
+  [ -z "$suspects" ] || suspects=$(hashes=$(resolved_hashes); lines "$suspects" | differing)
+  if { lines "$written" | sed 's/$/ file/'; lines "$table" | column 6; } | sort | tail -n 1 | grep -q file &&
+    compose config --services | grep -Fqvx -- "$(lines "$table" | column 1)"; then echo edited; return; fi
+  verdict=unreadable
+  for option in '' --no-deps; do
+    if out=$(compose_up "$(running_services)" --dry-run --no-start $option); then
+      verdict=unchanged
+      suspects=$(lines "$suspects" | while read -r line; do
+        [ -n "$line" ] && name=$(dock container inspect -f '{{.Name}}' "$(lines "$line" | column 7)") &&
+          mentions "Container ${name#/} +Recreate" && lines "$line"
+      done)
+      ! mentions '(Volume|Network) .* Creat' && ! lines "$suspects" | grep -Eqv '^$|^[^ ]+ (running|restarting) ' || { verdict=edited; break; }
+      [ -n "$suspects" ] || break
+    elif mentions 'unknown flag: --dry-run'; then verdict=unchanged
+    fi
+  done
+  [ -z "$(table=$suspects; running)" ] || verdict=edited
+  in_time && echo "$verdict" || echo unreadable
+}
+
+repository_of() { case ${1##*/} in *:*) lines "${1%:*}" ;; *) lines "$1" ;; esac; }
+is_built() {
+  known=$(dock image inspect -f '{{$id := .Id}}{{$own := false}}{{with index .Config "Labels"}}{{$own = index . "com.docker.compose.service"}}{{end}}known{{range .RepoDigests}}{{if not (and $own (eq (index (split . "@") 1) $id))}}
+{{.}}{{end}}{{end}}' "$1" "$2")
+  [ -n "$known" ] && ! lines "$known" | sed -n 's/@.*//p' |
+    grep -Fqx "$(repository_of "$1" | sed -E 's,^(index\.)?docker\.io/,,; s,^library/([^/]*)$,\1,')"
+}
+fetch() {
+  out=$(timely curl -q -gsL -m 10 --max-redirs 3 --max-filesize 100000 $transport -w '\n%{http_code}' "$@" | tr -d '\r')
+  code=${out##*[!0-9]}
+}
+fetch_head() {
+  fetch -I -H 'Accept: application/vnd.oci.image.index.v1+json, application/vnd.docker.distribution.manifest.list.v2+json, application/vnd.oci.image.manifest.v1+json, application/vnd.docker.distribution.manifest.v2+json' \
+    "$@" "$scheme://$host/v2/$path/manifests/${tag:-latest}"
+}
+challenge() { lines "$out" | sed -En "s/^www-authenticate: *bearer.*[ ,]$1=\"([^\"]*)\".*/\1/Ip" | tail -n 1; }
+ask_anonymously() {
+  scheme=https
+  fetch_head
+  [ "$code" != 000 ] || [ -z "$insecure" ] || { scheme=http; fetch_head; }
+  realm=$(challenge realm)
+  [ "$code" = 401 ] && [ -n "$realm" ] || return
+  fetch -G --data-urlencode "service=$(challenge service)" --data-urlencode "scope=repository:$path:pull" --url "$realm"
+  [ "$code" != 200 ] ||
+    fetch_head -H "Authorization: Bearer $(lines "$out" | sed -En 's/.*"(access_)?token" *: *"([^"]*)".*/\2/p' | head -n 1)"
+}
+digest_after() { lines "$out" | sed -En "s/^$1: *(sha256:[0-9a-f]{64})\$/\1/Ip" | tail -n 1 | grep .; }
+ask_registry() {
+  path=$(repository_of "$1")
+  tag=${1#"$path"} host=docker.io code= insecure= transport='--proto =https'
+  tag=${tag#:}
+  case $path in *[.:]*/* | localhost/*) case ${path%%/*} in *[.:]* | localhost) host=${path%%/*} path=${path#*/} ;; esac ;; esac
+  case $host in docker.io | index.docker.io) host=registry-1.docker.io; case $path in */*) ;; *) path=library/$path ;; esac ;; esac
+  lines "$host" | grep -Eqx '(localhost|127(\.[0-9]+){3})(:[0-9]+)?' || lines "$plain_hosts" | grep -Fqx "$host" &&
+    insecure=--insecure transport='-k --proto =http,https'
+  ! has curl || ask_anonymously
+  case $code in
+    200) digest_after docker-content-digest && return ;;
+    429) echo limited; return ;;
+  esac
+  [ $((deadline - $(now))) -lt 30 ] || allow 30
+  ask docker buildx imagetools inspect "$1" && digest_after digest && return
+  if ! mentions 'toomanyrequests|Too Many' && ask docker manifest inspect -v $insecure "$1"; then
+    lines "$out" | tr -d ' \t\n' | grep -Eo '"(Descriptor|config)":\{[^}]*' |
+      sed -En 's/^"Descriptor"/"manifest"/; s/^"([a-z]+)".*"digest":"(sha256:[0-9a-f]{64})".*/\1 \2/p' | head -n 60
+  elif mentions 'toomanyrequests|Too Many'; then echo limited
+  elif [ "$code" = 404 ]; then echo not-found
+  elif [ "$code" = 401 ] || [ "$code" = 403 ] || mentions '[Uu]nauthorized|denied|no basic auth'; then echo refused
+  else echo no-answer
+  fi
+}
+ask_registries() {
+  plain_hosts=$(dock info -f '{{range .RegistryConfig.IndexConfigs}}{{if not .Secure}}{{println .Name}}{{end}}{{end}}')
+  asked=0
+  for pair in $(lines "$brief" | sed -En 's/^[^ ]+ ([A-Za-z0-9][A-Za-z0-9_.:\/-]*) ([^ ]+) (running|restarting) .*/\1,\2/p' | sort -t , -k 1,1 -u); do
+    in_time || break
+    { if is_built "${pair%,*}" "${pair#*,}"; then echo built; else ask_registry "${pair%,*}"; fi | sed "s,^,${pair%,*} ,"; } &
+    [ $(((asked += 1) % 4)) != 0 ] || wait
+  done
+  wait
+}
+
+choose_action() {
+  action=$1 record=$home/apps/$id
+  run=$record/$1 job="app-run $id [^ ]* $1"
+}
+start_action() {
+  case $action:$(state | head -n 1) in
+    *running | *none) ;;
+    revert:* | *failed | *changed | *cut-off) rm -rf "$run" ;;
+  esac
+  detach "$id-$action-$$" app-run "$id" "$project" "$action"
+}
+image_of() { dock image inspect -f '{{.Id}}' "$1"; }
+action_state() {
+  state
+  [ -e "$record/services" ] || return 0
+  section services 60000 "$(cat "$record/services")"
+  section images 60000 "$(cat "$record/images")"
+  ! docker_runs || section tags 30000 "$(
+    while read -r _ _ reference old new _; do [ "$old" = "$new" ] || echo "$reference $(image_of "$reference")"; done <"$record/services"
+  )"
+}
+
+hold() { dock tag "$2" "$(repository_of "$1"):steward-$id-$(lines "${2#*:}" | cut -c 1-12)" 2>&1; }
+held_by() { tags=$(dock images --format '{{.Repository}}:{{.Tag}}') && { lines "$tags" | grep -E ":steward-$1-[0-9a-f]{12}\$" || :; }; }
+release() { held=$(held_by "$1") && for tag in $held; do dock rmi "$tag" 2>&1 || in_time || return; done; }
+set_tags() {
+  while read -r _ _ reference old new digest; do
+    [ "$1" = old ] && image=$old || image=$new
+    case $1:$digest in new:?*) ;; *) [ "$old" != "$new" ] || continue ;; esac
+    dock tag "$image" "$reference" 2>&1 || return
+  done
+}
+set_back() {
+  [ -e "$record/moved" ] || return 0
+  allow 60
+  read -r moved before <"$record/moved"
+  [ -z "$before" ] || dock tag "$before" "$moved" 2>&1 && rm "$record/moved"
+}
+forget_old_updates() {
+  for old in "$home"/apps/????????????????; do
+    [ ! -e "$old/clean/result" ] || release "${old##*/}"
+    ! is_old "$old" || { held=$(held_by "${old##*/}") && [ -z "$held" ] && rm -rf "$old"; }
+  done >/dev/null
+}
+refuse() { echo "$1"; result=changed; false; }
+configuration_sum() { { compose --profile '*' config || echo "$$"; } | sha256sum; }
+is_unedited() { [ "$(configuration_sum)" = "$(cat "$record/sum")" ] || { files=$(state_of_files) && [ "$files" = unchanged ]; }; }
+check_files() { is_unedited || refuse "The Compose files are $files."; }
+
+download() {
+  before=$(image_of "$1") || before=$2
+  platform=$(dock image inspect -f '--platform={{.Os}}/{{.Architecture}}' "$2")
+  [ "${platform##*/}" != "$(dock version -f '{{.Server.Arch}}')" ] || platform=
+  hold "$1" "$before" && echo "$1 $before" >"$record/moved" && sync -f "$record" || return
+  allow 3600
+  ask docker pull $platform "$1" && allow 60 && digest=$(digest_after digest) && new=$(image_of "$1") && hold "$1" "$new"
+  status=$?
+  lines "$out" | tail -n 4
+  pulled="$pulled
+$1 ${new-} ${digest-}"
+  set_back && return "$status"
+}
+action_pull() {
+  [ ! -e "$record/services" ] || return 0
+  forget_old_updates
+  allow 300
+  read_project && [ -n "$(running)" ] || refuse 'No service of the project runs, or its labels cannot be used.' || return
+  rm -f "$record/sum"
+  sum=$(configuration_sum)
+  check_files && lines "$sum" >"$record/sum" || return
+  ran=$(running_services) pulled=
+  lines "$setup" >"$record/setup" || return
+  one_shots >"$record/one-shots"
+  lines "$ran" | while read -r _ _ reference old; do
+    case $reference in *@*) continue ;; esac
+    is_built "$reference" "$old" || { hold "$reference" "$old" >&3 && echo "$reference,$old"; } || exit
+  done 3>&1 >"$record/wanted" || return
+  for pair in $(sort -t , -k 1,1 -u "$record/wanted"); do download "${pair%,*}" "${pair#*,}" || return; done
+  lines "$ran" | while read -r service replicas reference old; do
+    new=$(lines "$pulled" | while read -r one rest; do [ "$one" != "$reference" ] || echo "$rest"; done)
+    echo "$service $replicas $reference $old ${new:-$old}"
+  done >"$record/services.new" || return
+  report_images $(column 4,5 <"$record/services.new") | sed -n 's/^|\(\["image"\)/\1/p' >"$record/images"
+  sync -f "$(dock info -f '{{.DockerRootDir}}')"
+  sync -f "$record"
+  mv "$record/services.new" "$record/services"
+}
+
+read_record() {
+  services=$(cat "$record/services") && setup=$(cat "$record/setup") || refuse 'No download is recorded for this update.'
+}
+stale() {
+  lines "$services" | while read -r line; do
+    set -- "$1" $line
+    [ "$1" = old ] && image=$5 || image=$6
+    own=$(lines "$table" | grep "^$2 " | column 4)
+    [ "$(lines "$own" | grep -cFx "$image")" -ge "$3" ] || lines "$line"
+  done
+}
+expect_images() {
+  allow 60
+  read_table && due=$(stale "$1" | column 1) && [ -z "$due" ] || { echo "Without the $1 image:" ${due-}; false; }
+}
+action_up() {
+  read_record || return
+  if [ -e "$record/begun" ]; then
+    read_table && check_files || { result=failed; return 1; }
+  else
+    read_project && [ "$setup" = "$(cat "$record/setup")" ] && [ "$(running_services)" = "$(lines "$services" | column 1-4)" ] ||
+      refuse 'The project no longer runs as it did before the download.' || return
+    check_files || return
+  fi
+  lines "$services" | while read -r _ _ reference _ new digest; do [ -n "$digest" ] || [ "$(image_of "$reference")" = "$new" ] || exit; done ||
+    refuse 'An image of the project was built again since its start.' || return
+  : >"$record/begun" && lines "$services" | set_tags new || return
+  allow 900
+  all=$(cat "$record/services" "$record/one-shots")
+  recreate "$all" && start_only "$all" || { in_time || echo 'Compose did not finish in time.'; return 1; }
+  expect_images new
+}
+only_defined() { while read -r service rest; do ! lines "$defined" | grep -Fqx "$service" || echo "$service $rest"; done; }
+recreate_stale() {
+  for _ in 1 2 3; do
+    read_table && due=$(stale old | only_defined) && [ -n "$due" ] || return
+    lines "$due" | set_tags old
+    compose_up "$(
+      lines "$services" | only_defined | while read -r service replicas reference old _; do
+        [ "$(image_of "$reference")" = "$old" ] &&
+          { lines "$due" | grep -q "^$service " || lines "$table" | grep -q "^$service .* tied\$"; } && echo "$service $replicas"
+      done
+    )" --no-start --no-deps
+  done
+}
+action_revert() {
+  [ -e "$record/services" ] || [ ! -d "$record/pull" ] || return 0
+  read_record && lines "$services" | set_tags old && read_table || return
+  allow 900
+  defined=$(compose --profile '*' config --services) || echo 'Compose cannot read the files of the project.'
+  if [ -n "$(stale old)" ] && [ -n "$defined" ]; then
+    [ -z "$(lines "$services" | column 3,4 | sort -u | column 1 | uniq -d)" ] && is_unedited && recreate "$services"
+    recreate_stale
+  fi
+  lines "$services" | set_tags old && expect_images old || return
+  allow 600
+  [ "$(lines "$services" | only_defined)" = "$services" ] && start_only "$services" && return
+  allow 120
+  ids=$(lines "$services" | while read -r service replicas _; do lines "$table" | grep -m "$replicas" "^$service " | column 7; done)
+  dock start $ids >/dev/null || dock start $ids 2>&1 >/dev/null
+}
+action_clean() { release "$id"; }
+
+run_action() {
+  begin_job || return
+  trap 'set_back; exit' HUP INT TERM
+  for earlier in pull up revert; do
+    [ "$earlier" != "$action" ] || break
+    while (choose_action "$earlier"; state | grep -qx '@state running'); do sleep 3; done
+  done
+  allow 300
+  [ "$action" != revert ] || until dock ps -q >/dev/null || ! in_time; do sleep 3; done
+  [ -s "$record/project" ] || echo "$project" >"$record/project"
+  if ! docker_runs; then echo 'Docker does not run.'
+  elif [ "$(cat "$record/project")" != "$project" ]; then refuse 'This update belongs to another project.'
+  elif is_steward; then echo 'Steward does not update its own project.'
+  elif set_back && allow 300 && "action_$action"; then result=succeeded
+  fi
+  fact state "$result" >"$run/result.new"
+  end_job
+}
+
+report_images() {
+  section images 60000 "$([ $# = 0 ] || dock image inspect -f '["image",{{json .Id}},{{.Size}},{{with index .Config "Labels"}}{{json (printf "%.120s" (or (index . "org.opencontainers.image.version") ""))}}{{else}}""{{end}}]{{range .RepoDigests}}
+["digest",{{json .}}]{{end}}' "$@")"
+}
+probe_ports() {
+  probed=0 seen=
+  while IFS='"' read -r _ kind _ first _ host _ port _; do
+    case $kind:$first in container:*) name=${first#/} seen= ;; port:*/tcp) ;; *) continue ;; esac
+    [ "$kind" = port ] && [ "$port" != "$seen" ] || continue
+    seen=$port
+    is_web_port "$port" || is_web_port "${first%/*}" && [ $((probed += 1)) -le 60 ] || continue
+    case $host in '' | 0.0.0.0) host=127.0.0.1 ;; ::) host=::1 ;; esac
+    { code=$(http_status "$host" "$port"); echo "$name $port ${code:--}"; } &
+  done
+  wait
+}
+report_containers() {
+  report_images $(lines "$brief" | cut -d ' ' -f 3 | sort -u)
+  web=$(lines "$rows" | probe_ports)
+  section web 10000 "$web"
+  report_logs
+}
+app() { ! read_containers -f "label=$label.project=$project" -f "label=$label.config-hash" || report_containers; }
+is_steward() { [ -n "$(dock ps -aq -f "label=$label.project=$project" -f label=org.opencontainers.image.title=Steward)" ]; }
+restart_service() {
+  allow 80
+  docker_runs && ! is_steward &&
+    dock restart $(dock ps -aq -f "label=$label.project=$project" -f "label=$label.service=$1" -f "label=$label.oneoff=False") >/dev/null
+  allow 25
+}
+
+resolve_paths() {
+  sed -En 's/^\["(mount|volume|root)","(\/[^"\\]*)".*/\2/p' | sort -u | while IFS= read -r path && in_time; do
+    timeout -s KILL 3 sh -c 'kind=data; [ -d "$0/." ] || [ -f "$0" ] || [ ! -e "$0" ] || kind=special
+      real=$(readlink -f "$0") && case $real in *[[:cntrl:]]*) ;; *) printf "%s\t%s\t%s\t.\n" $kind "$0" "$real" ;; esac' "$path"
+  done
+}
+list_disks() {
+  for disk in "$top"/sys/class/block/*; do
+    case ${disk##*/} in loop* | ram* | zram* | sr* | fd*) continue ;; esac
+    [ "$(cat "$disk/size")" = 0 ] || printf '%s\t%s\t%s\t%s\t%s\n' "$(readlink "$disk")" "$(ls "$disk/slaves" | tr '\n' ' ')" \
+      "$(cat "$disk/dm/name")" "$(cat "$disk/device/model")" "$(tr -c 'a-z0-9-' '\n' <"$disk/device/vpd_pg83" | grep -Eom 1 'drive-scsi[0-9]+')"
+  done
+}
+volume_rows='["volume",{{$to := ""}}{{range split (index .Options "o") ","}}{{if eq . "bind" "rbind"}}{{$to = index $.Options "device"}}{{end}}{{end}}{{json $to}},{{json .Name}},{{json .Driver}},{{json (index .Options "type")}}]'
+report_storage() {
+  root=$(dock info -f '{{.DockerRootDir}}')
+  volumes=$(
+    lines "[\"root\",\"$root\"]"
+    dock volume inspect -f "$volume_rows" -- $(lines "$rows" | sed -En 's/^\["mount",.*,"volume","([A-Za-z0-9_.-]+)",[a-z]+]$/\1/p' | sort -u)
+  )
+  section volumes 40000 "$volumes"
+  fact free "$(timely stat -f -c '%S %a' "$root")"
+  section paths 60000 "$(lines "$rows
+$volumes" | resolve_paths)"
+  section mounts 60000 "$(all_mounts | grep -Ev '^/(proc|sys|snap)/|^[^ ]+ [^ ]+ nsfs |^[^ ]*/[0-9a-f]{64}(/merged|/mounts/[a-z]+|/rootfs)? ')"
+  is_container || section disks 30000 "$(list_disks)"
+}
+report_databases() {
+  section addresses 10000 "$(timely ip -o addr show | sed -En 's/.* inet6? ([0-9a-f.:]+).*/\1/p')"
+  section connections 20000 "$(lines "$brief" | while read -r name _ _ _ _ pid _; do
+    cat "$top/proc/$pid/net/tcp" "$top/proc/$pid/net/tcp6" |
+      sed -En "s/^ *[0-9]+: [0-9A-F:]+ ([0-9A-F]+:(0599|05F1|0CEA|1538|18EB|6989)) .*/$name \1/p" | sort -u | head -n 10
+  done)"
+}
+report_services() {
+  if [ -d "$top/run/systemd/system" ]; then
+    ask systemctl list-units --type=service --state=running --plain --no-legend --full && section services 20000 "$(unit_names)"
+  elif has rc-status; then
+    ask rc-status --nocolor --servicelist || mentions crashed &&
+      section services 20000 "$(lines "$out" | sed -En 's/^ *([^ ]+) +\[ *started.*/\1/p')"
+  fi
+}
+apps() {
+  allow 100
+  ending=$((deadline + 110))
+  has docker || { fact failed no-docker; return; }
+  docker_runs || { fact failed docker-stopped; return; }
+  read_containers || return
+  fact compose "$(dock compose version --short | head -n 1)"
+  report_containers
+  report_storage
+  report_databases
+  report_services
+  section files 20000 "$(
+    for project in $(lines "$rows" | sed -En 's/^\["label","com.docker.compose.project","([a-z0-9][a-z0-9_-]*)"]$/\1/p' | sort -u); do
+      in_time && read_project && echo "$project $(state_of_files)"
+    done
+  )"
+  deadline=$ending
+  [ -z "$counts" ] || section registry 60000 "$(ask_registries)"
+}
+
 # "UID GID GROUPS NAME" of each kind of process. Kernel threads have no VmRSS.
 list_processes() {
   cat "$top"/proc/[0-9]*/status | tr '\t' ' ' |
     sed -n '/^Name:/h; /^[UG]id:/H; /^Groups:/{s/ *$//;s/ /,/g;H;}; /^VmRSS:/{x;s/\n/ /g;p;}' |
     sed -En 's/^Name: (.*) Uid: [0-9]+ ([0-9]+) .* Gid: [0-9]+ ([0-9]+) .* Groups:([0-9,]*)$/\2 \3 0\4 \1/p' |
     sort -u | head -n 400
-}
-# "POINT OPTIONS TYPE SOURCE ROOT". A share's own options may name its user, and its source a password.
-all_mounts() {
-  sed -En 's/^[^ ]+ [^ ]+ [^ ]+ ([^ ]+) ([^ ]+) (r[ow])[^ ]* .*- ([^ ]+) ([^ ]+) (r[ow]).*/\2 \3,\6 \4 \5 \1/p' "$top/proc/self/mountinfo" |
-    sed 's|[^/ ]*:[^/ ]*@||'
 }
 # Without what every system mounts by itself.
 list_mounts() {
@@ -1446,7 +1907,7 @@ report_failed_services() {
   elif has rc-status; then
     ask rc-status --nocolor || mentions crashed && section openrc 60000 "$(lines "$out" | tr -s ' ')"
   fi
-  if has docker && grep -qx dockerd "$top"/proc/[0-9]*/comm; then
+  if docker_runs; then
     ask docker ps -f status=restarting --format '{{.Names}} {{.Status}}' && section restarting 8000 "$out"
   fi
   section errors 40000 "$(recent_errors)"
@@ -1459,10 +1920,11 @@ report_inside() {
   report_cloud_init
   report_file_systems
   report_failed_services
+  report_failed_containers
 }
 inspect() {
   web=
-  deadline=$(($(now) + 9))
+  allow 9
   ! find_nameservers || section nameservers 1000 "$nameservers"
   # The results wait in the pipe, so no temporary file is needed: the disk may be full.
   probe_all | {
@@ -1474,18 +1936,38 @@ inspect() {
 
 age() { echo $(($(now) - $(stat -c %Y "$1" || now))); }
 
-start() {
-  mkdir -p "$home" || return
-  # Only one caller can create the directory, so an ID is never installed twice.
+# detach UNIT ARGUMENTS...: runs this script in the background, with $run as its directory.
+detach() {
+  mkdir -p "${run%/*}" || return
+  # Only one caller can create the directory, so nothing is started twice.
   mkdir -m 700 "$run" || { [ -d "$run" ]; return; }
   script_text >"$run/script" || { rm -rf "$run"; return 1; }
-  for old in "$home"/????????????????; do [ "$(age "$old")" -lt 2592000 ] || rm -rf "$old"; done
-  set -- /bin/sh "$run/script" install "$id" "$wanted"
+  unit=steward-update-$1
+  shift
+  set -- /bin/sh "$run/script" "$@"
   # As a child of the guest agent, it would be killed when the agent's package is updated.
-  if [ -d "$top/run/systemd/system" ] && ask systemd-run --unit="steward-update-$id" -p KillMode=process "$@"; then :
+  if [ -d "$top/run/systemd/system" ] && ask systemd-run --unit="$unit" -p KillMode=process "$@"; then :
   elif has setsid; then setsid "$@" >/dev/null &
   else nohup "$@" >/dev/null &
   fi
+}
+is_old() { [ "$(age "$1")" -ge 2592000 ]; }
+start() {
+  [ -d "$run" ] || for old in "$home"/????????????????; do ! is_old "$old" || rm -rf "$old"; done
+  detach "$id" install "$id" "$wanted"
+}
+begin_job() {
+  mkdir "$run/claimed" || return
+  echo $$ >"$run/pid"
+  exec >>"$run/log"
+  cd /
+  result=failed
+}
+end_job() {
+  tail -c 1000000 "$run/log" >"$run/log.new" && mv "$run/log.new" "$run/log"
+  # A snapshot or a hard stop may follow at once. "sync" alone would also wait for every other disk of a node.
+  sync -f "$run"
+  mv "$run/result.new" "$run/result"
 }
 
 # The changes of an earlier installation with this digest that has begun, and has not succeeded.
@@ -1506,7 +1988,7 @@ make_ready() {
       # This fails if a dependency has not been unpacked yet, which -f then installs.
       dpkg --force-confdef --force-confold --configure -a 2>&1
       apt_upgrade="-f $apt_upgrade"
-      deadline=$(($(now) + 300))
+      allow 300
       ;;
     # rpm may have been stopped with both versions of a package installed.
     dnf) ask dnf -C check --duplicates ;;
@@ -1517,7 +1999,7 @@ save_plan() { lines "$plan" >"$run/plan" && sync -f "$run"; }
 
 # Sets $result. Fails if it met another process's lock, and may be repeated then.
 try_install() {
-  deadline=$(($(now) + 300))
+  allow 300
   logged=$(wc -c <"$run/log")
   if ! make_ready || ! "${manager}_plan"; then
     is_locked && return 1
@@ -1538,11 +2020,7 @@ try_install() {
   fi
 }
 install_now() {
-  mkdir "$run/claimed" || return
-  echo $$ >"$run/pid"
-  exec >>"$run/log"
-  cd /
-  result=failed
+  begin_job || return
   unfinished=$(unfinished_plan)
   tried=
   wait_until=$(($(now) + 600))
@@ -1551,21 +2029,18 @@ install_now() {
     lines "$out"
     patiently "$wait_until" try_install || result=locked
   fi
-  deadline=$(($(now) + 120))
+  allow 120
   {
     fact state "$result"
     fact manager "$manager"
     ! "${manager}_plan" || section plan 350000 "$plan"
     report_reboot
   } >"$run/result.new"
-  tail -c 1000000 "$run/log" >"$run/log.new" && mv "$run/log.new" "$run/log"
-  # A snapshot or a hard stop may follow at once. "sync" alone would also wait for every other disk of a node.
-  sync -f "$run"
-  mv "$run/result.new" "$run/result"
+  end_job
 }
 
 is_running() {
-  if [ -s "$run/pid" ]; then tr '\0' ' ' <"/proc/$(cat "$run/pid")/cmdline" | grep -q "install $id"
+  if [ -s "$run/pid" ]; then tr '\0' ' ' <"/proc/$(cat "$run/pid")/cmdline" | grep -q "$job"
   else [ "$(age "$run")" -lt 120 ]; fi
 }
 state() {
@@ -1583,29 +2058,44 @@ is_target() {
   case $1 in *[!A-Za-z0-9.:-]*) return 1 ;; esac
   lines "$1" | grep -Eqx '[A-Za-z0-9][A-Za-z0-9.-]{0,252}:[1-9][0-9]{0,4}' && [ "${1#*:}" -le 65535 ]
 }
+is_project() { case $1 in '' | [_-]* | *[!a-z0-9_-]*) false ;; *) [ ${#1} -le 100 ] ;; esac; }
+is_service() { case $1 in '' | [.-]* | *[!A-Za-z0-9_.-]*) false ;; *) [ ${#1} -le 100 ] ;; esac; }
+is_action() { case $1 in pull | up | revert | clean) is_hex "$id" 16 && choose_action "$1" ;; *) false ;; esac; }
 verb=${1-}
 id=${2-}
 wanted=${3-}
 run=$home/$id
+job="install $id"
 case $verb:$# in
-  count:1 | health:1 | attachments:1) ;;
+  count:1 | health:1 | attachments:1 | apps:1 | apps-count:1) ;;
   access:3) tester=$2 target=$3 && lines "$tester$target" | grep -Eqx '[0-9]{1,10}/.+' ;;
   inspect:1) internet= ;;
   inspect:2) internet=$2 && is_target "$internet" ;;
   state:2) is_hex "$id" 16 ;;
   start:3 | install:3) is_hex "$id" 16 && is_hex "$wanted" 64 ;;
+  app:2) project=$2 && is_project "$2" ;;
+  app-restart:3) project=$2 && is_project "$2" && is_service "$3" ;;
+  app-state:3) is_action "$3" ;;
+  app-start:4 | app-run:4) project=$3 && is_project "$3" && is_action "$4" ;;
   *) false ;;
-esac || { echo 'Usage: count | health | inspect [HOST:PORT] | attachments | access UID PATH | start ID DIGEST | state ID'; exit 2; }
+esac || {
+  echo 'Usage: count | health | inspect [HOST:PORT] | attachments | access UID PATH | start ID DIGEST | state ID |'
+  echo '  apps | apps-count | app PROJECT | app-restart PROJECT SERVICE | app-start ID PROJECT ACTION | app-state ID ACTION'
+  exit 2
+}
+unwritable() { echo "The update could not be started, because $home cannot be written. Is the disk full?"; exit 1; }
+counts=
+allow 30
 case $verb in
   install) install_now; exit 0 ;;
-  start)
-    deadline=$(($(now) + 30))
-    start || { echo "The update could not be started, because $home cannot be written. Is the disk full?"; exit 1; }
-    verb=state
-    ;;
+  app-run) run_action; exit 0 ;;
+  start) start || unwritable; verb=state ;;
+  app-start) start_action || unwritable; verb=app-state ;;
+  app-restart) restart_service "$3"; verb=app ;;
+  apps-count) counts=yes verb=apps ;;
 esac
 fact steward "$verb"
-"$verb"
+case $verb in app-state) action_state ;; *) "$verb" ;; esac
 fact end
 STEWARD_SCRIPT
 }

@@ -1,5 +1,6 @@
 import type { GuestDiagnosis } from '@steward/contracts'
 import { afterAll, expect, test } from 'vitest'
+import { ended } from '../../changes/guest-updates/testing/lab.ts'
 import { cluster, openWorld, params as ofCluster } from '../../changes/runs/testing/world.ts'
 import { eventually, passTime } from '../../testing/steward.ts'
 
@@ -25,6 +26,13 @@ const vm = (vmid: number, faults: object, config: object = {}) => ({
     ...config,
   },
 })
+const notes = {
+  name: 'notes',
+  services: [
+    { name: 'web', image: 'notes:latest' },
+    { name: 'db', image: 'postgres:17', fault: 'exited', error: 'FATAL: password=hunter2 was refused' },
+  ],
+}
 await simulator.ask('/world', {
   storages: [
     {
@@ -46,6 +54,7 @@ await simulator.ask('/world', {
     { ...vm(720, {}), agent: 'dead' },
     { ...vm(721, {}), memoryUse: 0.97 },
     vm(722, { episodes: [{ resource: 'memory', demand: 1.5 * 1024 ** 3, age: 600 }] }),
+    { ...vm(723, {}), system: { docker: { projects: [notes] } } },
     { vmid: 718, node: 'ash', type: 'lxc', diskUsed: 0.95, config: { rootfs: disk(718) } },
   ],
 })
@@ -83,6 +92,18 @@ test.each([
   ['file-system-full', 718],
 ])('%s is named', async (id, vmid) => {
   expect((await diagnose(vmid))[0]?.id).toBe(id)
+})
+
+test('a Compose service that has exited is named with its masked log line, and restarted', async () => {
+  const [found] = await diagnose(723)
+  expect(found).toMatchObject({ id: 'compose-service-exited', title: { en: 'db (notes) has exited' } })
+  expect(found?.detail.en).toMatch(/FATAL: password=(?!hunter2)/)
+  const input = { vmid: 723, name: 'notes', service: 'db' }
+  expect(found?.repairs[0]).toMatchObject({ runbook: 'application-restart', input })
+  await root.call('enableApplications', { params: { cluster, vmid: '723' }, body: { isEnabled: true } })
+  const { id } = await world.start('application-restart', input)
+  expect(await ended(world, id)).toMatchObject({ state: 'succeeded' })
+  expect(await diagnose(723)).toEqual([])
 })
 
 test('memory that is full of cache is no cause', async () => {

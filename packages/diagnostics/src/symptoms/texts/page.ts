@@ -122,6 +122,30 @@ export const pageTexts = {
     detail: ['Last message: {{message}}', '最后的消息：{{message}}'],
     remedy: ['Fix the error in the console, then start the service.', '请在控制台修复该错误，然后启动服务。'],
   },
+  'compose-service-exited': {
+    impact: 'page',
+    title: ['{{service}} has exited', '{{service}} 已退出'],
+    detail: ['Last message: {{message}}', '最后的消息：{{message}}'],
+    remedy: [
+      'Restart it. If it exits again, fix the error in the console.',
+      '请重启该服务。若再次退出，请在控制台修复该错误。',
+    ],
+  },
+  'compose-service-restarting': {
+    impact: 'page',
+    title: ['{{service}} keeps restarting', '{{service}} 反复重启'],
+    detail: ['Last message: {{message}}', '最后的消息：{{message}}'],
+    remedy: ['Fix the error in the console, then restart the service.', '请在控制台修复该错误，然后重启服务。'],
+  },
+  'compose-service-unhealthy': {
+    impact: 'page',
+    title: ['{{service}} is unhealthy', '{{service}} 不健康'],
+    detail: ['Its health check fails. Last message: {{message}}', '其健康检查失败。最后的消息：{{message}}'],
+    remedy: [
+      'Restart it. If it stays unhealthy, fix the error in the console.',
+      '请重启该服务。若仍不健康，请在控制台修复该错误。',
+    ],
+  },
   'service-denied-with-idmap': {
     impact: 'page',
     title: ['{{service}} has failed on a file’s permissions', '{{service}} 因文件权限而失败'],

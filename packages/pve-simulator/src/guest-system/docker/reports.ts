@@ -139,6 +139,15 @@ export function listingReport(world: World, guest: Guest, asksRegistries: boolea
   ].join('')
 }
 
+/** The part of the verb `inspect` that reads the containers of Compose. */
+export const composeSections = (world: World, guest: Guest): string =>
+  failureOf(world, guest)
+    ? ''
+    : containerSections(
+        world,
+        containersOf(world, guest).filter(({ project }) => project),
+      )
+
 export const projectReport = (world: World, guest: Guest, name: string): string =>
   failureOf(world, guest) ??
   containerSections(

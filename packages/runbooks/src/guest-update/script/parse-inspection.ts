@@ -1,5 +1,6 @@
 import type { GuestInspection } from '@steward/pve-format'
 import * as z from 'zod'
+import { readComposeFailures } from './applications/parse-failures.ts'
 import { lastWords, oneOf, readFrame, shortName, type Frame } from './frame.ts'
 import { maskLogLine } from './mask-log.ts'
 import { attachmentsIn } from './parse-attachments.ts'
@@ -69,9 +70,11 @@ function parseFailedServices(frame: Frame): GuestInspection['failedServices'] {
   const services =
     frame.section('failed-units')?.join('\n').split('\n\n').flatMap(parseUnit) ??
     frame.section('openrc')?.flatMap(parseOpenRcService)
-  if (!services) return null
+  const compose = readComposeFailures(frame)
+  if (!services) return compose.failures.length > 0 ? compose.failures.slice(0, maxEntries) : null
+  const restarting = frame.section('restarting')?.flatMap(parseRestartingContainer) ?? []
   const errors = frame.section('errors')?.slice(0, maxEntries * maxLogLines) ?? []
-  return [...services, ...(frame.section('restarting')?.flatMap(parseRestartingContainer) ?? [])]
+  const others = [...services, ...restarting.filter(({ name }) => !compose.names.has(name))]
     .slice(0, maxEntries)
     .map(({ name, exitStatus, signal, isOomKill }) => ({
       name: shortName(name.replace(/\.service$/, '')),
@@ -84,6 +87,7 @@ function parseFailedServices(frame: Frame): GuestInspection['failedServices'] {
         .slice(-maxLogLines)
         .flatMap((line) => logLine(line.slice(name.length)) || []),
     }))
+  return [...compose.failures.slice(0, maxEntries), ...others]
 }
 
 function parseFileSystems(frame: Frame): GuestInspection['fileSystems'] {

@@ -71,6 +71,7 @@ export const outcomes = {
   'done.snippet.move-title': 'The cloud-init drive of {{name}} is no longer on IDE',
   'done.like.title': '{{name}} was set to the hardware of its template',
   'done.ha-error.title': 'The HA error of {{name}} was cleared',
+  'done.application-restart.title': '{{service}} of {{name}} was restarted',
   'done.application.title': 'The update of {{name}} has finished',
   'done.application.title-many_one': 'The update of {{name}} has finished',
   'done.application.title-many_other': 'The update of {{count}} applications has finished',

@@ -57,6 +57,7 @@ export const outcomes = translationOf<typeof english>()({
   'done.snippet.move-title': '{{name}} 的 Cloud-Init 盘已移出 IDE',
   'done.like.title': '{{name}} 已设为与模板相同的硬件',
   'done.ha-error.title': '{{name}} 的 HA 错误已清除',
+  'done.application-restart.title': '已重启 {{name}} 的 {{service}}',
   'done.application.title': '{{name}} 的更新已结束',
   'done.application.title-many_other': '{{count}} 个应用的更新已结束',
   'done.application.title-with-guests': '客户机和应用的更新已结束',

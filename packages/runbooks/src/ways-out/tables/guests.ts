@@ -69,6 +69,8 @@ export const guests = {
   'end.gone': [needless],
   'end.not-of-it': [missing],
   'fix.nothing': [needless],
+  'application-restart.no-service': [page('guest-diagnose')],
+  'application-restart.steward': [page('guest')],
   'application.already-rolled-back': [needless],
   'application.broke-before-batch': [updateApplicationAlone, page('guest-updates')],
   'application.no-room': [checkForUpdates, page('guest-hardware')],

@@ -43,12 +43,13 @@ function namedPages(key: string, value: string, labels: Labels): string[] {
   return router ? traefikPages(router, value, labels) : []
 }
 
-/** Without a query, which may hold a key. */
+const pagePattern = /^(https?:\/\/)(?:[^/?#]*@)?((?:[\w.-]+|\[[\da-f:]+\])(?::\d{1,5})?)(\/[\w./~%+-]*)?(?:[?#]|$)/i
+
+/** Without a login or a query, which may hold a key. */
 function plainPage(text: string): string[] {
-  const url = URL.parse(text)
-  if (!url || !/^https?:$/.test(url.protocol) || !/^[\w.:[\]-]+$/.test(url.host)) return []
-  const page = url.origin + url.pathname
-  return page.length > 300 ? [] : [page]
+  const [, scheme, host, path = '/'] = pagePattern.exec(text) ?? []
+  const page = `${scheme}${host}`.toLowerCase() + path
+  return host && page.length <= 300 ? [page] : []
 }
 
 /** Those with HTTPS first. */

@@ -32,6 +32,13 @@ function secondsSince(time: string, frame: Frame): number | null {
   return Number.isNaN(seconds) ? null : Math.max(0, seconds)
 }
 
+/** The guest also sends the log of a container that Docker has restarted long ago. */
+const needsLog = ({ state, health, uptimeSec, ports }: DockerContainer) =>
+  state !== 'running' ||
+  health === 'unhealthy' ||
+  (uptimeSec ?? 0) < 300 ||
+  ports.some(({ status }) => (status ?? 0) >= 500)
+
 export type LabelledContainer = { container: DockerContainer; labels: Labels }
 
 /** Without those of `docker compose run`. null unless all could be read: a missing one would seem to be gone. */
@@ -63,7 +70,7 @@ export function readContainers(frame: Frame, storage?: Storage): LabelledContain
       state,
       exitCode: wholeNumber(exitCode) ?? 0,
       // Docker calls every stopped container with a health check unhealthy.
-      health: state === 'running' ? (oneOf(['healthy', 'unhealthy', 'starting'], health) ?? null) : null,
+      health: state === 'running' ? (oneOf(['healthy', 'unhealthy', 'starting'] as const, health) ?? null) : null,
       restarts: wholeNumber(restarts) ?? 0,
       uptimeSec: state === 'running' ? secondsSince(startedAt, frame) : null,
       startsAtBoot: policy === 'always' || (policy === 'unless-stopped' && isUp),
@@ -72,6 +79,7 @@ export function readContainers(frame: Frame, storage?: Storage): LabelledContain
       remoteDatabases: databasesOf(name),
       log: (logs.get(name) ?? []).slice(-12).map((line) => maskLogLine(line).slice(0, 300).toWellFormed()),
     }
+    if (!needsLog(container)) container.log = []
     if (answers && isUp && !image.includes('@'))
       container.registry = registryAnswerOf(answers.get(image) ?? [], imageId, images.get(imageId)?.digests)
     return { container, labels }

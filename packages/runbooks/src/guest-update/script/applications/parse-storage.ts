@@ -15,6 +15,14 @@ const unescaped = (text: string) =>
 
 type Mounted = GuestFileSystem & { root: string; isReadOnly: boolean }
 
+const fileSystemOf = ({ path, type, source, isOnVirtualDisk, disks }: Mounted): GuestFileSystem => ({
+  path,
+  type,
+  source,
+  isOnVirtualDisk,
+  ...(disks && { disks }),
+})
+
 const deepest = (mounts: readonly Mounted[], path: string) =>
   mounts.filter((one) => isWithin(path, one.path)).toSorted((a, b) => b.path.length - a.path.length)[0]
 
@@ -66,7 +74,7 @@ export function readStorage(frame: Frame): Storage {
     const own = path ? deepest(mounts, path) : undefined
     if (!path || !own) return { path: path || given, fileSystems: [] }
     const below = mounts.filter((one) => one !== own && isWithin(one.path, path))
-    return { path, fileSystems: [own, ...below].map(({ root: _, isReadOnly: __, ...fileSystem }) => fileSystem) }
+    return { path, fileSystems: [own, ...below].map(fileSystemOf) }
   }
 
   function mountOf({ values, isWhole }: Row): ContainerMount[] {

@@ -4,13 +4,16 @@ import { plainLine, shortName } from '../frame.ts'
 export type Row = { kind: string; values: string[]; isWhole: boolean }
 
 const plainValue = (value: unknown) =>
-  typeof value === 'object' ? '' : plainLine(String(value as string)).toWellFormed()
+  typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean'
+    ? plainLine(String(value)).toWellFormed()
+    : ''
 
 function readRow(line: string): Row[] {
   const kind = /^\["([a-z]+)",/.exec(line)?.[1]
   if (!kind) return []
   try {
-    return [{ kind, values: (JSON.parse(line) as unknown[]).slice(1).map(plainValue), isWhole: true }]
+    const values: unknown[] = JSON.parse(line)
+    return [{ kind, values: values.slice(1).map(plainValue), isWhole: true }]
   } catch {
     // The frame has cut it for its length.
     return [{ kind, values: [], isWhole: false }]

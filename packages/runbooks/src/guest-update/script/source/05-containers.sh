@@ -19,25 +19,26 @@ inspect_all() {
   ids=$(dock ps -aq "$@") || return
   [ -z "$ids" ] || dock container inspect -f "$format" $ids || { [ $? = 1 ] && dock ps -q >/dev/null; }
 }
-#: Sets $rows, and $brief to "NAME REFERENCE IMAGE STATUS EXIT PID HEALTH" of each container.
+#: Sets $rows, and $brief to "NAME REFERENCE IMAGE STATUS EXIT PID RESTARTS HEALTH" of each container.
 read_containers() {
   docker_runs && rows=$(inspect_all "$container_rows" "$@") || return
   #: A proxy's rule can also compare a header or a query with a key.
   rows=$(lines "$rows" | sed -En "/^\[\"label\",/{/^\[\"label\",\"($needed_labels)\",/!d;/(Header|Query)[A-Za-z]*\(/d;};/./p")
-  brief=$(lines "$rows" | sed -En 's/^\["container","\/([^" ]+)","([^" ]+)","([^" ]+)","([a-z]+)",([-0-9]+),"([a-z]*)".*,([0-9]+)]$/\1 \2 \3 \4 \5 \7 \6/p')
+  brief=$(lines "$rows" | sed -En 's/^\["container","\/([^" ]+)","([^" ]+)","([^" ]+)","([a-z]+)",([-0-9]+),"([a-z]*)",([0-9]+),.*,([0-9]+)]$/\1 \2 \3 \4 \5 \8 \7 \6/p')
   fact now "$(now)"
   section containers 280000 "$rows"
 }
 report_logs() {
-  section logs 50000 "$(
-    lines "$brief" | while read -r name _ _ status code _ health; do
+  section logs 70000 "$(
+    lines "$brief" | while read -r name _ _ status code _ restarts health; do
       case $status:$code:$health in
         exited:0:* | created:0:*) [ "$verb" = app ] || continue ;;
         running:*:unhealthy | restarting:* | exited:* | created:*) ;;
-        *) lines "$web" | grep -q "^$name [0-9]* 5" || continue ;;
+        #: Between its crashes, a container is running.
+        *) [ "$restarts" != 0 ] || lines "$web" | grep -q "^$name [0-9]* 5" || continue ;;
       esac
       echo "$name $status$health"
-    done | head -n 12 | while read -r name status; do
+    done | head -n 20 | while read -r name status; do
       #: The times put its two streams in order. Why its health check fails, or its start, is not in its log.
       {
         dock logs -t --tail 8 "$name" 2>&1 | sort | sed -E 's/^[0-9T:.-]+Z //'

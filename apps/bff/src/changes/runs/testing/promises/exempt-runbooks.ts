@@ -55,6 +55,7 @@ export const exemptRunbooks: Readonly<Record<string, readonly RunbookId[]>> = {
   'is offered by a version, a problem or an earlier run, which a trial does not keep': [
     'application-keep',
     'application-recheck',
+    'application-restart',
     'application-rollback',
     'guest-fix',
     'guest-put-back',
