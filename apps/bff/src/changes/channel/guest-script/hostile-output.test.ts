@@ -1,4 +1,7 @@
 import {
+  parseApplicationHealth,
+  parseApplicationJob,
+  parseApplicationListing,
   parseGuestAttachments,
   parseGuestHealth,
   parseMountedShares,
@@ -147,4 +150,40 @@ test('whatever is printed about mounts and users, parsing ends with printable te
     seeded,
   )
   expect(parsed).toBeGreaterThan(0)
+})
+
+test('whatever Docker prints, parsing ends with printable text', () => {
+  const row = (...values: unknown[]) => JSON.stringify(values)
+  const image = `sha256:${digest}`
+  const rows = fc
+    .tuple(word, word, word)
+    .map(([a, b, c]) => [
+      row('container', `/${a}`, b, c, 'restarting', a, b, c, a, b, c),
+      ...['project', 'service', 'config-hash'].map((name) => row('label', `com.docker.compose.${name}`, a)),
+      row('label', 'homepage.href', `http://${b}/${c}`),
+      row('mount', `/${a}`, 'volume', b, { c }),
+      row('volume', `/${a}`, b, c, a),
+      row('root', `/${a}`),
+      row('image', c, a, b),
+      `data\t/${a}\t/${b}\t.`,
+      `/${b} rw ${c} ${a}\\033 /`,
+      `${a} ${b}`,
+      `${a} 1 ${b} ${image} ${image.replace(/.$/, 'b')} ${c}`,
+      c,
+    ])
+  const sections = ['containers', 'images', 'volumes', 'paths', 'disks', 'logs', 'web', 'services', 'registry', 'log']
+  let projects = 0
+  fc.assert(
+    fc.property(rows, (lines) => {
+      const mounts = section('mounts', ['/ rw ext4 /dev/sda /', ...lines.slice(-4, -3)])
+      const text = `@state running\n@free 1 1\n${mounts}${sections.map((name) => section(name, lines)).join('')}@end\n`
+      const listing = parseApplicationListing(`@steward apps\n${text}`)
+      const { log = '', ...job } = parseApplicationJob(`@steward app-state\n${text}`) ?? {}
+      if (listing?.kind === 'listed') projects += listing.projects.length
+      const texts = stringsIn([listing, parseApplicationHealth(`@steward app\n${text}`), job, log.split('\n')])
+      expect(texts.join(' ')).not.toMatch(/[^\P{Cc}\t]|\p{Cf}|\p{Cs}/u)
+    }),
+    { ...seeded, numRuns: 100 },
+  )
+  expect(projects).toBeGreaterThan(0)
 })

@@ -14,6 +14,7 @@ import {
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import {
+  applicationScript,
   guestScript,
   parseGuestAttachments,
   parseGuestHealth,
@@ -56,8 +57,9 @@ beforeEach(() => {
 })
 afterEach(() => rmSync(top, { recursive: true, force: true }))
 
-test('the script fits into the guest agent’s input', () => {
-  expect(Buffer.byteLength(guestScript)).toBeLessThan(64 * 1024)
+test('each part of the script fits into a request to PVE 8.0, and so into the guest agent’s input', () => {
+  for (const script of [guestScript, applicationScript])
+    expect(new URLSearchParams({ script }).toString().length).toBeLessThan(63 * 1024)
 })
 
 describe.each(['/bin/sh', '/bin/bash'])('under %s', (shell) => {

@@ -1,0 +1,115 @@
+import { spawnSync } from 'node:child_process'
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { dirname, join } from 'node:path'
+import { applicationScript, parseApplicationJob, parseApplicationListing } from '@steward/runbooks'
+import { afterEach, beforeEach, expect, test } from 'vitest'
+
+/** Runs the real script with a temporary directory as the guest’s `/`, and a fake Docker with one service. */
+let top: string
+const id = '0123456789abcdef'
+const [oldImage, newImage] = ['a', 'b'].map((digit) => `sha256:${digit.repeat(64)}`)
+
+function write(path: string, text = ''): void {
+  mkdirSync(dirname(join(top, path)), { recursive: true })
+  writeFileSync(join(top, path), text, { mode: 0o755 })
+}
+const read = (path: string) => (existsSync(join(top, path)) ? readFileSync(join(top, path), 'utf8').trim() : '')
+
+const docker = () => String.raw`#!/bin/sh
+cd ${top}
+echo "$*" | head -n 1 >>calls
+case "$*" in
+  ps*title=Steward) cat steward ;;
+  ps*) echo c1 ;;
+  'container inspect -f {{if'*) cat rows ;;
+  'container inspect -f {{json'*) echo "\"web\" running notes:1 $(cat runs) \"f00\" 2099 c1 free" ;;
+  'container inspect -f {{$l'*) printf '"%s"\n--file="compose.yaml"\n' "$PWD" ;;
+  'container inspect'*) echo /notes-web-1 ;;
+  'image inspect -f {{.Id}}'*) cat tag ;;
+  'image inspect -f {{$id'*) printf 'known\nnotes@sha256:1\n' ;;
+  'image inspect -f {{json'*) cat image-labels ;;
+  pull*) echo ${newImage} >tag; [ ! -e offline ] && echo Digest: ${newImage} ;;
+  'tag '*' notes:1') echo "$2" >tag ;;
+  *'config --hash'*) echo "web $(cat compose.yaml)" ;;
+  *'config --services') echo web ;;
+  *' config'*) echo "password: hunter2 $(cat compose.yaml)" ;;
+  *--dry-run*) echo 'Container notes-web-1  Recreate' ;;
+  *--no-start*) cp tag runs ;;
+esac`
+
+beforeEach(() => {
+  top = mkdtempSync(join(tmpdir(), 'steward-guest-'))
+  write('usr/bin/docker', docker())
+  for (const name of ['sync', 'ip']) write(`usr/bin/${name}`, '#!/bin/sh')
+  write('proc/7/comm', 'dockerd\n')
+  write('compose.yaml', 'f00')
+  for (const name of ['tag', 'runs']) write(name, `${oldImage}\n`)
+})
+afterEach(() => rmSync(top, { recursive: true, force: true }))
+
+function run(...words: string[]) {
+  const input = applicationScript
+    .replace(/^PATH=.*$/m, `PATH=${top}/usr/bin:/usr/bin:/bin`)
+    .replace('\ntop=\n', `\ntop=${top}\n`)
+    // In the foreground, so that no test has to wait.
+    .replace('setsid "$@" >/dev/null &', '"$@" >/dev/null')
+  return spawnSync('/bin/sh', ['-s', '--', ...words], { input, encoding: 'utf8' })
+}
+const act = (action: string) => parseApplicationJob(run('app-start', id, 'notes', action).stdout)
+
+test('the tag only moves for the update, and an action that has succeeded is not repeated', () => {
+  expect(act('pull')).toMatchObject({ state: 'succeeded', tags: 'old', images: [{ to: { id: newImage } }] })
+  act('pull')
+  expect(read('calls').match(/^pull /gm)).toHaveLength(1)
+  write('compose.yaml', 'edited')
+  expect(act('up')).toMatchObject({ state: 'changed', tags: 'old' })
+  write('compose.yaml', 'f00')
+  expect(act('up')).toMatchObject({ state: 'succeeded', tags: 'new', log: '' })
+  expect(read('runs')).toBe(newImage)
+  expect(act('revert')).toMatchObject({ state: 'succeeded', tags: 'old', log: '' })
+  expect(read('runs')).toBe(oldImage)
+})
+
+test('a download that fails leaves the tag as it was', () => {
+  write('offline')
+  expect(act('pull')).toMatchObject({ state: 'failed', images: [] })
+  expect(read('tag')).toBe(oldImage)
+})
+
+test.each([
+  ['Steward’s own project', 'steward', 'c1', 'failed'],
+  ['an image that names Compose files', 'image-labels', '{"com.docker.compose.project.config_files":"/x"}', 'changed'],
+])('%s is refused', (_, file, text, state) => {
+  write(file, text)
+  expect(act('pull')?.state).toBe(state)
+  expect(read('calls')).not.toMatch(/^(?:pull|tag|compose) /m)
+})
+
+test('only the labels that are needed leave the guest', () => {
+  const labels = {
+    caddy: 'a.example',
+    'caddy.basicauth': 'secret',
+    'traefik.http.routers.a.rule': 'Query(`k`,`secret`)',
+  }
+  const rows = Object.entries(labels).map((label) => JSON.stringify(['label', ...label]))
+  write('rows', rows.join('\n'))
+  expect(run('app', 'notes').stdout.match(/\["label".*/g)).toEqual([rows[0]])
+})
+
+test('a daemon that is stopped is not asked', () => {
+  write('proc/7/comm', 'sshd\n')
+  expect(parseApplicationListing(run('apps').stdout)).toEqual({ kind: 'failed', reason: 'docker-stopped' })
+  expect(read('calls')).toBe('')
+})
+
+test('only names and known actions are taken', () => {
+  const refused = [
+    ['app', '-f'],
+    ['app', 'a\nb'],
+    ['app-restart', 'notes', 'a b'],
+    ['app-start', id, 'notes', 'prune'],
+    ['app-state', '../../../../../a', 'up'],
+  ]
+  expect(refused.map((words) => run(...words).status)).toEqual([2, 2, 2, 2, 2])
+})
