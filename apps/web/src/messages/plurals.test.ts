@@ -18,7 +18,7 @@ const afterNames = new Set(
   `accepts afterwards already and answers are as becomes cannot changes contains counts differs disappears does drops exists
   expires for gets has have hangs holds in is its keeps lacks left less loses may ms needs now on or reaches receives removes
   runs signs starts stays still stops that to unless until uses was with
-  agrees allows also belongs boots coordinates fails matches resolves`.split(/\s+/),
+  agrees allows also belongs boots coordinates fails limits matches resolves restarts works`.split(/\s+/),
 )
 
 /** Strings that are only used for a count above one. */
