@@ -49,6 +49,8 @@ test.each([
   [{}, { restarts: 3, uptimeSec: 400 }, 'running', undefined],
   [{ health: 'unhealthy' }, {}, 'failing', 'web'],
   [{ state: 'exited' }, {}, 'failing', 'web'],
+  [{}, { state: 'exited', exitCode: 137 }, 'failing', 'db'],
+  [{}, { state: 'exited', image: 'example/migrate' }, 'running', undefined],
   [{ state: 'exited', exitCode: 143 }, { state: 'exited' }, 'stopped', undefined],
   [{ health: 'starting' }, {}, 'starting', undefined],
 ] as const)('with web %j and db %j, the project is %s', (web, db, state, service) => {

@@ -85,8 +85,13 @@ export function stateOf(services: readonly ApplicationService[]): Pick<Applicati
   }
   const [main] = services
   if (!main || services.every(({ state }) => state === 'stopped')) return { state: 'stopped', fault: null }
-  // Its database alone does not make an application run.
-  if (main.state === 'stopped') return { state: 'failing', fault: { service: main.name, state: 'exited' } }
+  // An application needs both its program and its database. Any other service may be a job that has finished.
+  const kindOf = ({ image }: ApplicationService) => supporting.exec(image)?.[0]
+  const running = services.filter(({ state }) => state !== 'stopped').map(kindOf)
+  const stopped = services.find(
+    (it) => it.state === 'stopped' && (it === main || (kindOf(it) !== undefined && !running.includes(kindOf(it)))),
+  )
+  if (stopped) return { state: 'failing', fault: { service: stopped.name, state: 'exited' } }
   return { state: services.some(({ state }) => state === 'starting') ? 'starting' : 'running', fault: null }
 }
 
