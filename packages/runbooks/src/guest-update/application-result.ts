@@ -14,12 +14,16 @@ export function applicationResultOf(report: UpdateReport, application: Applicati
     : report.rollback === 'done'
       ? afterRollback(report, application, found)
       : afterInstall(report, application, found)
+  const { name } = application
   const after = report.verdicts['check-rollback']
   const names =
     after?.kind === 'broken'
       ? after.lost.slice(0, 8).join(', ')
-      : found.broken || found.undecided || (application.stillFailing ?? '')
-  return { outcome, says: say(key, { name: application.name, names }) }
+      : found.broken || found.undecided || (application.failedJob ?? application.stillFailing ?? '')
+  return {
+    outcome,
+    says: say(key, { name, names, ...(key === 'application.result-broken' && names === name && { context: 'whole' }) }),
+  }
 }
 
 function withoutInstall({ packages, isHeldBack, install }: UpdateReport, application: ApplicationUpdate): Ending {
@@ -52,6 +56,7 @@ function afterInstall(report: UpdateReport, application: ApplicationUpdate, { un
   if (kind === 'unknown')
     return ['check-failed', undecided ? 'application.result-undecided' : 'application.result-unseen']
   if (install?.state !== 'succeeded') return ['install-failed', 'application.result-install-failed']
+  if (application.failedJob) return ['install-failed', 'application.result-job-failed']
   if (application.stillFailing) return ['updated-unchecked', 'application.result-still-failing']
   return kind === 'works'
     ? ['updated', 'application.result-updated']

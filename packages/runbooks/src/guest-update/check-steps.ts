@@ -5,7 +5,7 @@ import type { Step } from '../step.ts'
 import { baselineOf, hasGivenUp, hasOnlyWebErrors, isEmptyBaseline, type Sample } from './health.ts'
 import { followGuest, nodeOutput, waitingForNode } from './interruptions.ts'
 import { holdSec } from './order.ts'
-import { hasWork, joinSome } from './report.ts'
+import { hasWork, joinSome, servicesAmong } from './report.ts'
 import { judgeSample, wholeGuest, type Scope } from './sample.ts'
 import { addToReport, polled, reportOf, when, type Update } from './update-context.ts'
 
@@ -84,6 +84,8 @@ export function checkStep(
   /** A guest that has been up since its boot, and is off now, was probably shut down on purpose. */
   let hasAnswered = false
   let lost: readonly string[] = []
+  const namesOf = (names: readonly string[]) =>
+    joinSome(scope === wholeGuest || id !== 'check' ? names : servicesAmong(names))
 
   async function resumeWatch(report: UpdateReport, pve: PveReader) {
     const since = report.watch?.check === id ? Math.min(report.watch.since, pve.now()) : pve.now()
@@ -145,13 +147,13 @@ export function checkStep(
     act: null,
     isNeeded: when(update, isNeeded),
     verify: polled(waitingForNode(update, verify)),
-    progress: () => (lost.length > 0 ? say('guest-update.lost', { names: joinSome(lost) }) : null),
+    progress: () => (lost.length > 0 ? say('guest-update.lost', { names: namesOf(lost) }) : null),
     waitSec: 2 * 3600,
     optional: true,
     outputs: nodeOutput(update),
     async remark(pve) {
       const verdict = (await reportOf(update, pve)).verdicts[id]
-      if (verdict?.kind === 'broken') return say('guest-update.lost', { names: joinSome(verdict.lost) })
+      if (verdict?.kind === 'broken') return say('guest-update.lost', { names: namesOf(verdict.lost) })
       if (verdict?.kind === 'unknown' && verdict.undecided)
         return say('guest-update.undecided', { names: joinSome(verdict.undecided) })
       return verdict?.kind === 'works' ? null : say('guest-update.not-checked')

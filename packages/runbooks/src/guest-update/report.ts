@@ -43,9 +43,13 @@ export function brokenBy({ verdicts, stillLost, application }: UpdateReport): st
   if (stillLost) return stillLost
   const verdict = [verdicts['check-restart'], verdicts.check].find((candidate) => candidate?.kind === 'broken')
   const lost = verdict?.kind === 'broken' ? verdict.lost : []
-  // The ports and the web page of an application only fail with its services.
-  const services = application ? lost.flatMap((name) => /^Docker (.+)/.exec(name)?.[1] ?? []) : []
-  return services.length > 0 ? services : lost
+  return application ? servicesAmong(lost) : lost
+}
+
+/** The ports and the web page of an application only fail with its services, so these are named alone. */
+export function servicesAmong(lost: readonly string[]): string[] {
+  const services = lost.flatMap((name) => /^Docker (.+)/.exec(name)?.[1] ?? [])
+  return services.length > 0 ? services : [...lost]
 }
 
 /** What the broken service has logged, as read before any rollback. */
@@ -170,6 +174,7 @@ const otherFailureKeys: readonly RunMessageKey[] = [
   'application.result-undecided',
   'application.result-unseen',
   'application.result-install-failed',
+  'application.result-job-failed',
 ]
 
 /** Whether a run's result is also reported as a problem of its guest. */

@@ -104,7 +104,11 @@ export const guestsUpdate = defineRunbook<Input, Readings>({
       input: { by: input.by, vmids, ...(applications.length > 0 && { applications }) },
     }
   },
-  impact: () => ({ downtime: 'maybe', data: 'none', says: say('guest-update.costs') }),
+  impact: ({ vmids }) => ({
+    downtime: 'maybe',
+    data: 'none',
+    says: say(vmids.length > 0 ? 'guest-update.costs' : 'application.costs'),
+  }),
   permissions: [{ privilege: 'VM.PowerMgmt' }],
 })
 

@@ -14,6 +14,8 @@ export type ApplicationUpdate = {
   coverage: RollbackCoverage
   /** Whether a failure is rolled back without asking. */
   rollsBack: boolean
+  /** When the registries gave the answers by which it has decided. */
+  countedAt?: number
   /** The last states that were seen; null until the job may have been started. */
   pull: ApplicationJob['state'] | null
   revert: ApplicationJob['state'] | null
@@ -29,6 +31,8 @@ export type ApplicationUpdate = {
   areTagsBack?: boolean
   /** A service that failed before the update, and so was not compared. */
   stillFailing?: string
+  /** A job that the update has run with a new image, such as a migration, and that has ended with an error. */
+  failedJob?: string
   isKept?: true
   /** A user has asked for the rollback. */
   isRolledBackByUser?: true

@@ -1275,7 +1275,18 @@ file_times() (
   enter_project || exit
   for option in ${setup#*"$IFS"}; do [ -f "${option#*=}" ] && date -u -r "${option#*=}" +%Y-%m-%dT%H:%M:%S || exit; done
 )
-one_shots() {
+one_shots() { { awaited_jobs; finished_jobs; } | sort -u; }
+finished_jobs() {
+  ends=$(inspect_all '{{index .Config.Labels "com.docker.compose.service"}} {{.State.Status}}:{{.State.ExitCode}}:{{.HostConfig.RestartPolicy.Name}} {{.Config.Image}}' \
+    -f "label=$label.project=$project" -f "label=$label.oneoff=False")
+  plain=$(compose config --services)
+  lines "$ends" | grep -E '^[^ ]+ exited:0:(no|on-failure)? ' | while read -r service _ image; do
+    is_service "$service" && lines "$plain" | grep -Fqx "$service" && ! running | column 1 | grep -Fqx "$service" &&
+      lines "$ends" | grep -E '^[^ ]+ (running|restarting):[0-9]+:(always|unless-stopped) ' | column 3 | grep -Fqx -- "$image" &&
+      echo "$service 1"
+  done
+}
+awaited_jobs() {
   found=$(compose --profile '*' config $(running | column 1) | sed -En '/^  [^ ]+:$/h; /^    image: /{G;s/^    image: (.*)\n  (.*):$/\2 \1/p;}; /^      [^ ]+:$/{N;s/^ *(.*):\n *condition: service_completed_successfully$/\1/p;}')
   lines "$found" | while read -r service image; do
     is_service "$service" && lines "$found" | grep -Fqx "$service" && running | column 3 | grep -Fqx -- "$image" &&
@@ -1284,7 +1295,7 @@ one_shots() {
 }
 differing() { while read -r line; do lines "$hashes" | grep -Fqx "$(lines "$line" | column 1,5)" || lines "$line"; done; }
 resolved_hashes() {
-  parents=$(running | while read -r service _ _ _ _ _ container _; do echo "s/^\(    network_mode: \)service:$service\$/\1container:$container/"; done)
+  parents=$(running | while read -r service _ _ _ _ _ container _; do lines "s/^\(    network_mode: \)service:$service\$/\1container:$container/"; done)
   compose --profile '*' config | sed "$parents" | in_project -f - --profile '*' config --hash '*'
 }
 state_of_files() {

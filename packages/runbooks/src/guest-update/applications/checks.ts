@@ -47,7 +47,10 @@ export function refusalOf({ leftAlone, tool, missingRoom }: ProjectFacts): RunCh
 
 function imageChecks({ services, sharedTags }: ProjectFacts): RunCheck[] {
   const newer = services.flatMap(({ name, update }) => (update === 'available' ? name : []))
+  const replaced = services.flatMap(({ image, update }) => (update === 'available' ? image : []))
+  const finished = services.filter(({ state, image }) => state === 'stopped' && !replaced.includes(image))
   return listChecks(
+    newer.length > 0 && finished.length > 0 && advise('jobs', say('application.not-run', { names: namesOf(finished) })),
     newer.length > 0
       ? inform('images', say('application.images', { names: joinSome(newer) }))
       : ok('images', say('application.will-count')),

@@ -98,7 +98,14 @@ export const rollbackRun = (target: Target, { imagesOnly = false } = {}): NextRu
   title: say(imagesOnly ? 'application.offer-old-images' : 'guest-update.offer-rollback'),
 })
 
-const undecidedKeys = ['result-broken', 'result-undecided', 'result-unseen', 'result-install-failed', 'cancelled']
+const undecidedKeys = [
+  'result-broken',
+  'result-undecided',
+  'result-unseen',
+  'result-install-failed',
+  'result-job-failed',
+  'cancelled',
+]
 
 /** What a user can do about an update that has not passed its check. */
 export function decisionsAfter(target: Target, remarks: ReadonlySet<string>, waysBack: readonly NextRun[]): NextRun[] {

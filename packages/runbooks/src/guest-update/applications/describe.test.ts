@@ -3,7 +3,7 @@ import { baselineOf, compareWithBaseline } from '../health.ts'
 import { brokenBy, holdsBack, lastInstalling, resultOfUpdate } from '../report.ts'
 import { install } from '../testing/situations.ts'
 import { imageStateOf, servicesOf, stateOf, updateOf, whyLeftAlone } from './describe.ts'
-import { wasReverted } from './listing.ts'
+import { failedJobOf, wasReverted } from './listing.ts'
 import { givenUpOf, healthOf } from './scopes.ts'
 import { container, failed, passed, project, report } from './testing/situations.ts'
 
@@ -93,6 +93,7 @@ const restored = { rollback: 'done', verdicts: { ...failed.verdicts, 'check-roll
 
 test.each([
   [passed, {}, 'updated', 'updated'],
+  [passed, { failedJob: 'migrate' }, 'install-failed', 'job-failed'],
   [passed, { stillFailing: 'web' }, 'updated-unchecked', 'still-failing'],
   [{ ...passed, install: { ...install, state: 'cut-off' } }, {}, 'install-failed', 'install-failed'],
   [{}, {}, 'check-failed', 'unseen'],
@@ -130,4 +131,13 @@ test('the update of an application says nothing about the packages or another ap
 test('a rollback in PVE is recognised by the image that runs', () => {
   expect(wasReverted(report(passed), project())).toBe(true)
   expect(wasReverted(report(passed), project({ containers: [container({ imageId: 'new' })] }))).toBe(false)
+})
+
+test.each([
+  [{ imageId: 'new', exitCode: 1 }, 'migrate'],
+  [{ imageId: 'new', exitCode: 0 }, undefined],
+  [{ imageId: 'old', exitCode: 1 }, undefined],
+])('after an update, a job with %j has failed: %s', (changes, name) => {
+  const job = container({ service: 'migrate', state: 'exited', ...changes })
+  expect(failedJobOf(report(passed), project({ containers: [container({ imageId: 'new' }), job] }))).toBe(name)
 })

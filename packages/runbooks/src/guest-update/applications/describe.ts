@@ -37,10 +37,11 @@ export function tagOf(image: string): string | null {
 /** A tag with a version in it is rebuilt now and then, but never moves on to the next release. */
 const isFixed = (tag: string): boolean => /\d/.test(tag.replaceAll(/a(?:md|rm|arch)\d+(?:v\d)?/g, ''))
 
-export function imageStateOf({ image, registry }: DockerContainer): ImageState {
+export function imageStateOf(container: DockerContainer): ImageState {
+  const { image, registry } = container
   const tag = tagOf(image)
   if (tag === null || image.includes('@')) return 'pinned'
-  if (!registry || registry.kind === 'failed') return 'not-checked'
+  if (!registry || registry.kind === 'failed' || !isActive(container)) return 'not-checked'
   if (registry.kind === 'built') return 'built'
   return registry.isNewer ? 'available' : isFixed(tag) ? 'pinned' : 'up-to-date'
 }

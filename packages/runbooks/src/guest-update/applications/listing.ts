@@ -7,7 +7,7 @@ import { applicationObstacle } from '../access.ts'
 import { resolveIfRepaired } from '../count.ts'
 import { lastInstalling } from '../report.ts'
 import { coverageOf } from './coverage.ts'
-import { isActive, newerImagesOf } from './describe.ts'
+import { isActive, newerImagesOf, serviceStateOf } from './describe.ts'
 import { applicationScope } from './scopes.ts'
 
 export type ListingResult = { listing: StoredListing } | { obstacle: TranslatableMessage }
@@ -81,13 +81,21 @@ export function wasReverted({ application, rollback, install }: UpdateReport, { 
   return runsOld === true && rollback === null && install?.state === 'succeeded'
 }
 
+/** A job did not run before the update, so the check does not look at it. */
+export function failedJobOf({ application }: UpdateReport, { containers }: ComposeProject): string | undefined {
+  const { images = [] } = application ?? {}
+  const isJob = (it: DockerContainer) =>
+    images.some(({ to }) => to.id === it.imageId) && !images.some(({ service }) => service === it.service)
+  return containers.find((it) => isJob(it) && serviceStateOf(it) === 'exited')?.service ?? undefined
+}
+
 /** Brings the last update of each project up to date with what a user has done since, in Steward or not. */
 export async function reviewUpdates(guest: GuestNow, { projects }: StoredListing, pve: PveReader): Promise<void> {
   const reports = await pve.guestUpdate.reports(guest.vmid)
   for (const project of projects) {
     const { name } = project
     const report = lastInstalling(reports, name)
-    if (!report || report.wasReverted) continue
+    if (!report || report.wasReverted || failedJobOf(report, project)) continue
     if (wasReverted(report, project)) await pve.guestUpdate.saveReport(guest.vmid, { ...report, wasReverted: true })
     else await resolveIfRepaired(guest, newerImagesOf(project).length, pve, { name, scope: applicationScope(name) })
   }

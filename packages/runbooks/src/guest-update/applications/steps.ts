@@ -11,13 +11,30 @@ import { addToReport, polled, reportOf, when } from '../update-context.ts'
 import { refusalOf } from './checks.ts'
 import { isActive, newerImagesOf, serviceNameOf, servicesOf, stateOf, updateOf } from './describe.ts'
 import { addToApplication, applicationOf, jobOf, jobSteps, withApplication, type ProjectUpdate } from './jobs.ts'
-import { listApplications, reviewUpdates, wasReverted } from './listing.ts'
+import { failedJobOf, listApplications, reviewUpdates, wasReverted } from './listing.ts'
 import { factsOf, onFailureOf, undecidedBeside, type ApplicationInput, type ApplicationReadings } from './readings.ts'
 
 export type NewUpdate = ProjectUpdate & { input: ApplicationInput; readings: ApplicationReadings }
 
-/** Several updates in one guest share one count, because registries limit their requests. */
 const freshSec = 15 * 60
+
+/**
+ * Registries limit their requests. A newer image need not be confirmed, because the pull asks anyway. That there is
+ * none is only taken from the update of another application, as in one batch.
+ */
+async function mayReuseCount({ guest, name, input }: NewUpdate, pve: PveReader): Promise<boolean> {
+  const { checkedAt, projects = [] } = (await pve.applications.stored(guest.vmid))?.listing ?? {}
+  const known = projects.find((project) => project.name === name)
+  const state = known ? updateOf(known).update : 'not-checked'
+  if (state === 'not-checked' || Math.abs(pve.now() - (checkedAt ?? 0)) > freshSec) return false
+  const reports = await pve.guestUpdate.reports(guest.vmid)
+  const users = reports.flatMap(({ application }) =>
+    application?.countedAt === checkedAt ? (application?.name ?? []) : [],
+  )
+  const isOfSibling = users.length > 0 && !users.includes(name)
+  const isHeld = holdsBack(lastInstalling(reports, name), known ? newerImagesOf(known) : [])
+  return (state === 'available' && !isHeld) || (input.by !== 'user' && isOfSibling)
+}
 
 /** Whether a rollback would now leave more, or take more with it, than the plan has said. */
 function isWorse(now: RollbackCoverage, planned: RollbackCoverage | undefined): boolean {
@@ -43,7 +60,16 @@ async function begin(update: NewUpdate, listing: StoredListing, pve: PveReader):
   const rollsBack = onFailureOf(input, readings, coverage) === 'roll-back'
   await pve.guestUpdate.saveReport(guest.vmid, {
     ...newReport({ label, packages, digest: '', isHeldBack: input.by !== 'user' && isInTheWay }),
-    application: { name, coverage, rollsBack, pull: null, revert: null, images: [], log: '' },
+    application: {
+      name,
+      coverage,
+      rollsBack,
+      countedAt: listing.checkedAt ?? 0,
+      pull: null,
+      revert: null,
+      images: [],
+      log: '',
+    },
   })
   return null
 }
@@ -54,12 +80,7 @@ export function countStep(update: NewUpdate): Step {
   async function count(pve: PveReader): Promise<TranslatableMessage | null> {
     const guest = await pve.guest.find(vmid)
     if (!guest) return say('power.gone')
-    const { checkedAt, projects = [] } = (await pve.applications.stored(vmid))?.listing ?? {}
-    const known = projects.find(({ name }) => name === update.name)
-    const state = known ? updateOf(known).update : 'not-checked'
-    const mayReuse = update.input.by === 'user' ? state === 'available' : state !== 'not-checked'
-    const asksRegistries = !mayReuse || Math.abs(pve.now() - (checkedAt ?? 0)) > freshSec
-    const found = await listApplications(guest, pve, { asksRegistries })
+    const found = await listApplications(guest, pve, { asksRegistries: !(await mayReuseCount(update, pve)) })
     if ('obstacle' in found) return found.obstacle
     await reviewUpdates(guest, found.listing, pve)
     return begin(update, found.listing, pve)
@@ -153,12 +174,13 @@ export const relistStep = (update: ProjectUpdate): Step => ({
     const found = guest && (await listApplications(guest, pve, { asksRegistries }))
     const project = found && 'listing' in found && found.listing.projects.find(({ name }) => name === update.name)
     const report = await reportOf(update, pve)
-    const { images, stillFailing: _, ...rest } = applicationOf(report)
+    const { images, stillFailing: _, failedJob: __, ...rest } = applicationOf(report)
     if (!project) return null
     const replaced = servicesOf(project).filter(({ name }) => images.some(({ service }) => service === name))
+    const failedJob = failedJobOf(report, project)
     const stillFailing = report.verdicts.check?.kind !== 'broken' && stateOf(replaced).fault?.service
     await addToReport(update, pve, {
-      application: { ...rest, images, ...(stillFailing && { stillFailing }) },
+      application: { ...rest, images, ...(stillFailing && { stillFailing }), ...(failedJob && { failedJob }) },
       ...(wasReverted(report, project) && { wasReverted: true }),
     })
     return null

@@ -65,6 +65,12 @@ for (const step of ['install', 'resume'])
     ['the snapshot is gone', { 'guest.snapshots': [] }, 'snapshot.missing'],
   ])
 
+const job = container({ name: 'notes-migrate-1', service: 'migrate', image: 'example/migrator', state: 'exited' })
+testWarnings('application-update', updatable, [
+  ['it has data on a share', withProject({ coverage: onShare }), 'application.leaves'],
+  ['a job with its own image is not run', withProject({ containers: [container(), job] }), 'application.not-run'],
+])
+
 const chosen = (onFailure: 'ask' | 'roll-back', coverage = onShare) =>
   listed({ projects: [project({ coverage })] }, [{ name: 'notes', onFailure, webPage: null }])
 const start = 'count pull wait-pull record-guest record'
@@ -132,6 +138,7 @@ test.each([
   const pve = readerFor({
     ...situation,
     'applications.list': fresh,
+    'applications.count': fresh,
     'applications.health': null,
     'guestUpdate.saveReport': (_, it) => void reports.push(it),
   })
@@ -139,6 +146,29 @@ test.each([
   expect(refusal?.key ?? { rollsBack: reports[0]?.application?.rollsBack, isHeldBack: reports[0]?.isHeldBack }).toEqual(
     expected,
   )
+})
+
+const nothingNew = withProject({
+  containers: [container({ registry: { kind: 'digest', digest: 'd1', isNewer: false } })],
+})
+const counted = (name: string) => after(report({ label: '20261219-000000', install: null }, { name, countedAt: now }))
+
+test.each([
+  ['has a newer image', {}, false],
+  ['has a newer image that has failed before', after(rolledBack), true],
+  ['had none at the daily check', nothingNew, true],
+  ['had none at its own last update', { ...nothingNew, ...counted('notes') }, true],
+  ['had none when another one was updated', { ...nothingNew, ...counted('wiki') }, false],
+  ['has a newer image since 16 minutes', { elapsedSec: 960 }, true],
+])('a schedule for an application that %s asks the registries: %s', async (_, change, asks) => {
+  const situation = combine(updatable, { input: { by: 'schedule' } }, change)
+  const pve = readerFor({
+    ...situation,
+    'applications.list': null,
+    'applications.count': { kind: 'failed', reason: 'unreadable' },
+  })
+  const refusal = await (await plannedStep('application-update', 'count', situation)).verify(pve, null)
+  expect(refusal?.key).toBe(asks ? 'application.unreadable' : 'guest-update.no-answer')
 })
 
 test('the plan names the projects with the same tag, however they spell it', async () => {

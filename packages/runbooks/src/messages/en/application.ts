@@ -35,7 +35,7 @@ export const application = {
   'application.registry-not-asked': 'The registry has not been asked about the running image of {{service}} yet',
   'application.no-room': '{{path}} has {{free}} free, and the new images may need {{needed}}',
   'application.images':
-    'Newer images were waiting at the last check for {{names}}. Only services that run are recreated.',
+    'Newer images were waiting at the last check for {{names}}. Services that run are recreated, and finished jobs with the same image run again.',
   'application.will-count': 'The registries are asked first. If no image is newer, nothing else happens.',
   'application.shared-tags': 'These use the same tag, and get the new image when they are next recreated: {{names}}',
   'application.broke-before':
@@ -129,6 +129,10 @@ export const application = {
   'application.result-broken': 'The update of {{name}} broke {{names}}. Roll back, or keep it and repair it.',
   'application.result-undecided':
     '{{name}} is not as before its update: {{names}}. The new version may still be starting.',
+  'application.not-run':
+    'These do not run, and keep their images: {{names}}. If one is a migration, run it after the update.',
+  'application.result-job-failed': '{{name}} was updated, but its job {{names}} has ended with an error',
+  'application.result-broken_whole': 'The update broke {{name}}. Roll back, or keep it and repair it.',
   'application.result-unseen': '{{name}} could not be checked after its update',
   'application.result-install-failed':
     'Not all services of {{name}} may have their new image. No broken one was found. See the log.',

@@ -25,15 +25,17 @@ case "$*" in
   'container inspect -f {{if'*) cat rows ;;
   'container inspect -f {{json'*) echo "\"web\" running notes:1 $(cat runs) \"f00\" 2099 c1 free" ;;
   'container inspect -f {{$l'*) printf '"%s"\n--file="compose.yaml"\n' "$PWD" ;;
+  'container inspect -f {{index'*) cat ends ;;
   'container inspect'*) echo /notes-web-1 ;;
   'image inspect -f {{.Id}}'*) cat tag ;;
   'image inspect -f {{$id'*) printf 'known\nnotes@sha256:1\n' ;;
   'image inspect -f {{json'*) cat image-labels ;;
   pull*) echo ${newImage} >tag; [ ! -e offline ] && echo Digest: ${newImage} ;;
   'tag '*' notes:1') echo "$2" >tag ;;
+  *'-f - '*) grep -q 'network_mode: container:c1$' && echo 'web f00' ;;
   *'config --hash'*) echo "web $(cat compose.yaml)" ;;
-  *'config --services') echo web ;;
-  *' config'*) echo "password: hunter2 $(cat compose.yaml)" ;;
+  *'config --services') cat jobs; echo web ;;
+  *' config'*) cat network; echo "password: hunter2 $(cat compose.yaml)" ;;
   *--dry-run*) echo 'Container notes-web-1  Recreate' ;;
   *--no-start*) cp tag runs ;;
 esac`
@@ -69,6 +71,31 @@ test('the tag only moves for the update, and an action that has succeeded is not
   expect(read('runs')).toBe(newImage)
   expect(act('revert')).toMatchObject({ state: 'succeeded', tags: 'old', log: '' })
   expect(read('runs')).toBe(oldImage)
+})
+
+test('a finished job with the same image runs again, but no service that was stopped or has a profile', () => {
+  write('jobs', 'migrate\nworker\nbackup\n')
+  const ends = [
+    'web running:0:always notes:1',
+    'migrate exited:0:no notes:1',
+    'worker exited:0:always notes:1',
+    'reset exited:0:no notes:1',
+    'backup exited:0:no other:1',
+  ]
+  write('ends', ends.join('\n'))
+  act('pull')
+  act('up')
+  expect(
+    read('calls')
+      .split('\n')
+      .find((call) => call.includes('--no-recreate')),
+  ).toMatch(/ web --scale=migrate=1 migrate$/)
+})
+
+test('a service in the network of another does not count as edited', () => {
+  write('compose.yaml', 'hash-before-the-container-is-known')
+  write('network', '    network_mode: service:web\n')
+  expect(act('pull')?.state).toBe('succeeded')
 })
 
 test('a download that fails leaves the tag as it was', () => {

@@ -58,9 +58,21 @@ file_times() (
   enter_project || exit
   for option in ${setup#*"$IFS"}; do [ -f "${option#*=}" ] && date -u -r "${option#*=}" +%Y-%m-%dT%H:%M:%S || exit; done
 )
-#: "SERVICE 1" of each service that must complete before the running ones start, and has the image of one of them.
-#: The configuration holds secrets, so it only passes through a pipe.
-one_shots() {
+#: "SERVICE 1" of each job with the image of a running service, such as a migration.
+one_shots() { { awaited_jobs; finished_jobs; } | sort -u; }
+#: Those that every `up` runs. A service that was stopped by hand has the restart policy of the running ones.
+finished_jobs() {
+  ends=$(inspect_all '{{index .Config.Labels "com.docker.compose.service"}} {{.State.Status}}:{{.State.ExitCode}}:{{.HostConfig.RestartPolicy.Name}} {{.Config.Image}}' \
+    -f "label=$label.project=$project" -f "label=$label.oneoff=False")
+  plain=$(compose config --services)
+  lines "$ends" | grep -E '^[^ ]+ exited:0:(no|on-failure)? ' | while read -r service _ image; do
+    is_service "$service" && lines "$plain" | grep -Fqx "$service" && ! running | column 1 | grep -Fqx "$service" &&
+      lines "$ends" | grep -E '^[^ ]+ (running|restarting):[0-9]+:(always|unless-stopped) ' | column 3 | grep -Fqx -- "$image" &&
+      echo "$service 1"
+  done
+}
+#: Those that must complete before the running ones start. The configuration holds secrets, so it only passes through a pipe.
+awaited_jobs() {
   found=$(compose --profile '*' config $(running | column 1) | sed -En '/^  [^ ]+:$/h; /^    image: /{G;s/^    image: (.*)\n  (.*):$/\2 \1/p;}; /^      [^ ]+:$/{N;s/^ *(.*):\n *condition: service_completed_successfully$/\1/p;}')
   lines "$found" | while read -r service image; do
     is_service "$service" && lines "$found" | grep -Fqx "$service" && running | column 3 | grep -Fqx -- "$image" &&
@@ -71,7 +83,7 @@ one_shots() {
 differing() { while read -r line; do lines "$hashes" | grep -Fqx "$(lines "$line" | column 1,5)" || lines "$line"; done; }
 #: The hash in a label also covers the content of `env_file`, and the container whose network a service uses.
 resolved_hashes() {
-  parents=$(running | while read -r service _ _ _ _ _ container _; do echo "s/^\(    network_mode: \)service:$service\$/\1container:$container/"; done)
+  parents=$(running | while read -r service _ _ _ _ _ container _; do lines "s/^\(    network_mode: \)service:$service\$/\1container:$container/"; done)
   compose --profile '*' config | sed "$parents" | in_project -f - --profile '*' config --hash '*'
 }
 state_of_files() {
