@@ -50,7 +50,7 @@ function afterInstall(report: UpdateReport, application: ApplicationUpdate, { un
   const { verdicts, install, rollback } = report
   const kind = verdicts.check?.kind ?? 'unknown'
   if (report.wasReverted) return ['not-installed', 'application.result-reverted']
-  if (rollback) return ['broken', 'application.result-rollback-failed']
+  if (rollback) return [kind === 'broken' ? 'broken' : 'check-failed', 'application.result-rollback-failed']
   if (application.isKept) return ['updated-unchecked', 'application.result-kept']
   if (kind === 'broken') return ['broken', 'application.result-broken']
   if (kind === 'unknown')

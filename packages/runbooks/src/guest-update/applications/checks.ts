@@ -21,6 +21,8 @@ export function applicationChecks(input: ApplicationInput, readings: Application
   if (!guest) return [guestExistsCheck(readings)]
   if (!isEnabled) return [block('settings', say('application.off'))]
   if (obstacle) return obstacleChecks(obstacle, readings)
+  // The plan lists the missing permission by itself.
+  if (readings.isHidden) return []
   if (!project) return [block('project', say('application.not-listed', { name: input.name }))]
   const refusal = refusalOf(project)
   if (refusal) return [refusal]

@@ -16,7 +16,7 @@ import { awaitJobStep } from '../job-steps.ts'
 import { keepDays } from '../order.ts'
 import { mayExecuteIn, UpdateLabel, type SharedReadings } from '../readings.ts'
 import { guestRollbackSteps, rollbackWithinSec } from '../recovery-steps.ts'
-import { joinSome, lastInstalling, mayHaveDamaged, mayHaveInstalled } from '../report.ts'
+import { isRolledBack, joinSome, lastInstalling, mayHaveDamaged, mayHaveInstalled } from '../report.ts'
 import { resultStep } from '../result-step.ts'
 import { snapshotNameOf } from '../save-steps.ts'
 import { addToReport, reportOf, when } from '../update-context.ts'
@@ -31,12 +31,14 @@ type Target = z.infer<typeof Target>
 
 type Readings = SharedReadings & {
   obstacle: TranslatableMessage | null
+  /** The user may not look inside the guest. The plan lists the missing permission by itself. */
+  isHidden: boolean
   /** null unless this is the application's latest update. */
   update: {
     savedAt: number
     coverage: RollbackCoverage
     isUndecided: boolean
-    isRolledBack: boolean
+    rollback: 'guest' | 'images' | null
     isCleaned: boolean
     /** The applications that were updated since; empty for the packages. */
     later: readonly string[]
@@ -63,6 +65,7 @@ async function read({ vmid, name, label }: Target, pve: PveReader): Promise<Read
     readAt: pve.now(),
     save: { kind: 'snapshot' },
     webPage: null,
+    isHidden: !mayEnter,
     obstacle: guest && mayAsk ? await applicationObstacle(guest, pve) : null,
     update:
       report && application
@@ -70,8 +73,8 @@ async function read({ vmid, name, label }: Target, pve: PveReader): Promise<Read
             savedAt: report.savedAt ?? pve.now(),
             // What else runs may have changed since the update.
             coverage: { ...application.coverage, ...(listed && { others: listed.coverage.others }) },
-            isUndecided: report.rollback === null && mayHaveDamaged(report),
-            isRolledBack: report.rollback === 'done' && !application.isImagesOnly,
+            isUndecided: report.rollback !== 'begun' && mayHaveDamaged(report),
+            rollback: report.rollback === 'done' ? (application.isImagesOnly ? 'images' : 'guest') : null,
             isCleaned: application.isCleaned === true,
             later: [...new Set(later.map((it) => it.application?.name ?? ''))],
           }
@@ -110,20 +113,25 @@ const undecidedKeys = [
 /** What a user can do about an update that has not passed its check. */
 export function decisionsAfter(target: Target, remarks: ReadonlySet<string>, waysBack: readonly NextRun[]): NextRun[] {
   if (remarks.has('application.result-rollback-failed')) return [...waysBack]
+  if (remarks.has('application.result-tags-not-back')) return [rollbackRun(target, { imagesOnly: true })]
+  const recheck: NextRun = { runbook: 'application-recheck', input: target, title: say('application.offer-recheck') }
+  if (remarks.has('application.result-rollback-unchecked') || remarks.has('application.result-still-broken'))
+    return [recheck]
   if (!undecidedKeys.some((key) => remarks.has(`application.${key}`))) return []
-  return [
-    ...waysBack,
-    { runbook: 'application-recheck', input: target, title: say('application.offer-recheck') },
-    { runbook: 'application-keep', input: target, title: say('application.offer-keep') },
-  ]
+  return [...waysBack, recheck, { runbook: 'application-keep', input: target, title: say('application.offer-keep') }]
 }
 
 const isRootOnly = ({ obstacle }: Readings): boolean => obstacle?.key === 'guest-update.root-only'
 
-function undecidedChecks(readings: Readings, says: TranslatableMessage): RunCheck[] {
+function undecidedChecks(
+  readings: Readings,
+  says: TranslatableMessage,
+  isOpen = readings.update?.isUndecided,
+): RunCheck[] {
   if (!readings.guest) return [guestExistsCheck(readings)]
   if (isRootOnly(readings)) return [block('access', say('guest-update.root-only'))]
-  return [readings.update?.isUndecided ? inform('update', says) : block('update', say('application.nothing-to-decide'))]
+  if (readings.isHidden) return []
+  return [isOpen ? inform('update', says) : block('update', say('application.nothing-to-decide'))]
 }
 
 const permissions = [execPrivilege, (_: Target, { guest }: Readings) => execPermissions(guest)]
@@ -140,6 +148,8 @@ export const applicationRecheck = defineRunbook<Target, Readings>({
       : undecidedChecks(readings, say('application.check-only')),
   steps(input, readings) {
     const update = updateOf(input, readings)
+    const rollback = readings.update?.rollback
+    if (rollback) return rollbackCheckSteps(update, rollback === 'images')
     return [
       {
         ...awaitJobStep(update, jobOf(update, 'up')),
@@ -168,7 +178,8 @@ export const applicationKeep = defineRunbook<Target, Readings>({
   input: Target,
   read,
   title: ({ name }) => say('application.title-keep', { name }),
-  checks: (_, readings) => undecidedChecks(readings, say('application.keep-only')),
+  checks: (_, readings) =>
+    undecidedChecks(readings, say('application.keep-only'), readings.update?.isUndecided && !readings.update.rollback),
   steps: (input, readings) => [
     noteStep(updateOf(input, readings), { id: 'keep', title: say('application.step-keep') }, { isKept: true }),
   ],
@@ -185,9 +196,10 @@ function applicationRollbackChecks({ label, imagesOnly }: RollbackInput, reading
   if (!guest) return [guestExistsCheck(readings)]
   // A guest that is off or hangs can still be rolled back.
   if (obstacle && (imagesOnly || isRootOnly(readings))) return obstacleChecks(obstacle, readings)
+  if (readings.isHidden) return []
   if (!update || update.isCleaned) return [block('update', say('application.no-way-back'))]
   if (imagesOnly) return [warn('data', say('application.old-images-new-data'))]
-  if (update.isRolledBack) return [block('update', say('application.already-rolled-back'))]
+  if (update.rollback === 'guest') return [block('update', say('application.already-rolled-back'))]
   const others = update.later.filter((name) => name !== '')
   return listChecks(
     rollbackChecks({ name: snapshotNameOf(label) }, readings),
@@ -201,12 +213,24 @@ function applicationRollbackChecks({ label, imagesOnly }: RollbackInput, reading
 const minutesLost = ({ update, readAt }: Readings): number =>
   Math.max(1, Math.ceil((readAt - (update?.savedAt ?? readAt)) / 60))
 
+const rollbackCheckSteps = (update: ProjectUpdate, isImagesOnly: boolean): Step[] => [
+  checkStep(update, 'check-rollback', isRolledBack, (isImagesOnly ? applicationScope : guestScope)(update.name)),
+  relistStep(update),
+  resultStep(update, ['rolled-back']),
+]
+
 function userRollbackSteps(input: RollbackInput, readings: Readings): Step[] {
   const update = updateOf(input, readings)
-  const { imagesOnly, name } = input
-  const [awaitDocker, start, wait] = revertSteps(update, async () => true)
-  const ofGuest = imagesOnly ? [] : guestRollbackSteps(update)
-  const [first, ...rest] = [...ofGuest, ...(imagesOnly ? [] : [awaitDocker]), start, wait].flatMap((step) => step ?? [])
+  const { imagesOnly } = input
+  // The result says what a failure has left. The old images must not meet the new data unasked.
+  const ofGuest = guestRollbackSteps(update).map((step): Step => ({
+    ...step,
+    continuesAfterFailure: true,
+    undo: 'nothing-to-undo',
+  }))
+  const [first, ...rest] = imagesOnly
+    ? revertSteps(update, async () => true).slice(1)
+    : [...ofGuest, ...revertSteps(update, when(update, isRolledBack))]
   if (!first) return []
   const noting: Step = {
     ...first,
@@ -217,20 +241,15 @@ function userRollbackSteps(input: RollbackInput, readings: Readings): Step[] {
       const { 'check-rollback': _, ...verdicts } = report.verdicts
       await addToReport(update, pve, {
         ...withApplication(report, { isRolledBackByUser: true, isImagesOnly }),
-        ...(imagesOnly && { rollback: 'done' }),
+        // A rollback of the guest may follow one of the images alone.
+        rollback: imagesOnly ? 'done' : 'begun',
         verdicts,
         isResolved: false,
       })
       return (await first.capture?.(pve)) ?? null
     },
   }
-  return [
-    noting,
-    ...rest,
-    checkStep(update, 'check-rollback', () => true, imagesOnly ? applicationScope(name) : guestScope(name)),
-    relistStep(update),
-    resultStep(update, ['rolled-back']),
-  ]
+  return [noting, ...rest, ...rollbackCheckSteps(update, imagesOnly)]
 }
 
 /** Takes an application's guest back to the snapshot of its update, or only runs its old images again. */
@@ -258,6 +277,6 @@ export const applicationRollback = defineRunbook<RollbackInput, Readings>({
     ],
   ],
   alternatives: ({ imagesOnly: _, ...target }, __, remarks) =>
-    remarks.has('application.result-tags-not-back') ? [rollbackRun(target, { imagesOnly: true })] : [],
+    decisionsAfter(target, remarks, [rollbackRun(target), rollbackRun(target, { imagesOnly: true })]),
   cleanUp: lateCleanUp,
 })

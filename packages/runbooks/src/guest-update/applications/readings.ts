@@ -33,6 +33,8 @@ export type ProjectFacts = Pick<ApplicationPlan, 'services' | 'coverage' | 'shar
 
 export type ApplicationReadings = SharedReadings & {
   isEnabled: boolean
+  /** The user may not look inside the guest. */
+  isHidden: boolean
   obstacle: TranslatableMessage | null
   /** null if it is not listed, or the user may not look inside the guest. */
   project: ProjectFacts | null
@@ -105,6 +107,7 @@ export async function readForApplication(
     save: { kind: 'snapshot' },
     webPage: chosen?.webPage ?? null,
     isEnabled: stored !== null,
+    isHidden: !mayEnter,
     obstacle: null,
     project: listing && project ? factsOf(project, listing) : null,
     choice: chosen?.onFailure ?? null,

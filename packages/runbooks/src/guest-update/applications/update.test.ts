@@ -180,7 +180,8 @@ test('the plan names the projects with the same tag, however they spell it', asy
 
 test('a user who may not run commands in the guest learns nothing from the plan', async () => {
   const { plan } = await planIn('application-update', { ...updatable, may: () => false })
-  expect(JSON.stringify([plan.application, plan.checks])).not.toContain('example')
+  expect(JSON.stringify([plan.application, plan.checks])).not.toMatch(/example|not-listed/)
+  expect(plan.needs).toContainEqual(expect.objectContaining({ privilege: 'VM.GuestAgent.Unrestricted' }))
 })
 
 testChildRuns(
@@ -222,6 +223,16 @@ testSteps('application-rollback', deciding, [
   ['the guest goes back', {}, `${back} recount result`],
   ['only the images go back', { input: { imagesOnly: true } }, 'revert wait-revert check-rollback recount result'],
 ])
+testSkipping('application-rollback', 'revert', deciding, [
+  ['the guest is rolled back', after(report({ ...failed, rollback: 'done' })), 'runs'],
+  ['PVE has refused the rollback', after(report({ ...failed, rollback: 'begun' })), 'is skipped'],
+])
+const unchecked = after(report({ ...failed, rollback: 'done' }))
+testSteps('application-recheck', deciding, [
+  ['the update has failed', {}, 'wait-install check recount result'],
+  ['its rollback could not be checked', unchecked, 'check-rollback recount result'],
+])
+testChecks('application-keep', deciding, [['it is rolled back', unchecked, 'application.nothing-to-decide']])
 testConfirmation('application-rollback', deciding, [
   ['30 minutes are lost', after(report({ ...failed, savedAt: now - 1800 })), null],
   ['more is lost', after(report({ ...failed, savedAt: now - 1801 })), 'web'],

@@ -94,7 +94,7 @@ export const applicationUpdate = defineRunbook<ApplicationInput, ApplicationRead
     if (has('coverage-changed', 'result-changed'))
       return [{ runbook: 'application-update', input: { vmid, name }, title: say('guest-update.review') }]
     const target = { vmid, name, label: readings.today }
-    if (has('result-refused-tags', 'result-tags-not-back')) return [rollbackRun(target, { imagesOnly: true })]
+    if (has('result-refused-tags')) return [rollbackRun(target, { imagesOnly: true })]
     return decisionsAfter(target, remarks, waysBack(target, readings))
   },
   cleanUp: ({ vmid }, { today: label, readAt }) => ({
