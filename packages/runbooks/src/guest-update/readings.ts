@@ -94,7 +94,7 @@ export async function readForUpdate({ vmid }: UpdateInput, pve: PveReader): Prom
     settings: stored?.settings ?? null,
     obstacle: null,
     count: count && { ...count, packages: count.packages.map(({ name }) => name) },
-    brokeBefore: holdsBack(lastInstalling(reports), count?.packages ?? []),
+    brokeBefore: !pve.guestUpdate.isUpdating(vmid) && holdsBack(lastInstalling(reports), count?.packages ?? []),
     save: { kind: 'snapshot' },
     outsideSnapshot: [],
     pending: [],

@@ -42,13 +42,15 @@ export type DockerContainer = {
   version: string | null
   state: 'running' | 'restarting' | 'paused' | 'exited' | 'created'
   exitCode: number
+  /** The kernel has ended it for lack of memory. */
+  isOutOfMemory?: true
   /** null without a health check. */
   health: 'healthy' | 'unhealthy' | 'starting' | null
   /** How often Docker has restarted it by its policy. */
   restarts: number
   /** Since its last start; null unless it is running. */
   uptimeSec: number | null
-  /** Whether Docker starts it when the guest boots. */
+  /** Whether Docker is sure to start it when the guest boots. */
   startsAtBoot: boolean
   /** Published TCP ports. `status` is the HTTP status, for those that usually speak HTTP and have answered. */
   ports: { port: number; isLoopback: boolean; isWeb: boolean; status: number | null }[]

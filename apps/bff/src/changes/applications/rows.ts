@@ -78,7 +78,10 @@ export function proposedPagesOf(
   address?: string,
 ): string[] {
   const host = address?.includes(':') ? `[${address}]` : address
-  const ports = containers.flatMap((it) => it.ports).filter(({ isWeb, isLoopback }) => isWeb && !isLoopback)
+  const ports = containers
+    .flatMap((it) => it.ports)
+    .filter(({ isWeb, isLoopback }) => isWeb && !isLoopback)
+    .toSorted((a, b) => Number(a.status === null) - Number(b.status === null))
   const direct = host ? ports.map(({ port }) => `${tlsPorts.includes(port) ? 'https' : 'http'}://${host}:${port}/`) : []
   return [...new Set([...pages, ...direct].flatMap((url) => normalizeWebPageUrl(url) ?? []))].slice(0, 8)
 }
@@ -125,7 +128,7 @@ function projectRow(
     ...(host.obstacle ? { update: 'not-checked' as const, reason: host.obstacle } : applicationUpdateOf(project)),
     leftAlone: null,
     newerTags: isVisible ? [...new Set(newer.flatMap(({ tag }) => tag ?? []))] : [],
-    isHeldBack: holdsBack(installing, newerImagesOf(project)),
+    isHeldBack: !(last && records.isRunning(last)) && holdsBack(installing, newerImagesOf(project)),
     coverage: isVisible ? project.coverage : null,
   }
   return {

@@ -8,6 +8,7 @@ import { canSeeGuest, hasPrivilege, type Actor, type Viewer } from '../../users/
 import { refreshUserAccess } from '../../users/access/permission-refresher.ts'
 import { assertHas, assertMayConfigure, findGuest } from '../guest-updates/assertions.ts'
 import type { UpdateRecords } from '../guest-updates/records.ts'
+import { throwReadError } from '../runs/execute/errors.ts'
 import { toApplicationDetails } from './details.ts'
 import { toApplicationGuest, toApplicationRows } from './rows.ts'
 
@@ -109,7 +110,7 @@ export function createApplicationService({
       const last = refreshes.get(key)
       if (last && Math.abs(now - last.at) < refreshSec) return last.done
       if (host.listing && !host.obstacle && Math.abs(now - host.listing.listedAt) < refreshSec) return
-      const entry = { at: now, done: readAgain(actor, vmid) }
+      const entry = { at: now, done: readAgain(actor, vmid).catch(throwReadError) }
       refreshes.set(key, entry)
       return entry.done
     },

@@ -1018,6 +1018,7 @@ count() {
 dock() { timely docker "$@"; }
 label=com.docker.compose
 container_rows='{{if .Id}}["container",{{json .Name}},{{json .Config.Image}},{{json .Image}},{{json .State.Status}},{{.State.ExitCode}},"{{with index .State "Health"}}{{.Status}}{{end}}",{{.RestartCount}},{{json .State.StartedAt}},{{json .HostConfig.RestartPolicy.Name}},{{.State.Pid}}]
+["host",{{json (printf "%.10s" .HostConfig.NetworkMode)}},{{.State.OOMKilled}}]
 {{range $k,$v := .Config.Labels}}["label",{{json $k}},{{json (printf "%.400s" $v)}}]
 {{end}}{{range $k,$v := .NetworkSettings.Ports}}{{range $v}}["port",{{json $k}},{{json .HostIp}},{{json .HostPort}}]
 {{end}}{{end}}{{range .NetworkSettings.Networks}}["address",{{json .IPAddress}},{{json .GlobalIPv6Address}}]

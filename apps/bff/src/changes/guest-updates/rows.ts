@@ -66,7 +66,7 @@ export function toUpdateRow(guest: GuestRow, viewer: Viewer, records: UpdateReco
           : null,
       needsReboot: count.needsReboot,
       needsReview: needsReview(count),
-      brokeBefore: holdsBack(installing, count.packages),
+      brokeBefore: !(last && records.isRunning(last)) && holdsBack(installing, count.packages),
     },
     estimate: count && settings && estimateUpdate(kind, count, { reboot: settings.reboot && !runsSteward }),
     last: last ? toResult(last, records) : null,

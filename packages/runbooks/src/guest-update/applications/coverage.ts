@@ -82,6 +82,10 @@ function placeOfMount({ path, driver, fileSystems: [own] }: ContainerMount, gues
   return kernelPath.test(path) ? 'no-data' : unknown()
 }
 
+/** An anonymous volume has a long ID for a name. */
+const nameOf = ({ volume, path }: ContainerMount): string =>
+  volume?.replace(/^([0-9a-f]{12})[0-9a-f]{52}$/, '$1') ?? path
+
 const runs = ({ state }: DockerContainer) => state !== 'exited' && state !== 'created'
 
 function othersOf(project: ComposeProject, inventory: DockerInventory): RollbackCoverage['others'] {
@@ -104,7 +108,7 @@ const distinct = <Entry extends { name: string }>(entries: Entry[]) => [
 /** What a rollback of the guest restores of a project's data, what it leaves, and what else it takes back. */
 export function coverageOf(project: ComposeProject, inventory: DockerInventory, guest: Guest): RollbackCoverage {
   const mounts = project.containers.flatMap((container) => container.mounts).filter((mount) => !mount.isReadOnly)
-  const own = mounts.map((mount) => ({ mount, name: mount.volume ?? mount.path, place: placeOfMount(mount, guest) }))
+  const own = mounts.map((mount) => ({ mount, name: nameOf(mount), place: placeOfMount(mount, guest) }))
   const below = mounts
     .flatMap(({ fileSystems }) => fileSystems.slice(1))
     .map((one) => ({ name: one.path, place: placeOf(one, guest) }))

@@ -276,7 +276,9 @@ export const applicationRollback = defineRunbook<RollbackInput, Readings>({
       ...(imagesOnly ? [] : [{ path: `/vms/${vmid}`, privilege: 'VM.Snapshot.Rollback', or: 'VM.Snapshot' }]),
     ],
   ],
-  alternatives: ({ imagesOnly: _, ...target }, __, remarks) =>
-    decisionsAfter(target, remarks, [rollbackRun(target), rollbackRun(target, { imagesOnly: true })]),
+  alternatives: ({ vmid, name, label }, _, remarks) => {
+    const target = { vmid, name, label }
+    return decisionsAfter(target, remarks, [rollbackRun(target), rollbackRun(target, { imagesOnly: true })])
+  },
   cleanUp: lateCleanUp,
 })

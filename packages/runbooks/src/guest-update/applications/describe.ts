@@ -19,7 +19,9 @@ const stopCodes = [0, 137, 143]
 export function serviceStateOf(container: DockerContainer): ApplicationService['state'] {
   const { state, health, restarts, uptimeSec, exitCode } = container
   if (state === 'restarting') return state
-  if (state !== 'running') return state === 'exited' && !stopCodes.includes(exitCode) ? 'exited' : 'stopped'
+  if (container.isOutOfMemory) return 'exited'
+  // One that Docker could not start is still "created", with the code 128.
+  if (state !== 'running') return state !== 'paused' && !stopCodes.includes(exitCode) ? 'exited' : 'stopped'
   if (restarts > 0 && (uptimeSec ?? steadySec) < steadySec) return 'restarting'
   return health === 'unhealthy' || health === 'starting' ? health : 'running'
 }
@@ -47,7 +49,7 @@ export function imageStateOf(container: DockerContainer): ImageState {
 }
 
 const supporting =
-  /postgres|pgvect|mariadb|mysql|mongo|redis|valkey|memcached|elastic|meilisearch|rabbitmq|mosquitto|gotenberg|tika|socket-proxy/
+  /postgres|pgvect|mariadb|mysql|mongo|redis|valkey|memcached|elastic|meilisearch|rabbitmq|mosquitto|gotenberg|tika|socket-proxy|gluetun/
 
 /** The containers of a project, first the one that its users would call the application. */
 export function mainFirst({ name, containers }: Pick<ComposeProject, 'name' | 'containers'>): DockerContainer[] {

@@ -97,6 +97,8 @@ export async function readForApplication(
   const listing = mayEnter ? stored?.listing : null
   const project = listing?.projects.find((candidate) => candidate.name === name)
   const chosen = stored?.choices.find((choice) => choice.name === name)
+  // An update that is still running has not failed, and the plan has to wait for it anyway.
+  const ended = pve.guestUpdate.isUpdating(vmid) ? [] : reports
   const known: ApplicationReadings = {
     ...readings,
     today: labelAt(
@@ -111,8 +113,8 @@ export async function readForApplication(
     obstacle: null,
     project: listing && project ? factsOf(project, listing) : null,
     choice: chosen?.onFailure ?? null,
-    brokeBefore: holdsBack(lastInstalling(reports, name), project ? newerImagesOf(project) : []),
-    undecided: undecidedBeside(reports, name),
+    brokeBefore: holdsBack(lastInstalling(ended, name), project ? newerImagesOf(project) : []),
+    undecided: undecidedBeside(ended, name),
   }
   if (!guest || !stored) return known
   const { values } = await pve.guest.config(guest)

@@ -38,7 +38,8 @@ export function givenUpOf(containers: readonly DockerContainer[]): string[] {
     .filter((container) => isActive(container) && !isCrashing(container))
     .every(({ uptimeSec }) => (uptimeSec ?? 0) >= settledSec)
   const hasGivenUp = (container: DockerContainer) =>
-    container.state === 'exited' || (isCrashing(container) && container.restarts >= crashesInARow && areOthersSettled)
+    ['exited', 'stopped'].includes(serviceStateOf(container)) ||
+    (isCrashing(container) && container.restarts >= crashesInARow && areOthersSettled)
   return containers.filter(hasGivenUp).map(serviceNameOf)
 }
 

@@ -23,17 +23,23 @@ const freshSec = 15 * 60
  * none is only taken from the update of another application, as in one batch.
  */
 async function mayReuseCount({ guest, name, input }: NewUpdate, pve: PveReader): Promise<boolean> {
-  const { checkedAt, projects = [] } = (await pve.applications.stored(guest.vmid))?.listing ?? {}
+  const { listing, obstacle } = (await pve.applications.stored(guest.vmid)) ?? {}
+  const { checkedAt, projects = [] } = listing ?? {}
   const known = projects.find((project) => project.name === name)
-  const state = known ? updateOf(known).update : 'not-checked'
-  if (state === 'not-checked' || Math.abs(pve.now() - (checkedAt ?? 0)) > freshSec) return false
+  if (
+    obstacle ||
+    !known ||
+    updateOf(known).update === 'not-checked' ||
+    Math.abs(pve.now() - (checkedAt ?? 0)) > freshSec
+  )
+    return false
   const reports = await pve.guestUpdate.reports(guest.vmid)
   const users = reports.flatMap(({ application }) =>
     application?.countedAt === checkedAt ? (application?.name ?? []) : [],
   )
   const isOfSibling = users.length > 0 && !users.includes(name)
-  const isHeld = holdsBack(lastInstalling(reports, name), known ? newerImagesOf(known) : [])
-  return (state === 'available' && !isHeld) || (input.by !== 'user' && isOfSibling)
+  const newer = newerImagesOf(known)
+  return (newer.length > 0 && !holdsBack(lastInstalling(reports, name), newer)) || (input.by !== 'user' && isOfSibling)
 }
 
 /** Whether a rollback would now leave more, or take more with it, than the plan has said. */

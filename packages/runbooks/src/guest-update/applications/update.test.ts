@@ -46,6 +46,11 @@ testChecks('application-update', combine(updatable, { input: { onFailure: 'roll-
 testChecks('application-update', combine(updatable, { input: { by: 'batch' } }), [
   ['the image has failed before', after(report(failed)), 'application.broke-before-batch'],
   ['another update waits for a decision', wikiFailed, 'application.other-undecided'],
+  [
+    'another update has not been checked yet',
+    { ...after(report({}, { name: 'wiki' })), 'guestUpdate.isUpdating': () => true },
+    null,
+  ],
 ])
 
 const inContainer: Situation = {

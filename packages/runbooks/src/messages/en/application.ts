@@ -43,7 +43,7 @@ export const application = {
   'application.broke-before-batch':
     'The last update went wrong or was rolled back. Update this application on its own to retry.',
   'application.other-undecided':
-    'The failed update of {{name}} in this guest waits for a decision. A rollback of that one would undo this update too.',
+    'The update of {{name}} in this guest waits for a decision. A rollback of that one would undo this update too.',
   'application.other-undecided_packages':
     'A failed update of this guest’s packages waits for a decision. A rollback of that one would undo this update too.',
   'application.covers': 'A rollback restores the images and containers',
@@ -53,7 +53,7 @@ export const application = {
     'A rollback also restarts these, and loses what they have saved since the snapshot: {{names}}',
   'application.others-unknown':
     'The guest’s other services could not be read. A rollback loses what they have saved too.',
-  'application.others-stay-off': 'These do not start by themselves after a rollback: {{names}}',
+  'application.others-stay-off': 'These may not start by themselves after a rollback: {{names}}',
   'application.will-check':
     'The application’s containers, health checks, ports and HTTP status are compared before and after',
   'application.will-check-page':

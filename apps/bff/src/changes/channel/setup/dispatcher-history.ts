@@ -16,7 +16,7 @@ export const dispatcherHistory: readonly (readonly [digest: string, ...adds: Ssh
   ['87318f47adfb'],
   ['77925d2c2553', 'attachments'],
   ['8089e9cf527f'],
-  ['0150dae31d4f', 'applications'],
+  ['411c1aa5ba6c', 'applications'],
 ]
 
 /** What the current dispatcher adds to the oldest of these. An unknown one counts as older than all others. */

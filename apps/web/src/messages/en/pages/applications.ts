@@ -95,7 +95,7 @@ export const applications = {
   othersWhy: 'Restarted, and what was saved meanwhile is lost: {{names}}',
   othersUnknown: 'Anything else in {{guest}} too',
   othersUnknownWhy: 'The services outside Docker could not be read',
-  staysOff: 'Not started again after a rollback: {{names}}',
+  staysOff: 'May stay off after a rollback: {{names}}',
   notCovered: 'Not covered',
   allCovered: 'No data found outside {{guest}}',
   'outside-share': 'Files on a network share',

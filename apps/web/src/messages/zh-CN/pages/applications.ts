@@ -90,7 +90,7 @@ export const applications = translationOf<typeof english>()({
   othersWhy: '会重启，期间保存的内容会丢失：{{names}}',
   othersUnknown: '{{guest}} 中的其他内容也会回滚',
   othersUnknownWhy: '无法读取 Docker 之外的服务',
-  staysOff: '回滚后不会自动启动：{{names}}',
+  staysOff: '回滚后可能不会自动启动：{{names}}',
   notCovered: '不涵盖',
   allCovered: '未发现 {{guest}} 之外的数据',
   'outside-share': '网络共享上的文件',

@@ -104,6 +104,10 @@ export function ApplicationActions({
           {decision('application-keep', to ? t('applications:keep', { version: to }) : t('applications:keepNew'))}
         </>
       )}
+      {verdict === 'undone' &&
+        record.restoredAt === null &&
+        isLatest &&
+        decision('application-recheck', t('applications:recheck'))}
       {!needsDecision && page !== null && (
         <a href={page} target="_blank" rel="noopener noreferrer" className={buttonClass({ variant: 'primary' })}>
           {t('run:openPage')} <Icon name="web" size={14} />

@@ -60,6 +60,7 @@ export function readContainers(frame: Frame, storage?: Storage): LabelledContain
     const state = oneOf(['running', 'restarting', 'paused', 'created'], status) ?? 'exited'
     const isUp = state === 'running' || state === 'restarting'
     const service = composeLabel(labels, 'project') && composeLabel(labels, 'service')
+    const [network, wasKilled] = valuesOf(rows, 'host')[0] ?? []
     const container: DockerContainer = {
       name: shortName(name),
       service: service ? shortName(service) : null,
@@ -73,7 +74,9 @@ export function readContainers(frame: Frame, storage?: Storage): LabelledContain
       health: state === 'running' ? (oneOf(['healthy', 'unhealthy', 'starting'] as const, health) ?? null) : null,
       restarts: wholeNumber(restarts) ?? 0,
       uptimeSec: state === 'running' ? secondsSince(startedAt, frame) : null,
-      startsAtBoot: policy === 'always' || (policy === 'unless-stopped' && isUp),
+      // At boot, Docker may start a container before the one whose network it uses, and does not try a second time.
+      startsAtBoot: network !== 'container:' && (policy === 'always' || (policy === 'unless-stopped' && isUp)),
+      ...(state === 'exited' && wasKilled === 'true' && { isOutOfMemory: true as const }),
       ports: portsOf(rows, web.get(name)),
       mounts: storage?.mountsOf(rows) ?? [],
       remoteDatabases: databasesOf(name),

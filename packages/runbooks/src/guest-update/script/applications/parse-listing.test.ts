@@ -48,6 +48,12 @@ test('a count has the projects, where their data is, and what the registry has',
   })
 })
 
+test('a container in the network of another may not start at boot, and one that was killed for memory is marked', () => {
+  const withHost = (row: string): [string, string] => ['|["label",', `|["host",${row}]\n|["label",`]
+  expect(first(withHost('"container:",false'))?.startsAtBoot).toBe(false)
+  expect(first(withHost('"bridge",true'), ['"running"', '"exited"'])?.isOutOfMemory).toBe(true)
+})
+
 test.each([
   ['@failed no-docker\n', 'no-docker'],
   ['@failed docker-stopped\n', 'docker-stopped'],

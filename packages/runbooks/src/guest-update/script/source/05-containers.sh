@@ -4,6 +4,7 @@ label=com.docker.compose
 #: Each fact is a JSON array on its own line. `.Id` makes Docker use the daemon's raw reply, which is the same in every
 #: version of the client; there, a key that may be missing needs `index`.
 container_rows='{{if .Id}}["container",{{json .Name}},{{json .Config.Image}},{{json .Image}},{{json .State.Status}},{{.State.ExitCode}},"{{with index .State "Health"}}{{.Status}}{{end}}",{{.RestartCount}},{{json .State.StartedAt}},{{json .HostConfig.RestartPolicy.Name}},{{.State.Pid}}]
+["host",{{json (printf "%.10s" .HostConfig.NetworkMode)}},{{.State.OOMKilled}}]
 {{range $k,$v := .Config.Labels}}["label",{{json $k}},{{json (printf "%.400s" $v)}}]
 {{end}}{{range $k,$v := .NetworkSettings.Ports}}{{range $v}}["port",{{json $k}},{{json .HostIp}},{{json .HostPort}}]
 {{end}}{{end}}{{range .NetworkSettings.Networks}}["address",{{json .IPAddress}},{{json .GlobalIPv6Address}}]
