@@ -9,21 +9,23 @@ type Ending = [GuestUpdateOutcome, RunMessageKey]
 
 /** The result of an application's update. Its messages name no version, because everyone who sees the guest gets them. */
 export function applicationResultOf(report: UpdateReport, application: ApplicationUpdate, found: Found): UpdateResult {
-  const [outcome, key] = !found.hasInstalled
-    ? withoutInstall(report, application)
-    : report.rollback === 'done'
-      ? afterRollback(report, application, found)
-      : afterInstall(report, application, found)
+  const [outcome, key] = endingOf(report, application, found)
   const { name } = application
   const after = report.verdicts['check-rollback']
   const names =
     after?.kind === 'broken'
       ? after.lost.slice(0, 8).join(', ')
-      : found.broken || found.undecided || (application.failedJob ?? application.stillFailing ?? '')
+      : (application.stillFailing ?? (found.broken || found.undecided || (application.failedJob ?? '')))
   return {
     outcome,
     says: say(key, { name, names, ...(key === 'application.result-broken' && names === name && { context: 'whole' }) }),
   }
+}
+
+function endingOf(report: UpdateReport, application: ApplicationUpdate, found: Found): Ending {
+  if (!found.hasInstalled) return withoutInstall(report, application)
+  if (report.wasReverted) return ['not-installed', 'application.result-reverted']
+  return (report.rollback === 'done' ? afterRollback : afterInstall)(report, application, found)
 }
 
 function withoutInstall({ packages, isHeldBack, install }: UpdateReport, application: ApplicationUpdate): Ending {
@@ -39,8 +41,8 @@ function withoutInstall({ packages, isHeldBack, install }: UpdateReport, applica
 function afterRollback({ verdicts }: UpdateReport, application: ApplicationUpdate, { broken }: Found): Ending {
   const after = verdicts['check-rollback']?.kind
   if (after === 'broken') return ['broken', 'application.result-still-broken']
-  if (after !== 'works' && after !== 'nothing-recorded')
-    return ['check-failed', 'application.result-rollback-unchecked']
+  if (application.stillFailing) return ['broken', 'application.result-failed-before']
+  if (after !== 'works') return ['check-failed', 'application.result-rollback-unchecked']
   if (!application.areTagsBack) return ['check-failed', 'application.result-tags-not-back']
   if (application.isImagesOnly) return ['rolled-back', 'application.result-old-images']
   return ['rolled-back', broken ? 'application.result-rolled-back' : 'application.result-undone']
@@ -49,7 +51,6 @@ function afterRollback({ verdicts }: UpdateReport, application: ApplicationUpdat
 function afterInstall(report: UpdateReport, application: ApplicationUpdate, { undecided }: Found): Ending {
   const { verdicts, install, rollback } = report
   const kind = verdicts.check?.kind ?? 'unknown'
-  if (report.wasReverted) return ['not-installed', 'application.result-reverted']
   if (rollback) return [kind === 'broken' ? 'broken' : 'check-failed', 'application.result-rollback-failed']
   if (application.isKept) return ['updated-unchecked', 'application.result-kept']
   if (kind === 'broken') return ['broken', 'application.result-broken']
@@ -57,6 +58,7 @@ function afterInstall(report: UpdateReport, application: ApplicationUpdate, { un
     return ['check-failed', undecided ? 'application.result-undecided' : 'application.result-unseen']
   if (install?.state !== 'succeeded') return ['install-failed', 'application.result-install-failed']
   if (application.failedJob) return ['install-failed', 'application.result-job-failed']
+  if (application.stillFailing && application.followsFailure) return ['broken', 'application.result-not-repaired']
   if (application.stillFailing) return ['updated-unchecked', 'application.result-still-failing']
   return kind === 'works'
     ? ['updated', 'application.result-updated']

@@ -132,7 +132,7 @@ export function wouldRepeat(report: UpdateReport, waiting: readonly GuestPackage
   const isOffered = ({ name, to }: GuestPackage) => offered.has(`${name} ${to}`)
   if (!report.application) return broke && report.packages.every(isOffered)
   // A newer database beside the same bad image does not help.
-  return (broke || report.rollback !== null) && !report.application.isKept && report.packages.some(isOffered)
+  return (report.rollback !== null || (broke && !report.application.isKept)) && report.packages.some(isOffered)
 }
 
 /** Another update would take a broken guest for normal, or break it again, so only the guest's own plan may start one. */
@@ -175,6 +175,8 @@ const otherFailureKeys: readonly RunMessageKey[] = [
   'application.result-unseen',
   'application.result-install-failed',
   'application.result-job-failed',
+  'application.result-failed-before',
+  'application.result-not-repaired',
 ]
 
 /** Whether a run's result is also reported as a problem of its guest. */

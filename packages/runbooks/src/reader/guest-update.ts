@@ -29,11 +29,13 @@ export type ApplicationUpdate = {
   /** `up` has failed without replacing any container. */
   isUntouched?: true
   areTagsBack?: boolean
-  /** A service that failed before the update, and so was not compared. */
+  /** A replaced service that fails, although no check has found it: it had failed before the update. */
   stillFailing?: string
   /** A job that the update has run with a new image, such as a migration, and that has ended with an error. */
   failedJob?: string
-  isKept?: true
+  /** The update before it was still undecided, so this one's snapshot may hold that damage. */
+  followsFailure?: true
+  isKept?: boolean
   /** A user has asked for the rollback. */
   isRolledBackByUser?: true
   isImagesOnly?: boolean

@@ -1,5 +1,5 @@
 import type { ApplicationDetails, ApplicationUpdateRecord, GuestRow } from '@steward/contracts'
-import { brokenBy, lastInstalling, serviceErrorOf, servicesOf } from '@steward/runbooks'
+import { brokenBy, lastInstalling, mayHaveDamaged, serviceErrorOf, servicesOf } from '@steward/runbooks'
 import type { StoredReport } from '../../data/store/tables/guest-updates.ts'
 import type { Viewer } from '../../users/access/actor.ts'
 import { keptReports, type UpdateRecords } from '../guest-updates/records.ts'
@@ -31,11 +31,15 @@ function toRecord(
     startedAt: application?.startedAt ?? null,
     checkedAt: verdictTimes?.check ?? null,
     rolledBackAt: isGuestBack ? (report.rolledBackAt ?? null) : null,
-    restoredAt: verdicts['check-rollback']?.kind === 'works' ? (verdictTimes?.['check-rollback'] ?? null) : null,
+    restoredAt:
+      verdicts['check-rollback']?.kind === 'works' && !application?.stillFailing
+        ? (verdictTimes?.['check-rollback'] ?? null)
+        : null,
     rollback: rollback === 'done' ? (isGuestBack ? 'guest' : 'images') : null,
     areTagsBack: application?.areTagsBack === true,
     checkedPage: report.before?.webPage ?? null,
-    hasWayBack: isLatest && !isGuestBack && !report.wasReverted && !application?.isCleaned,
+    // The snapshot of a failed update stays, and may be the last with good data.
+    hasWayBack: (isLatest || mayHaveDamaged(report)) && !isGuestBack && !report.wasReverted && !application?.isCleaned,
   }
 }
 

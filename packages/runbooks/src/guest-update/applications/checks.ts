@@ -64,10 +64,15 @@ function imageChecks({ services, sharedTags }: ProjectFacts): RunCheck[] {
   )
 }
 
-function historyChecks({ by }: ApplicationInput, { brokeBefore, undecided }: ApplicationReadings): RunCheck[] {
+function historyChecks(
+  { by }: ApplicationInput,
+  { brokeBefore, isUndecided, undecided }: ApplicationReadings,
+): RunCheck[] {
   const other = undecided === '' ? { context: 'packages' } : { name: undecided ?? '' }
   return listChecks(
-    brokeBefore && by === 'user' && warn('broke-before', say('application.broke-before')),
+    brokeBefore &&
+      by === 'user' &&
+      warn('broke-before', say(isUndecided ? 'application.still-undecided' : 'application.broke-before')),
     brokeBefore && by === 'batch' && block('broke-before', say('application.broke-before-batch')),
     undecided !== null && (by === 'user' ? warn : block)('undecided', say('application.other-undecided', other)),
   )

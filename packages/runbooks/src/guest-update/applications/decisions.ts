@@ -33,8 +33,9 @@ type Readings = SharedReadings & {
   obstacle: TranslatableMessage | null
   /** The user may not look inside the guest. The plan lists the missing permission by itself. */
   isHidden: boolean
-  /** null unless this is the application's latest update. */
   update: {
+    isLatest: boolean
+    followsFailure: boolean
     savedAt: number
     coverage: RollbackCoverage
     isUndecided: boolean
@@ -56,8 +57,10 @@ async function read({ vmid, name, label }: Target, pve: PveReader): Promise<Read
   const mayEnter = guest?.kind === 'lxc' ? pve.guestUpdate.mayEnterContainers : mayAsk
   const report = reports.find((candidate) => candidate.label === label && candidate.application?.name === name)
   const isLatest = (lastInstalling(reports, name)?.label ?? '') <= label
-  const application = mayEnter && isLatest && report?.application?.images.length ? report.application : null
-  const later = reports.filter((it) => it.label > label && mayHaveInstalled(it) && it.rollback === null)
+  const application = mayEnter && !report?.wasReverted && report?.application?.images.length ? report.application : null
+  const later = reports.filter(
+    (it) => it.label > label && mayHaveInstalled(it) && it.rollback === null && !it.wasReverted,
+  )
   const listed = stored?.listing?.projects.find((project) => project.name === name)
   return {
     ...readings,
@@ -70,10 +73,12 @@ async function read({ vmid, name, label }: Target, pve: PveReader): Promise<Read
     update:
       report && application
         ? {
+            isLatest,
+            followsFailure: application.followsFailure === true,
             savedAt: report.savedAt ?? pve.now(),
             // What else runs may have changed since the update.
             coverage: { ...application.coverage, ...(listed && { others: listed.coverage.others }) },
-            isUndecided: report.rollback !== 'begun' && mayHaveDamaged(report),
+            isUndecided: isLatest && report.rollback !== 'begun' && mayHaveDamaged(report),
             rollback: report.rollback === 'done' ? (application.isImagesOnly ? 'images' : 'guest') : null,
             isCleaned: application.isCleaned === true,
             later: [...new Set(later.map((it) => it.application?.name ?? ''))],
@@ -107,6 +112,7 @@ const undecidedKeys = [
   'result-unseen',
   'result-install-failed',
   'result-job-failed',
+  'result-not-repaired',
   'cancelled',
 ]
 
@@ -197,13 +203,15 @@ function applicationRollbackChecks({ label, imagesOnly }: RollbackInput, reading
   // A guest that is off or hangs can still be rolled back.
   if (obstacle && (imagesOnly || isRootOnly(readings))) return obstacleChecks(obstacle, readings)
   if (readings.isHidden) return []
-  if (!update || update.isCleaned) return [block('update', say('application.no-way-back'))]
+  if (!update || update.isCleaned || (imagesOnly && !update.isLatest))
+    return [block('update', say('application.no-way-back'))]
   if (imagesOnly) return [warn('data', say('application.old-images-new-data'))]
   if (update.rollback === 'guest') return [block('update', say('application.already-rolled-back'))]
   const others = update.later.filter((name) => name !== '')
   return listChecks(
     rollbackChecks({ name: snapshotNameOf(label) }, readings),
     inform('loses', say('application.loses', { name: guest.name, minutes: minutesLost(readings) })),
+    update.followsFailure && warn('earlier', say('application.snapshot-holds-failure')),
     coverageChecks(update.coverage),
     others.length > 0 && warn('later', say('application.undoes-later', { names: joinSome(others) })),
     update.later.includes('') && warn('later-packages', say('application.undoes-packages')),
@@ -219,12 +227,23 @@ const rollbackCheckSteps = (update: ProjectUpdate, isImagesOnly: boolean): Step[
   resultStep(update, ['rolled-back']),
 ]
 
+/** The guest has lost every later update of an application too, and with it the record that would undo that one. */
+const notingLaterUpdates =
+  ({ guest, label }: ProjectUpdate, step: Step): NonNullable<Step['remark']> =>
+  async (pve, upid) => {
+    for (const report of await pve.guestUpdate.reports(guest.vmid))
+      if (report.application && report.label > label && mayHaveInstalled(report))
+        await pve.guestUpdate.saveReport(guest.vmid, { ...report, wasReverted: true })
+    return (await step.remark?.(pve, upid)) ?? null
+  }
+
 function userRollbackSteps(input: RollbackInput, readings: Readings): Step[] {
   const update = updateOf(input, readings)
   const { imagesOnly } = input
   // The result says what a failure has left. The old images must not meet the new data unasked.
   const ofGuest = guestRollbackSteps(update).map((step): Step => ({
     ...step,
+    ...(step.id === 'rollback' && { remark: notingLaterUpdates(update, step) }),
     continuesAfterFailure: true,
     undo: 'nothing-to-undo',
   }))
@@ -240,7 +259,7 @@ function userRollbackSteps(input: RollbackInput, readings: Readings): Step[] {
       const isImagesOnly = imagesOnly && (report.rollback !== 'done' || report.application?.isImagesOnly === true)
       const { 'check-rollback': _, ...verdicts } = report.verdicts
       await addToReport(update, pve, {
-        ...withApplication(report, { isRolledBackByUser: true, isImagesOnly }),
+        ...withApplication(report, { isRolledBackByUser: true, isImagesOnly, isKept: false }),
         // A rollback of the guest may follow one of the images alone.
         rollback: imagesOnly ? 'done' : 'begun',
         verdicts,

@@ -103,6 +103,14 @@ test.each([
   [failed, { isKept: true }, 'updated-unchecked', 'kept'],
   [{ ...failed, rollback: 'begun' }, {}, 'broken', 'rollback-failed'],
   [restored, { areTagsBack: true }, 'rolled-back', 'rolled-back'],
+  [restored, { areTagsBack: true, stillFailing: 'web' }, 'broken', 'failed-before'],
+  [
+    { ...restored, verdicts: { 'check-rollback': { kind: 'nothing-recorded' } } },
+    { areTagsBack: true },
+    'check-failed',
+    'rollback-unchecked',
+  ],
+  [passed, { stillFailing: 'web', followsFailure: true }, 'broken', 'not-repaired'],
   [restored, { areTagsBack: false }, 'check-failed', 'tags-not-back'],
   [restored, { areTagsBack: true, isImagesOnly: true }, 'rolled-back', 'old-images'],
   [{ install: null }, { pull: 'failed' }, 'not-installed', 'pull-failed'],
@@ -122,7 +130,7 @@ test.each([
   ['the bad image and a newer database', [offered('web', 'd2'), offered('db', 'x')], true],
   ['a newer image', [offered('web', 'd3')], false],
 ])('after a rollback, a schedule that finds %s', (_, waiting, isHeld) => {
-  expect(holdsBack(report(restored, { areTagsBack: true }), waiting)).toBe(isHeld)
+  expect(holdsBack(report(restored, { areTagsBack: true, isKept: true }), waiting)).toBe(isHeld)
 })
 
 test('the update of an application says nothing about the packages or another application', () => {

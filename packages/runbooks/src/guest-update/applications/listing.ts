@@ -7,7 +7,7 @@ import { applicationObstacle } from '../access.ts'
 import { resolveIfRepaired } from '../count.ts'
 import { lastInstalling } from '../report.ts'
 import { coverageOf } from './coverage.ts'
-import { isActive, newerImagesOf, serviceStateOf } from './describe.ts'
+import { isActive, newerImagesOf, servicesOf, serviceStateOf, stateOf } from './describe.ts'
 import { applicationScope } from './scopes.ts'
 
 export type ListingResult = { listing: StoredListing } | { obstacle: TranslatableMessage }
@@ -81,6 +81,12 @@ export function wasReverted({ application, rollback, install }: UpdateReport, { 
   return runsOld === true && rollback === null && install?.state === 'succeeded'
 }
 
+/** The replaced service that fails now, whatever the check has compared. */
+export function failingServiceOf({ application }: UpdateReport, project: ComposeProject): string | undefined {
+  const isReplaced = ({ name }: { name: string }) => application?.images.some(({ service }) => service === name)
+  return stateOf(servicesOf(project).filter(isReplaced)).fault?.service
+}
+
 /** A job did not run before the update, so the check does not look at it. */
 export function failedJobOf({ application }: UpdateReport, { containers }: ComposeProject): string | undefined {
   const { images = [] } = application ?? {}
@@ -95,8 +101,10 @@ export async function reviewUpdates(guest: GuestNow, { projects }: StoredListing
   for (const project of projects) {
     const { name } = project
     const report = lastInstalling(reports, name)
-    if (!report || report.wasReverted || failedJobOf(report, project)) continue
+    if (!report || report.wasReverted) continue
     if (wasReverted(report, project)) await pve.guestUpdate.saveReport(guest.vmid, { ...report, wasReverted: true })
-    else await resolveIfRepaired(guest, newerImagesOf(project).length, pve, { name, scope: applicationScope(name) })
+    // The baseline lacks a service that had failed before.
+    else if (!(failedJobOf(report, project) ?? failingServiceOf(report, project)))
+      await resolveIfRepaired(guest, newerImagesOf(project).length, pve, { name, scope: applicationScope(name) })
   }
 }

@@ -41,6 +41,8 @@ export type ApplicationReadings = SharedReadings & {
   /** The application's own setting. */
   choice: OnFailure | null
   brokeBefore: boolean
+  /** Its own last update waits for a decision. */
+  isUndecided: boolean
   /** Another application of the guest whose failed update waits for a decision; empty for its packages. */
   undecided: string | null
 }
@@ -114,6 +116,7 @@ export async function readForApplication(
     project: listing && project ? factsOf(project, listing) : null,
     choice: chosen?.onFailure ?? null,
     brokeBefore: holdsBack(lastInstalling(ended, name), project ? newerImagesOf(project) : []),
+    isUndecided: latestInstallations(ended).some((report) => report.application?.name === name && needsUser(report)),
     undecided: undecidedBeside(ended, name),
   }
   if (!guest || !stored) return known

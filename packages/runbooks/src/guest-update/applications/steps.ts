@@ -6,12 +6,12 @@ import type { Step } from '../../step.ts'
 import { isPassing } from '../count.ts'
 import { installGuard } from '../install-steps.ts'
 import { interruptionRemark } from '../interruptions.ts'
-import { hasWork, holdsBack, lastInstalling, mayHaveInstalled, newReport, wasCutOff } from '../report.ts'
+import { hasWork, holdsBack, lastInstalling, mayHaveInstalled, needsUser, newReport, wasCutOff } from '../report.ts'
 import { addToReport, polled, reportOf, when } from '../update-context.ts'
 import { refusalOf } from './checks.ts'
-import { isActive, newerImagesOf, serviceNameOf, servicesOf, stateOf, updateOf } from './describe.ts'
+import { isActive, newerImagesOf, serviceNameOf, updateOf } from './describe.ts'
 import { addToApplication, applicationOf, jobOf, jobSteps, withApplication, type ProjectUpdate } from './jobs.ts'
-import { failedJobOf, listApplications, reviewUpdates, wasReverted } from './listing.ts'
+import { failedJobOf, failingServiceOf, listApplications, reviewUpdates, wasReverted } from './listing.ts'
 import { factsOf, onFailureOf, undecidedBeside, type ApplicationInput, type ApplicationReadings } from './readings.ts'
 
 export type NewUpdate = ProjectUpdate & { input: ApplicationInput; readings: ApplicationReadings }
@@ -62,13 +62,15 @@ async function begin(update: NewUpdate, listing: StoredListing, pve: PveReader):
   if (input.by === 'user' && packages.length > 0 && isWorse(coverage, readings.project?.coverage))
     return say('application.coverage-changed')
   const reports = (await pve.guestUpdate.reports(guest.vmid)).filter((report) => report.label !== label)
-  const isInTheWay = holdsBack(lastInstalling(reports, name), packages) || undecidedBeside(reports, name) !== null
+  const last = lastInstalling(reports, name)
+  const isInTheWay = holdsBack(last, packages) || undecidedBeside(reports, name) !== null
   const rollsBack = onFailureOf(input, readings, coverage) === 'roll-back'
   await pve.guestUpdate.saveReport(guest.vmid, {
     ...newReport({ label, packages, digest: '', isHeldBack: input.by !== 'user' && isInTheWay }),
     application: {
       name,
       coverage,
+      ...(last && needsUser(last) && { followsFailure: true }),
       rollsBack,
       countedAt: listing.checkedAt ?? 0,
       pull: null,
@@ -80,13 +82,19 @@ async function begin(update: NewUpdate, listing: StoredListing, pve: PveReader):
   return null
 }
 
+const isCounted = ({ projects }: StoredListing, name: string): boolean =>
+  projects.every((project) => project.name !== name || updateOf(project).update !== 'not-checked')
+
 export function countStep(update: NewUpdate): Step {
   const { vmid } = update.guest
   let obstacle: TranslatableMessage | null = null
   async function count(pve: PveReader): Promise<TranslatableMessage | null> {
     const guest = await pve.guest.find(vmid)
     if (!guest) return say('power.gone')
-    const found = await listApplications(guest, pve, { asksRegistries: !(await mayReuseCount(update, pve)) })
+    const listed = (await mayReuseCount(update, pve)) && (await listApplications(guest, pve, { asksRegistries: false }))
+    // Another image may run than the one about which the registry was asked.
+    const isEnough = listed && ('obstacle' in listed || isCounted(listed.listing, update.name))
+    const found = isEnough ? listed : await listApplications(guest, pve, { asksRegistries: true })
     if ('obstacle' in found) return found.obstacle
     await reviewUpdates(guest, found.listing, pve)
     return begin(update, found.listing, pve)
@@ -182,9 +190,9 @@ export const relistStep = (update: ProjectUpdate): Step => ({
     const report = await reportOf(update, pve)
     const { images, stillFailing: _, failedJob: __, ...rest } = applicationOf(report)
     if (!project) return null
-    const replaced = servicesOf(project).filter(({ name }) => images.some(({ service }) => service === name))
     const failedJob = failedJobOf(report, project)
-    const stillFailing = report.verdicts.check?.kind !== 'broken' && stateOf(replaced).fault?.service
+    const isExplained = (rollback === 'done' ? verdicts['check-rollback'] : verdicts.check)?.kind === 'broken'
+    const stillFailing = !isExplained && failingServiceOf(report, project)
     await addToReport(update, pve, {
       application: { ...rest, images, ...(stillFailing && { stillFailing }), ...(failedJob && { failedJob }) },
       ...(wasReverted(report, project) && { wasReverted: true }),

@@ -73,6 +73,7 @@ for (const step of ['install', 'resume'])
 const job = container({ name: 'notes-migrate-1', service: 'migrate', image: 'example/migrator', state: 'exited' })
 testWarnings('application-update', updatable, [
   ['it has data on a share', withProject({ coverage: onShare }), 'application.leaves'],
+  ['its last update is undecided', after(report(failed)), 'application.still-undecided'],
   ['a job with its own image is not run', withProject({ containers: [container(), job] }), 'application.not-run'],
 ])
 
@@ -214,7 +215,17 @@ testChecks('application-rollback', deciding, [
   ['the guest is gone', { guest: null }, 'check.guest-missing'],
   ['the guest hangs', { 'guest.agentRuns': null }, null],
   ['the snapshot is gone', { 'guest.snapshots': [] }, 'snapshot.missing'],
-  ['it was updated again', after(later('notes'), report(failed)), 'application.no-way-back'],
+  ['it was updated again', after(later('notes'), report(failed)), null],
+  [
+    'only the images of an earlier update would go back',
+    { ...after(later('notes'), report(failed)), input: { imagesOnly: true } },
+    'application.no-way-back',
+  ],
+  [
+    'a rollback to an earlier snapshot has undone it',
+    after(report({ ...failed, wasReverted: true })),
+    'application.no-way-back',
+  ],
   ['its old images are removed', after(report(passed, { isCleaned: true })), 'application.no-way-back'],
   ['it is rolled back', after(report({ ...failed, rollback: 'done' })), 'application.already-rolled-back'],
   ['only its images were', after(report({ ...failed, rollback: 'done' }, { isImagesOnly: true })), null],
@@ -222,6 +233,11 @@ testChecks('application-rollback', deciding, [
 testChecks('application-rollback', { ...deciding, ...inContainer }, [notRoot])
 testWarnings('application-rollback', deciding, [
   ['another application was updated since', after(later('wiki'), report(failed)), 'application.undoes-later'],
+  [
+    'it has followed a failed one',
+    after(report(failed, { followsFailure: true })),
+    'application.snapshot-holds-failure',
+  ],
   ['only the images go back', { input: { imagesOnly: true } }, 'application.old-images-new-data'],
 ])
 testSteps('application-rollback', deciding, [

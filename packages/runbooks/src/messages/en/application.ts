@@ -95,7 +95,7 @@ export const application = {
   'application.keep-only': 'The new images stay, and the problem ends. Nothing changes in the guest.',
   'application.nothing-to-decide': 'This update does not wait for a decision',
   'application.no-way-back':
-    'Only the latest update of an application can be rolled back, until its snapshot and old images are removed',
+    'This update can no longer be undone this way: it was cleaned up or undone already, or a later one has replaced its images',
   'application.already-rolled-back': 'This update has been rolled back already',
   'application.old-images-new-data':
     'The data stays as the new version has left it. If that has migrated a database, the old version may fail or damage it.',
@@ -133,6 +133,13 @@ export const application = {
     'These do not run, and keep their images: {{names}}. If one is a migration, run it after the update.',
   'application.result-job-failed': '{{name}} was updated, but its job {{names}} has ended with an error',
   'application.result-broken_whole': 'The update broke {{name}}. Roll back, or keep it and repair it.',
+  'application.still-undecided':
+    'The last update of this application still waits for a decision. The new snapshot holds what that one has broken, so only the earlier snapshot has the data from before.',
+  'application.snapshot-holds-failure':
+    'The update before this one had failed, so this snapshot may hold its damage. The result of that update offers the rollback to the state before it.',
+  'application.result-failed-before':
+    'The update of {{name}} was undone, but {{names}} fails as it did before that update',
+  'application.result-not-repaired': '{{name}} was updated, but {{names}} still fails since an earlier update',
   'application.result-unseen': '{{name}} could not be checked after its update',
   'application.result-install-failed':
     'Not all services of {{name}} may have their new image. No broken one was found. See the log.',

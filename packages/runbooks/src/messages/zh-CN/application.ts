@@ -85,7 +85,7 @@ export const application = translationOf<typeof english>()({
   'application.check-only': '将应用与更新前的正常状态进行比较，不做任何改动。',
   'application.keep-only': '保留新镜像并结束此问题。客户机中不做任何改动。',
   'application.nothing-to-decide': '此更新无需决定',
-  'application.no-way-back': '只能回滚应用最近一次的更新，且须在其快照和旧镜像被删除之前',
+  'application.no-way-back': '无法再以这种方式撤销此更新：已被清理或撤销，或其镜像已被之后的更新替换',
   'application.already-rolled-back': '此更新已回滚',
   'application.old-images-new-data':
     '数据将保持新版本留下的状态。如果新版本迁移过数据库，旧版本可能无法运行或损坏数据。',
@@ -117,6 +117,12 @@ export const application = translationOf<typeof english>()({
   'application.not-run': '以下服务未运行，将保留原镜像：{{names}}。如果其中有迁移任务，请在更新后运行。',
   'application.result-job-failed': '{{name}} 已更新，但其任务 {{names}} 以错误结束',
   'application.result-broken_whole': '更新导致 {{name}} 故障。请回滚，或保留更新并修复。',
+  'application.still-undecided':
+    '此应用上次的更新仍在等待决定。新快照会包含那次更新造成的损坏，只有较早的快照才有此前的数据。',
+  'application.snapshot-holds-failure':
+    '此更新之前的一次更新曾失败，因此该快照可能包含其造成的损坏。在那次更新的结果页可回滚到更早的状态。',
+  'application.result-failed-before': '{{name}} 的更新已撤销，但 {{names}} 仍与该更新之前一样有故障',
+  'application.result-not-repaired': '{{name}} 已更新，但 {{names}} 自之前的一次更新起仍有故障',
   'application.result-unseen': '{{name}} 更新后无法检查',
   'application.result-install-failed': '{{name}} 的部分服务可能未使用新镜像。未发现故障服务。请查看日志。',
   'application.result-still-failing': '{{name}} 已更新，但 {{names}} 仍与之前一样有故障',
