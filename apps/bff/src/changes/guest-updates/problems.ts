@@ -112,7 +112,7 @@ function failureOf(
     ...(report.application && { application: report.application.name }),
     ...(report.isAttended && { isAttended: true }),
     reason: inEnglish(says),
-    broken: joinSome(undecided.length > 0 ? undecided : brokenBy(report), 4),
+    broken: report.application?.stillFailing ?? joinSome(undecided.length > 0 ? undecided : brokenBy(report), 4),
     ...(interruption &&
       isUnexplained &&
       !report.application && { cause: interruption.kind, causeNode: interruption.node }),

@@ -54,7 +54,7 @@ test('a plan names what changes, what else is rolled back, and what is left', ()
     'Images, containers and their data in host',
     'The other application too',
     'Anything else in host too',
-    'Not started again after a rollback: wiki',
+    'May stay off after a rollback: wiki',
   ])
   expect(outsideLines(coverage, 'host', t)[0]?.small).toBe('/mnt/nas (//nas/data) stays as the new version leaves it')
 })

@@ -73,7 +73,7 @@ export const outcomes = {
   'done.ha-error.title': 'The HA error of {{name}} was cleared',
   'done.application-restart.title': '{{service}} of {{name}} was restarted',
   'done.application.title': 'The update of {{name}} has finished',
-  'done.application.title-many_one': 'The update of {{name}} has finished',
+  'done.application.title-many_one': 'The update of {{count}} application has finished',
   'done.application.title-many_other': 'The update of {{count}} applications has finished',
   'done.application.title-with-guests': 'The update of guests and applications has finished',
   'done.application.title-rollback': 'The update of {{name}} was rolled back',
