@@ -118,7 +118,7 @@ type OnFailure = {
   isUnchanged?(pve: PveReader): Promise<boolean>
   /** What the failure means for this run in particular, or null. Causes belong in `@steward/causes`. */
   explainFailure?(end: TaskEndNow, taskLog?: readonly string[]): TranslatableMessage | null
-  /** The state in which this failure ends a run that has nothing to undo, if `failed` (nothing changed) is untrue. */
+  /** The state in which this failure ends a run in which nothing can be undone, if `failed` (nothing changed) is untrue. */
   endsAs?(problem: TranslatableMessage): 'partly' | 'undone' | null
   /** Volumes that a failed creation left on storages; PVE does not clean up after every failure. */
   leftoverVolumes?(pve: PveReader, sinceSec: number): Promise<readonly string[]>

@@ -125,7 +125,10 @@ async function conclude(running: Running, result: Exclude<StepResult, { kind: 'g
       mayHaveChanged(stepRecordOf(run, step.id)),
   )
   const failed = steps.find(({ id }) => stepRecordOf(run, id).state === 'failed')
-  if (toUndo.length === 0) return stopRun(run, failed?.endsAs?.(result.says) ?? 'failed', ports)
+  const ending = failed?.endsAs?.(result.says)
+  if (toUndo.length === 0) return stopRun(run, ending ?? 'failed', ports)
+  if (ending && toUndo.every(({ undo }) => typeof undo === 'object' && 'notPossible' in undo))
+    return stopRun(run, ending, ports)
   const isHarmless = toUndo.every(({ undo }) => typeof undo === 'object' && 'act' in undo && undo.harmless)
   return isHarmless || isRollbackDue(running) ? rollBack(running) : stopRun(run, 'needs-attention', ports)
 }

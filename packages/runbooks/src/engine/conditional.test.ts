@@ -37,6 +37,14 @@ test('a failure whose result is unknown is never tolerated', async () => {
   expect(sent()).toEqual([1])
 })
 
+test('a step’s ending also counts after a step that cannot be undone', async () => {
+  toy = openToy([
+    step(1, { undo: { notPossible: toySays('not-set') } }),
+    step(2, { act: null, endsAs: () => 'partly' }),
+  ])
+  expect(await toy.go()).toMatchObject({ state: 'partly' })
+})
+
 test('a step can say how its failure ends the run', async () => {
   toy = openToy([step(1), step(2, { act: null, endsAs: () => 'partly' })])
   expect(await toy.go()).toMatchObject({ state: 'partly', problem: toySays('not-set') })

@@ -34,7 +34,7 @@ test.each(['9.2', '8.4'])('on PVE %s, a VM and a container are counted once thei
     { settings: null, looksCritical: true },
   ])
   const { guestUpdates } = await world.root.call('readSummary', { params, query: {} })
-  expect(guestUpdates).toEqual({ packages: 2, security: ['openssl'], unmarked: 1, unchecked: 0 })
+  expect(guestUpdates).toEqual({ packages: 2, security: ['openssl'], unmarked: 1, unchecked: 0, applications: 0 })
 })
 
 test('a failed refresh keeps the last count and says why, and a stopped guest stays off', async () => {

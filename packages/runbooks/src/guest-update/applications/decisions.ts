@@ -240,16 +240,15 @@ const notingLaterUpdates =
 function userRollbackSteps(input: RollbackInput, readings: Readings): Step[] {
   const update = updateOf(input, readings)
   const { imagesOnly } = input
-  // The result says what a failure has left. The old images must not meet the new data unasked.
-  const ofGuest = guestRollbackSteps(update).map((step): Step => ({
-    ...step,
-    ...(step.id === 'rollback' && { remark: notingLaterUpdates(update, step) }),
-    continuesAfterFailure: true,
-    undo: 'nothing-to-undo',
-  }))
-  const [first, ...rest] = imagesOnly
-    ? revertSteps(update, async () => true).slice(1)
-    : [...ofGuest, ...revertSteps(update, when(update, isRolledBack))]
+  const ofGuest = guestRollbackSteps(update).map((step) =>
+    step.id === 'rollback' ? { ...step, remark: notingLaterUpdates(update, step) } : step,
+  )
+  // A user is there to retry a write that has failed.
+  const reverting = revertSteps(update, async () => true).map((step): Step => {
+    const { continuesAfterFailure: _, ...stopping } = step
+    return stopping
+  })
+  const [first, ...rest] = imagesOnly ? reverting.slice(1) : [...ofGuest, ...reverting]
   if (!first) return []
   const noting: Step = {
     ...first,

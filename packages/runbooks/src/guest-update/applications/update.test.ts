@@ -244,10 +244,10 @@ testSteps('application-rollback', deciding, [
   ['the guest goes back', {}, `${back} recount result`],
   ['only the images go back', { input: { imagesOnly: true } }, 'revert wait-revert check-rollback recount result'],
 ])
-testSkipping('application-rollback', 'revert', deciding, [
-  ['the guest is rolled back', after(report({ ...failed, rollback: 'done' })), 'runs'],
-  ['PVE has refused the rollback', after(report({ ...failed, rollback: 'begun' })), 'is skipped'],
-])
+test('a rollback that PVE refuses stops the run, so that the old images never meet the new data', async () => {
+  for (const id of ['rollback', 'revert'])
+    expect(await plannedStep('application-rollback', id, deciding)).not.toHaveProperty('continuesAfterFailure')
+})
 const unchecked = after(report({ ...failed, rollback: 'done' }))
 testSteps('application-recheck', deciding, [
   ['the update has failed', {}, 'wait-install check recount result'],
