@@ -17,7 +17,7 @@ test('a healthy cluster says so in one sentence, and a node that dies is shown w
   const answers = page.getByRole('list', { name: 'At a glance' })
   for (const answer of [/All \d+ succeeded/, /\d security fixes/, /Quorum holds/])
     await expect(answers).toContainText(answer)
-  await expect(page.getByRole('navigation').getByRole('link', { name: /^Updates \d+ packages/ })).toBeVisible()
+  await expect(page.getByRole('navigation').getByRole('link', { name: /^Updates \d+ waiting/ })).toBeVisible()
   await expect(page.getByRole('region', { name: 'Since yesterday' })).toBeInViewport({ ratio: 1 })
 
   await simulator.event('node-power-off', { node: 'cedar' })
