@@ -5,7 +5,7 @@ type FailedService = {
   exitStatus: number | null
   signal: number | null
   log: string[]
-  /** For a service of a Compose project. `logLine` is the line of `log` that tells most. */
+  /** For a service of a Compose project. `logLine` is the most relevant line of `log`. */
   compose?: { project: string; service: string; state: 'restarting' | 'unhealthy' | 'exited'; logLine: string | null }
 }
 

@@ -132,7 +132,7 @@ export const hasOnlyWebErrors = (before: Baseline, sample: Sample): boolean =>
   serviceDifferences(before, sample.health, {}).length === 0 &&
   webDifferences(before, sample).some(({ isLost }) => isLost)
 
-export const tellingLogLine = (lines: readonly string[]): string | undefined =>
+export const mostRelevantLogLine = (lines: readonly string[]): string | undefined =>
   lines.findLast((line) => /error|fatal|emerg|panic|cannot|can't|unable|denied/i.test(line)) ?? lines.at(-1)
 
 /** The log line that best explains why these services or web pages fail. */
@@ -143,7 +143,7 @@ function errorOf(lost: readonly string[], { health }: Sample): string | undefine
       ({ source }) => lost.includes(source) || lost.includes(`Docker ${source}`) || (isWebLost && source === 'web'),
     )
     .map(({ text }) => text)
-  return tellingLogLine(lines)
+  return mostRelevantLogLine(lines)
 }
 
 /** Anything that is seen not to work makes the guest broken. Otherwise, anything that cannot be seen makes it unknown. */

@@ -9,7 +9,7 @@ import { applicationNamePattern } from '@steward/contracts'
 import type { ComposeProject, DockerContainer } from '../../reader/application-reports.ts'
 import type { GuestPackage } from '../../reader/guest-reports.ts'
 import { say } from '../../say.ts'
-import { tellingLogLine } from '../health.ts'
+import { mostRelevantLogLine } from '../health.ts'
 
 /** Docker calls a crashing container "running" between its crashes. */
 const steadySec = 30
@@ -77,7 +77,7 @@ export const servicesOf = (project: Pick<ComposeProject, 'name' | 'containers'>)
         version: container.version,
         state: serviceStateOf(container),
         update: replicas.map(imageStateOf).includes('available') ? 'available' : imageStateOf(container),
-        logLine: tellingLogLine(container.log) ?? null,
+        logLine: mostRelevantLogLine(container.log) ?? null,
       })),
   )
 

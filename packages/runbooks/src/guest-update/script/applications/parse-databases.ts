@@ -9,7 +9,7 @@ function addressOf(hex: string): string | null {
   return normalizeAddress(bytes.join('').match(/.{4}/g)?.join(':'))
 }
 
-/** Tells the databases to which a container has a connection, without those of the guest and its containers. */
+/** Finds the databases that a container is connected to, except those in the guest and its containers. */
 export function readRemoteDatabases(frame: Frame, containerAddresses: readonly string[]): (name: string) => string[] {
   const connections = byFirstWord(frame.section('connections'))
   const own = new Set(['::1', ...containerAddresses, ...(frame.section('addresses') ?? [])].map(normalizeAddress))

@@ -22,7 +22,7 @@ const pooledTypes = new Set(['zfs', 'btrfs', 'bcachefs'])
 
 type Placement = Pick<GuestFileSystem, 'isOnVirtualDisk' | 'disks'>
 
-/** Tells which disks hold a file system, through partitions, LVM, RAID and encryption. */
+/** Finds the disks that hold a file system, through partitions, LVM, RAID and encryption. */
 export function readDisks(lines: readonly string[] = []): (type: string, source: string) => Placement {
   const devices = lines.slice(0, 500).map(readDevice)
   const byName = new Map(devices.map((device) => [device.name, device]))
