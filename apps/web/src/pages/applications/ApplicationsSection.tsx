@@ -63,7 +63,7 @@ export function ApplicationsSection({ guest, status, rows }: Props) {
           label={t('applications:title')}
           rows={lines}
           keyOf={({ kind, name }) => `${kind} ${name}`}
-          columns={columnsOf(t, checked, setEdited)}
+          columns={columnsOf(t, { checked, hasObstacle: obstacle !== null }, setEdited)}
           isOld={() => age !== null}
           detailOf={resultOf}
         />
@@ -78,10 +78,15 @@ export function ApplicationsSection({ guest, status, rows }: Props) {
 
 const resultOf = ({ last }: ApplicationLine) => (last && needsAttention(last) ? <LastResult result={last} /> : null)
 
-const columnsOf = (t: T, checked: string, onEditPage: EditPage): Column<ApplicationLine>[] => [
+/** A guest's obstacle stands above the table, so its rows do not repeat it. */
+type UpdateColumn = { checked: string; hasObstacle: boolean }
+
+const columnsOf = (t: T, { checked, hasObstacle }: UpdateColumn, onEditPage: EditPage): Column<ApplicationLine>[] => [
   {
     id: 'name',
     head: t('updates:name'),
+    // Names may break anywhere, so a long reason would squeeze them.
+    width: '9rem',
     cell: ({ name, state }) => (
       <StatusLabel mark={stateMarks[state]} wrap>
         <UntrustedText text={name} max={63} /> <span className="sr-only">{t(`applications:state-${state}`)}</span>
@@ -99,7 +104,7 @@ const columnsOf = (t: T, checked: string, onEditPage: EditPage): Column<Applicat
     id: 'update',
     head: checked,
     onPhone: 'below',
-    cell: (line) => <VersionAndUpdate row={line} isLong={line.update === 'not-checked'} />,
+    cell: (line) => <VersionAndUpdate row={line} isLong={line.update === 'not-checked' && !hasObstacle} />,
   },
   {
     id: 'actions',
