@@ -31,12 +31,14 @@ export function ApplicationRun({ run, fallback }: { run: RunReply; fallback: Rea
   const cluster = useClusterId()
   const { name = '', label } = textPropertiesOf(run.input)
   const guest = useGuests().rows.find(({ id }) => id === run.subject.id)
-  const minute = useTimeDerivedValue((now) => Math.ceil(now / 60) * 60)
   // A cached record may be from before this run has ended.
   const query = useQuery({ ...applicationQuery(cluster, run.subject.id, name), refetchOnMount: 'always' })
   const application = query.data
   const record = application?.history.find((update) => update.run === run.id || update.label === label)
   const waysBack = useWaysBack(run, application, record)
+  const savedAt = record?.savedAt ?? 0
+  // Whole minutes since the snapshot, as the plan of the rollback counts them.
+  const minute = useTimeDerivedValue((now) => savedAt + Math.ceil((now - savedAt) / 60) * 60)
   if (!query.isFetchedAfterMount) return <Loading rows={6} />
   const verdict = record && verdictOf(record)
   if (!application || !record || !verdict) return fallback
