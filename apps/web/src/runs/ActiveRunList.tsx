@@ -6,7 +6,7 @@ import { formatDuration, formatDateTime } from '../format/index.ts'
 import { useLocale, useT } from '../messages/index.ts'
 import { paths } from '../routes/index.ts'
 import { WithRunStrings, StatusLabel } from '../ui/index.ts'
-import { runStateAppearance, isRunFinished } from './run-states.ts'
+import { countOpenRuns, runStateAppearance, isRunFinished } from './run-states.ts'
 import { translateRunMessage } from './run-strings.ts'
 import { useRunNeedsCurrentUser } from './use-runs.ts'
 
@@ -55,12 +55,17 @@ function Line({ run }: { run: RunRow }) {
 function Sum({ runs }: { runs: readonly RunRow[] }) {
   const t = useT()
   const cluster = useClusterId()
-  const needs = runs.filter(useRunNeedsCurrentUser()).length
+  const { running, waiting, needs } = countOpenRuns(runs, useRunNeedsCurrentUser())
+  const parts = [
+    running > 0 && t('run:nowRuns', { count: running }),
+    waiting > 0 && t('run:nowWaits', { count: waiting }),
+    needs > 0 && t('run:nowNeeds', { count: needs }),
+  ]
+  const mark = running > 0 ? 'busy' : 'paused'
   return (
     <Link {...paths.runs(cluster)}>
-      <StatusLabel mark={needs > 0 ? 'warn' : 'busy'} tone={needs > 0 ? 'warn' : 'plain'} wrap>
-        {t('run:nowRuns', { count: runs.length })}
-        {needs > 0 && ` · ${t('run:nowNeeds', { count: needs })}`}
+      <StatusLabel mark={needs > 0 ? 'warn' : mark} tone={needs > 0 ? 'warn' : 'plain'} wrap>
+        {parts.filter(Boolean).join(' · ')}
       </StatusLabel>
     </Link>
   )

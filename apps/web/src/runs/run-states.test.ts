@@ -2,6 +2,7 @@ import type { RunRow, RunStepView } from '@steward/contracts'
 import { expect, test } from 'vitest'
 import {
   changedSteps,
+  countOpenRuns,
   runStateAppearance,
   hasChangedNothing,
   needsUser,
@@ -17,6 +18,13 @@ const run = (id: number, about: Partial<RunRow> = {}) =>
   ({ id, state: 'running', pausedFor: null, parent: null, startedAt: 100 + id, endedAt: null, ...about }) as RunRow
 const step = (state: RunStepView['state'], upid: string | null = null, kind: 'pve' | 'look' = 'pve') =>
   ({ state, upid, act: { kind, path: '/nodes/cellar/qemu/101/status/stop' } }) as RunStepView
+
+test('scheduled runs and those that need another user are counted as waiting, not as running', () => {
+  const scheduled = { state: 'paused', pausedFor: 'time' } as const
+  const stopped = { state: 'needs-attention' } as const
+  const runs = [run(1), run(2, scheduled), run(3, scheduled), run(4, stopped), run(5, stopped)]
+  expect(countOpenRuns(runs, ({ id }) => id === 5)).toEqual({ running: 1, waiting: 3, needs: 1 })
+})
 
 test('a pause that ends by itself needs no attention', () => {
   expect(needsUser({ state: 'paused', pausedFor: 'pve' })).toBe(false)

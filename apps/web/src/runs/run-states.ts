@@ -22,6 +22,13 @@ export function runGroupOf(run: Held): RunGroup {
   return run.state === 'paused' ? 'waiting' : 'underWay'
 }
 
+/** Counts unfinished runs. One that is scheduled, paused or needs another user is waiting, not running. */
+export function countOpenRuns(runs: readonly RunRow[], needsCurrentUser: (run: RunRow) => boolean) {
+  const running = runs.filter((run) => runGroupOf(run) === 'underWay').length
+  const needs = runs.filter(needsCurrentUser).length
+  return { running, needs, waiting: runs.length - running - needs }
+}
+
 /**
  * Groups runs for the work list. Child runs are only listed while they need a user. The oldest come first, except for
  * finished runs.

@@ -21,6 +21,8 @@ export const runActions = {
   atWorkPlanned: '{{title}}: starts {{time}}',
   nowRuns_one: '{{count}} change running',
   nowRuns_other: '{{count}} changes running',
+  nowWaits_one: '{{count}} change waiting',
+  nowWaits_other: '{{count}} changes waiting',
   nowNeeds_one: '{{count}} change needs action',
   nowNeeds_other: '{{count}} changes need action',
 

@@ -21,6 +21,7 @@ export const runActions = translationOf<typeof english>()({
   atWorkNeeds: '{{title}}：待处理',
   atWorkPlanned: '{{title}}：{{time}} 开始',
   nowRuns_other: '{{count}} 项操作执行中',
+  nowWaits_other: '{{count}} 项操作等待中',
   nowNeeds_other: '{{count}} 项操作待处理',
 
   selected_other: '已选 {{count}} 台',
