@@ -19,6 +19,20 @@ test('an application is updated within four presses, and a failed update is roll
   await expect(page.getByRole('link', { name: /news\.home\.arpa/ })).toBeVisible()
   expect(await accessibilityViolations(page)).toEqual([])
 
+  const listing = Promise.withResolvers<void>()
+  await page.route('**/applications?*', (route) => listing.promise.then(() => route.continue()))
+  await page.reload()
+  await expect(headline(page)).toHaveText('docker-host')
+  const usage = page.getByRole('heading', { name: 'Usage' })
+  await expect(usage, 'the applications would push it down').toBeHidden()
+  listing.resolve()
+  await expect(usage).toBeVisible()
+
+  await page.route('**/applications?*', (route) => route.fulfill({ status: 403, json: { code: 'forbidden' } }))
+  await page.reload()
+  await expect(page.getByRole('heading', { name: 'Latest' }), 'a failed listing hides nothing').toBeVisible()
+  await page.unrouteAll()
+
   const update = pressCounter()
   await update.on(inMainMenu(page, 'Updates'))
   await expect(page.getByRole('checkbox', { name: 'Select freshrss in docker-host' })).toBeChecked()

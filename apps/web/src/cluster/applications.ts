@@ -9,10 +9,11 @@ export const applicationsQuery = (cluster: string, vmid?: string) =>
 
 /** One guest's applications. `status` is undefined for a guest that cannot have them turned on. */
 export function useGuestApplications({ id, vmid, template }: GuestRow) {
-  const { data, isLoading } = useQuery({ ...applicationsQuery(useClusterId(), id), enabled: !template })
+  const { data, isLoading, isFetched } = useQuery({ ...applicationsQuery(useClusterId(), id), enabled: !template })
   return {
     status: data?.guests.find((guest) => guest.vmid === vmid),
     rows: data?.applications.filter((row) => row.vmid === vmid) ?? [],
-    isLoading,
+    // After a failure, each component that mounts asks again. What waits for the answer must not be hidden again then.
+    isLoading: isLoading && !isFetched,
   }
 }

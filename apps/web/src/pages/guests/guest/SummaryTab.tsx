@@ -1,9 +1,10 @@
 import type { GuestRow } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
+import { Suspense } from 'react'
 import { apiQuery, useSeesOnlyOwnGuests } from '../../../api/index.ts'
-import { isOnUnreachableNode, useClusterId } from '../../../cluster/index.ts'
+import { isOnUnreachableNode, useClusterId, useGuestApplications } from '../../../cluster/index.ts'
 import { NotesSection } from '../../../notes/index.ts'
-import { AfterFirstPaint, type PageTab, TabRows } from '../../../ui/index.ts'
+import { AfterFirstPaint, Loading, type PageTab, TabRows } from '../../../ui/index.ts'
 import { LazyApplicationsSection } from '../../applications/index.ts'
 import { TemplateSection } from '../../templates/index.ts'
 import { BackupStrip } from './BackupStrip.tsx'
@@ -15,29 +16,39 @@ import { NodeUnreachableNotice } from './NodeUnreachableNotice.tsx'
 import { UsageSection } from './UsageSection.tsx'
 import { useGuestConfig } from './use-guest.ts'
 
-export function SummaryTab({ guest, tabs }: { guest: GuestRow; tabs: readonly PageTab[] }) {
-  const cluster = useClusterId()
-  const hasOwnGuests = useSeesOnlyOwnGuests(cluster)
+type Props = { guest: GuestRow; tabs: readonly PageTab[] }
+
+export function SummaryTab({ guest, tabs }: Props) {
+  const hasOwnGuests = useSeesOnlyOwnGuests(useClusterId())
+  const applications = useGuestApplications(guest)
+  const loading = <Loading rows={6} />
   return (
     <>
       {!hasOwnGuests && <GuestProblems guest={guest} />}
-      <div className="grid grid-cols-1 gap-x-12 sm:pt-2.5 lg:grid-cols-[minmax(0,1fr)_20.625rem] lg:grid-rows-[auto_1fr]">
-        <div>
-          <LazyApplicationsSection guest={guest} />
-          {guest.template ? (
-            <TemplateSection guest={guest} />
-          ) : isOnUnreachableNode(guest) ? (
-            <NodeUnreachableNotice guest={guest} />
-          ) : (
-            <UsageSection guest={guest} />
-          )}
-          <TabRows tabs={tabs} />
-        </div>
-        <AfterFirstPaint>
-          <SideColumn guest={guest} /> <LatestSection guest={guest} />
-        </AfterFirstPaint>
-      </div>
+      {/* Applications come first, and would push down what has appeared before them. */}
+      <Suspense fallback={loading}>{applications.isLoading ? loading : <Columns guest={guest} tabs={tabs} />}</Suspense>
     </>
+  )
+}
+
+function Columns({ guest, tabs }: Props) {
+  return (
+    <div className="grid grid-cols-1 gap-x-12 sm:pt-2.5 lg:grid-cols-[minmax(0,1fr)_20.625rem] lg:grid-rows-[auto_1fr]">
+      <div>
+        <LazyApplicationsSection guest={guest} />
+        {guest.template ? (
+          <TemplateSection guest={guest} />
+        ) : isOnUnreachableNode(guest) ? (
+          <NodeUnreachableNotice guest={guest} />
+        ) : (
+          <UsageSection guest={guest} />
+        )}
+        <TabRows tabs={tabs} />
+      </div>
+      <AfterFirstPaint>
+        <SideColumn guest={guest} /> <LatestSection guest={guest} />
+      </AfterFirstPaint>
+    </div>
   )
 }
 
