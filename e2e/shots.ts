@@ -117,15 +117,20 @@ async function startDemo(scenario: string) {
   return { baseURL, stop }
 }
 
-/** Waits for the first checks on a blank page, because an open page would use up requests that the checks need. */
+/**
+ * Waits for the first checks, also those for updates, on a blank page, because an open page would use up requests that
+ * the checks need.
+ */
 async function firstChecks(page: Page) {
   const overview = new URL(page.url())
   const [, , cluster] = overview.pathname.split('/')
   await page.goto('about:blank')
+  const read = async (path: string) => (await page.request.get(`/api/clusters/${cluster}${path}`)).json()
   const areDone = async () => {
-    const answer = await page.request.get(`/api/clusters/${cluster}`)
-    const { judgement }: { judgement: { complete: boolean } } = await answer.json()
-    return judgement.complete
+    const { judgement }: { judgement: { complete: boolean } } = await read('')
+    const { guests }: { guests: { count: unknown }[] } = await read('/guest-updates')
+    const runs: { state: string }[] = await read('/runs')
+    return judgement.complete && guests.some(({ count }) => count) && runs.every(({ state }) => state !== 'running')
   }
   await expect.poll(areDone, { timeout: 600_000, intervals: [2_000] }).toBe(true)
   await page.goto(overview.href)
