@@ -317,6 +317,8 @@ export const about = {
     'Guest updates scheduled with 0.6 start again, and ignored backup failures stay ignored. Scripts need no confirm for a move to a pool, get params.words of a failed change again, and template as a number in world files. A guest’s recent backups cover all storages.',
   newRebuild:
     'A reinstalled node gets its network, storages, guests, users, jobs and firewall back in one change. A new Steward can begin from a backup file.',
+  newWaitingChanges: 'A guest’s page no longer counts scheduled changes as running.',
+  newSteadySummary: 'The summary of a guest with applications no longer jumps while it loads.',
   newApplications:
     'Docker Compose projects in guests are listed with their state, version, web page and waiting update. Turn them on in a guest’s Updates tab.',
   newApplicationUpdates:

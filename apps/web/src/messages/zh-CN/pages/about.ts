@@ -264,6 +264,8 @@ export const about = translationOf<typeof english>()({
   newKeptCompatibility:
     '用 0.6 计划的客户机更新可以正常开始，已忽略的备份失败保持忽略。脚本将客户机移入资源池时无需 confirm，失败的操作重新提供 params.words，导出文件中的 template 恢复为数字。客户机的近期备份涵盖所有存储。',
   newRebuild: '重装的节点可通过一次变更恢复网络、存储、客户机、用户、作业和防火墙。新的 Steward 可以从备份文件开始。',
+  newWaitingChanges: '客户机页面不再把已计划的操作算作执行中。',
+  newSteadySummary: '有应用的客户机，其概要页在加载时不再跳动。',
   newApplications:
     '列出客户机中的 Docker Compose 项目及其状态、版本、网页和待安装的更新。可在客户机的“更新”标签页中开启。',
   newApplicationUpdates:
