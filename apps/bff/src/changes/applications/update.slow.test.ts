@@ -86,3 +86,14 @@ test('an update goes on after its agent was lost for a minute', async () => {
   const run = await ended(world, id)
   expect([run.told?.key, ranSteps(run)]).toEqual(['application.result-updated', ['pull', 'take', 'install']])
 })
+
+test('a guest that can no longer have snapshots since its listing is planned and updated with a backup', async () => {
+  world = await openLabWith(container, [notes], working)
+  await world.simulator.event('guest-set', { vmid: container, config: { mp0: '/srv/media,mp=/media' } })
+  expect((await world.plan('application-update', { vmid: container, name: 'notes' })).application).toMatchObject({
+    coverage: { method: 'backup' },
+    mayRollBack: false,
+  })
+  const run = await updateNotes(world, container)
+  expect([run.state, ranSteps(run)]).toEqual(['succeeded', ['pull', 'backup', 'install']])
+})

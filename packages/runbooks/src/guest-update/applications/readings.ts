@@ -121,11 +121,14 @@ export async function readForApplication(
   }
   if (!guest || !stored) return known
   const { values } = await pve.guest.config(guest)
+  const save = await readSaveMethod(guest, values, ofPackages?.settings.backupStorage ?? null, pve)
   return {
     ...known,
     // The plan lists a missing permission by itself.
     obstacle: mayAsk ? await applicationObstacle(guest, pve) : null,
-    save: await readSaveMethod(guest, values, ofPackages?.settings.backupStorage ?? null, pve),
+    save,
+    // The listing may be a day old, and a moved disk or a new bind mount changes the method.
+    project: known.project && { ...known.project, coverage: { ...known.project.coverage, method: save.kind } },
   }
 }
 

@@ -319,6 +319,8 @@ export const about = {
     'A reinstalled node gets its network, storages, guests, users, jobs and firewall back in one change. A new Steward can begin from a backup file.',
   newWaitingChanges: 'A guest’s page no longer counts scheduled changes as running.',
   newSteadySummary: 'The summary of a guest with applications no longer jumps while it loads.',
+  newCurrentSaveMethod:
+    'The plan of an application’s update no longer promises a snapshot if the guest now needs a backup.',
   newApplications:
     'Docker Compose projects in guests are listed with their state, version, web page and waiting update. Turn them on in a guest’s Updates tab.',
   newApplicationUpdates:

@@ -266,6 +266,7 @@ export const about = translationOf<typeof english>()({
   newRebuild: '重装的节点可通过一次变更恢复网络、存储、客户机、用户、作业和防火墙。新的 Steward 可以从备份文件开始。',
   newWaitingChanges: '客户机页面不再把已计划的操作算作执行中。',
   newSteadySummary: '有应用的客户机，其概要页在加载时不再跳动。',
+  newCurrentSaveMethod: '如果客户机现在只能备份，应用的更新计划不再声称会创建快照。',
   newApplications:
     '列出客户机中的 Docker Compose 项目及其状态、版本、网页和待安装的更新。可在客户机的“更新”标签页中开启。',
   newApplicationUpdates:
