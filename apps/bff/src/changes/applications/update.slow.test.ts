@@ -12,7 +12,7 @@ import {
   vm,
 } from '../guest-updates/testing/lab.ts'
 import { params, type RunWorld } from '../runs/testing/world.ts'
-import { dockerIn, feeds, notes, notesOf, openLabWith, publish, updateNotes, working } from './testing/lab.ts'
+import { dockerIn, feeds, notes, notesOf, openLabWith, project, publish, updateNotes, working } from './testing/lab.ts'
 
 let world: RunWorld
 afterEach(() => world.end())
@@ -96,4 +96,11 @@ test('a guest that can no longer have snapshots since its listing is planned and
   })
   const run = await updateNotes(world, container)
   expect([run.state, ranSteps(run)]).toEqual(['succeeded', ['pull', 'backup', 'install']])
+})
+
+test('an update stops if a new bind mount has put its data outside the backup', async () => {
+  world = await openLabWith(container, [project('notes', 8080, '/media/notes')], working)
+  await world.simulator.event('guest-set', { vmid: container, config: { mp0: '/srv/media,mp=/media' } })
+  const run = await updateNotes(world, container)
+  expect([run.problem?.key, ranSteps(run)]).toEqual(['application.coverage-changed', []])
 })
