@@ -2,6 +2,7 @@ import { chmodSync, cpSync, globSync, mkdirSync, realpathSync, writeFileSync } f
 import { dirname, join } from 'node:path'
 import './bundle.ts'
 import { normalizeModes } from './packaging/file-modes.ts'
+import { copyNodeRuntime } from './packaging/node-runtime.ts'
 
 /**
  * Builds a directory that runs on any Linux: the bundle with SQLite, and optionally its own Node. The Debian package,
@@ -33,8 +34,7 @@ export function writeProgramDirectory(to: string, { node, architectures = [proce
 }
 
 function copyNode(from: string, to: string) {
-  cpSync(join(from, 'bin/node'), join(to, 'node'), { dereference: true })
-  cpSync(join(from, 'LICENSE'), join(to, 'lib/licence-node.txt'), { dereference: true })
+  copyNodeRuntime(from, to)
   writeFileSync(join(to, 'steward'), command)
   chmodSync(join(to, 'steward'), 0o755)
 }

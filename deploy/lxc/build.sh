@@ -51,7 +51,8 @@ build_inside() {
   mkdir -p $HOME
   echo "registry=$registry/" > $HOME/.npmrc
   tools=''
-  for tool in nodejs npm $([ ! -e $work/sources/.git ] || echo git); do
+  # Debian's Node only fetches the one that builds Steward, which needs libatomic1.
+  for tool in nodejs npm libatomic1 $([ ! -e $work/sources/.git ] || echo git); do
     dpkg-query -W -f '${Status}' "$tool" 2> /dev/null | grep -q 'ok installed' || tools="$tools $tool"
   done
   trap remove_tools EXIT

@@ -1,6 +1,9 @@
-import { globSync, readFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { execFileSync } from 'node:child_process'
+import { globSync, mkdtempDisposableSync, readFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { basename, join } from 'node:path'
 import { expect, test } from 'vitest'
+import { copyNodeRuntime } from './node-runtime.ts'
 
 const root = join(import.meta.dirname, '../..')
 /** The release of GCC for each version of its C++ library. */
@@ -13,6 +16,16 @@ test('the package asks for the libraries that its SQLite was built with', () => 
   const control = readFileSync(join(root, 'tools/package.ts'), 'utf8')
   expect(control).toContain(`libc6 (>= 2.${newest(/GLIBC_2\.(\d+)/g)})`)
   expect(control).toContain(`libstdc++6 (>= ${releases[newest(/GLIBCXX_3\.4\.(\d+)/g)]})`)
+})
+
+test('the included Node takes only the C and C++ libraries from the system', () => {
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'steward-runtime-'))
+  copyNodeRuntime(join(root, `node_modules/node-linux-${process.arch}`), folder.path)
+  const script = 'process.report.getReport().sharedObjects.join("\\n")'
+  const loaded = execFileSync(join(folder.path, 'node'), ['-p', script], { encoding: 'utf8', env: {} })
+  const ofSystem = loaded.split('\n').filter((path) => path.startsWith('/') && !path.startsWith(folder.path))
+  const names = ofSystem.map((path) => basename(path).replace(/(-linux|\.so).*/, ''))
+  expect(names.toSorted()).toEqual(['ld', 'libc', 'libdl', 'libgcc_s', 'libm', 'libpthread', 'libstdc++'])
 })
 
 test('npm can install a clone from its git address', () => {

@@ -1,0 +1,38 @@
+import { execFileSync } from 'node:child_process'
+import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+
+/**
+ * Node needs libatomic, which a minimal Debian lacks. The package cannot depend on it: the update.sh that users already
+ * have installs with dpkg alone, also in containers without internet.
+ */
+const nodeCommand = `#!/bin/sh
+runtime=$(dirname "$(readlink -f "$0")")/runtime
+export LD_LIBRARY_PATH="\${LD_LIBRARY_PATH:+$LD_LIBRARY_PATH:}$runtime"
+exec "$runtime/node" "$@"
+`
+
+const libatomicNotice = `runtime/libatomic.so.1 is part of GCC, and is copied unchanged from the system that built this package.
+Copyright Free Software Foundation, Inc. Licence: GPL-3.0-or-later WITH GCC-exception-3.1.
+Terms: https://www.gnu.org/licenses/gcc-exception-3.1.html
+Source: https://gcc.gnu.org/releases.html
+`
+const gpl = '/usr/share/common-licenses/GPL-3'
+
+/** Adds the command `node` to a program directory. `from` is a directory with `bin/node` and `LICENSE`. */
+export function copyNodeRuntime(from: string, to: string): void {
+  const node = join(from, 'bin/node')
+  mkdirSync(join(to, 'lib'), { recursive: true })
+  cpSync(node, join(to, 'runtime/node'), { dereference: true })
+  cpSync(join(from, 'LICENSE'), join(to, 'lib/licence-node.txt'), { dereference: true })
+  cpSync(findLibatomic(node), join(to, 'runtime/libatomic.so.1'), { dereference: true })
+  const terms = existsSync(gpl) ? `\n${readFileSync(gpl, 'utf8')}` : ''
+  writeFileSync(join(to, 'lib/licence-libatomic.txt'), libatomicNotice + terms)
+  writeFileSync(join(to, 'node'), nodeCommand, { mode: 0o755 })
+}
+
+function findLibatomic(node: string): string {
+  const path = /libatomic\.so\.1 => (\/.*) \(/.exec(execFileSync('ldd', [node], { encoding: 'utf8' }))?.[1]
+  if (path === undefined) throw new Error('libatomic.so.1 was not found. On Debian: sudo apt install libatomic1')
+  return path
+}
