@@ -85,3 +85,25 @@ test.each(['email', 'homeassistant'] as const)('%s does not connect to a private
       isPrivate: true,
     })
 })
+
+test.each([
+  ['Steward <a@x.org>', 'Doe, Lena <b@x.org>', ['a@x.org', 'b@x.org']],
+  ['a@x.org Steward', '<b@x.org> Lena', ['a@x.org', 'b@x.org']],
+  ['"a@x.org"', 'b@x.org (Lena', ['a@x.org', 'b@x.org']],
+  ['c@x.org <a@x.org>', 'b@x.org c@x.org，d@x.org', ['a@x.org', 'b@x.org', 'c@x.org', 'd@x.org']],
+  ['Steward', 'b@x.org', ['', 'b@x.org']],
+])('a mail from %j to %j is delivered', async (from, to, expected) => {
+  const envelope: string[] = []
+  const smtp = new SMTPServer({
+    authOptional: true,
+    disabledCommands: ['STARTTLS'],
+    onMailFrom: ({ address }, _session, done) => done(void envelope.push(address)),
+    onRcptTo: ({ address }, _session, done) => done(void envelope.push(address)),
+    onData: (stream, _session, done) => stream.on('end', done).resume(),
+  })
+  onTestFinished(() => smtp.close())
+  const port = String(await listenOnFreePort(smtp.server))
+  const typed = { host: '127.0.0.1', port, security: 'none', from, to }
+  await deliver({ kind: 'email', typed, isPrivate: true }, message)
+  expect(envelope).toEqual(expected)
+})

@@ -112,8 +112,8 @@ async function mail(
   { typed, proxy }: Mailbox,
   { title, lines, link }: NotificationMessage,
 ): Promise<string> {
-  const { host = '', port = '', security, user = '', password = '', from, to } = typed
-  const { createTransport } = await import('nodemailer')
+  const { host = '', port = '', security, user = '', password = '', from = '', to = '' } = typed
+  const [{ createTransport }, { parseMailboxes }] = await Promise.all([import('nodemailer'), import('./mailboxes.ts')])
   const transport = createTransport({
     // The host is checked before connecting, like every user-supplied address.
     host: await web.addressOf(host),
@@ -130,7 +130,8 @@ async function mail(
   })
   try {
     const text = [...lines, ...(link === null ? [] : ['', link])].join('\n')
-    const { response, rejected, rejectedErrors = [] } = await transport.sendMail({ from, to, subject: title, text })
+    const content = { from: parseMailboxes(from)[0], to: parseMailboxes(to), subject: title, text }
+    const { response, rejected, rejectedErrors = [] } = await transport.sendMail(content)
     const why = rejectedErrors.map((error) => error.message).join(' · ')
     if (rejected.length > 0)
       throw new DeliveryError(`${response} · not for ${rejected.join(', ')}: ${why}`, { isPartly: true })

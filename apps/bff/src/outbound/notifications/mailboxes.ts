@@ -1,0 +1,13 @@
+import parseAddresses, { type MailboxAddress } from 'nodemailer/lib/addressparser'
+
+const bracketed = /(?<=<)[^\s<>]+@[^\s<>]+(?=>)/g
+const bare = /[^\s<>()"，；]+@[^\s<>()"，；]+/g
+
+/** Nodemailer refuses an entry with other text around its address, but saved targets have such entries. */
+export function parseMailboxes(text: string): MailboxAddress[] {
+  return parseAddresses(text, { flatten: true }).flatMap((entry) => {
+    if (entry.address !== '') return entry
+    const addresses = entry.name.match(bracketed) ?? entry.name.match(bare) ?? []
+    return addresses.map((address) => ({ name: '', address }))
+  })
+}
