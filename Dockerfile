@@ -3,18 +3,18 @@
 # The base image is Debian 13 with an exact version of Node, never a moving tag. A release build can add the digest that
 # it has fetched.
 
-FROM node:24.21.0-trixie-slim AS build
+FROM node:26.15.1-trixie-slim AS build
 WORKDIR /build
 COPY . .
 # A published image shows where its updates come from (tools/packaging/release.ts).
 ARG GITHUB_SERVER_URL
 ARG GITHUB_REPOSITORY
 # The bundler's binary is an optional package of its own.
-RUN npx -y pnpm@12.21.0 install --frozen-lockfile --filter steward --filter '@steward/tools...' --filter '@steward/cli...' \
+RUN npx -y pnpm@12.31.0 install --frozen-lockfile --filter steward --filter '@steward/tools...' --filter '@steward/cli...' \
       --filter '@steward/bff...' --filter '@steward/web...' --filter '@steward/pve-simulator...' \
  && node tools/program-folder.ts /app
 
-FROM node:24.21.0-trixie-slim
+FROM node:26.15.1-trixie-slim
 LABEL org.opencontainers.image.title="Steward" org.opencontainers.image.licenses="MIT"
 ENV NODE_ENV=production \
     STEWARD_HOST=0.0.0.0 \

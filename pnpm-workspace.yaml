@@ -1,51 +1,50 @@
 packages: [apps/*, packages/*, e2e, bench, tools]
 catalog:
-  '@base-ui/react': ^1.9.0
-  '@fastify/cookie': ^11.1.5
-  '@fastify/helmet': ^13.2.0
-  '@fastify/rate-limit': ^11.2.0
-  '@playwright/test': ^1.65.0
-  '@tailwindcss/vite': ^4.3.5
-  '@tanstack/react-query': ^5.107.0
-  '@tanstack/react-router': ^1.170.0
-  '@tanstack/react-virtual': ^3.14.0
-  '@types/better-sqlite3': ^7.6.13
-  '@types/node': ^24
-  '@types/nodemailer': ^8.0.2
-  '@types/react': ^19
-  '@types/react-dom': ^19
-  '@types/ssh2': ^1.15.5
-  '@types/ws': ^8.18.0
-  '@vitejs/plugin-react': ^6.3.0
-  ajv: ^8.20.0
+  '@base-ui/react': ^1.10.0
+  '@fastify/cookie': ^11.1.6
+  '@fastify/helmet': ^13.2.1
+  '@fastify/rate-limit': ^11.3.1
+  '@playwright/test': ^1.66.1
+  '@tailwindcss/vite': ^4.3.7
+  '@tanstack/react-query': ^5.109.2
+  '@tanstack/react-router': ^1.172.2
+  '@tanstack/react-virtual': ^3.15.8
+  '@types/better-sqlite3': ^9.6.0
+  '@types/node': ^26.6.13
+  '@types/react': ^19.3.5
+  '@types/react-dom': ^19.3.0
+  '@types/ssh2': ^1.15.6
+  '@types/ws': ^8.18.2
+  '@vitejs/plugin-react': ^6.4.0
+  ajv: ^8.21.0
   autocannon: ^9.0.0
-  axe-core: ^4.14.0
-  better-sqlite3: ^13.2.0
-  croner: ^11.2.0
-  fast-check: ^4.10.0
-  fastify: ^5.12.0
+  axe-core: ^4.14.2
+  better-sqlite3: ^13.3.0
+  croner: ^11.2.3
+  fast-check: ^5.0.1
+  fastify: ^5.12.10
   fastify-type-provider-zod: ^7.0.0
-  i18next: ^27.1.0
-  kysely: ^0.29.9
-  nodemailer: ^10.6.7
+  i18next: ^27.2.17
+  kysely: ^0.29.10
+  nodemailer: ^11.4.4
   p-queue: ^10.0.0
   pino: ^10.4.0
-  react: ^19.2.0
-  react-dom: ^19.2.0
-  react-hook-form: ^7.92.0
+  react: ^19.3.1
+  react-dom: ^19.3.1
+  react-hook-form: ^7.95.0
   selfsigned: ^5.5.0
   ssh2: ^2.0.0
-  tailwindcss: ^4.3.5
-  undici: ^8.12.0
+  tailwindcss: ^4.3.7
+  undici: ^8.14.1
   uplot: ^1.6.32
-  vite: ^8.3.0
-  vitest: ^5.1.0
-  ws: ^8.23.0
-  yaml: ^2.8.0
-  zod: ^4.6.0
+  vite: ^8.4.6
+  vitest: ^5.1.2
+  ws: ^8.23.4
+  yaml: ^2.9.1
+  zod: ^4.7.3
 verifyDepsBeforeRun: install
 minimumReleaseAge: 1440
-nodeVersion: 24.21.0
+nodeVersion: 26.15.1
 strictDepBuilds: true
 allowBuilds: { cpu-features: false, ssh2: false }
 permissions:

@@ -8,7 +8,7 @@ import { constants, totalmem } from 'node:os'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
-const needed = 24
+const needed = 26
 const here = dirname(fileURLToPath(import.meta.url))
 
 /** The Node that runs this file, or the one that the package brings on Linux. */

@@ -9,7 +9,10 @@ const isOutsideApp = (address: string) => address.endsWith('/board')
  * a check that nothing has changed.
  */
 export async function navigate(page: Page, path: string): Promise<void> {
-  if (isOutsideApp(path) || isOutsideApp(page.url())) return void (await page.goto(path))
+  if (isOutsideApp(path) || isOutsideApp(page.url())) {
+    await page.goto(path)
+    return
+  }
   await page.evaluate(async (target) => {
     const heading = () => document.querySelector('h1')?.textContent
     const isNotFound = () => /^(Page not found|页面不存在)$/.test(heading() ?? '')

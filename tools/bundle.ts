@@ -100,7 +100,7 @@ async function bundle(outDir: string, identity: { hash: string }) {
       outDir,
       emptyOutDir: true,
       copyPublicDir: false,
-      target: 'node24',
+      target: 'node26',
       license: { fileName: 'licences.md' },
       chunkSizeWarningLimit: 10_000,
       rolldownOptions: {

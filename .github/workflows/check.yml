@@ -19,7 +19,7 @@ jobs:
     runs-on: ubuntu-24.04
     # As root on Debian, .ci/run installs the programs that the tests need.
     container:
-      image: node:24-trixie
+      image: node:26-trixie
       options: --init
     timeout-minutes: 45
     steps:

@@ -20,7 +20,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v5
         with:
-          node-version: 24
+          node-version: 26
       # Not `pnpm generate`: this job may write to the repository, so it must not run the updated packages.
       - name: Write the files that follow from the update
         run: |

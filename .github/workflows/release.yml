@@ -41,7 +41,7 @@ jobs:
         runner: [ubuntu-24.04, ubuntu-24.04-arm]
     runs-on: ${{ matrix.runner }}
     container:
-      image: node:24-trixie
+      image: node:26-trixie
       # mmdebstrap mounts /proc and /dev in the template.
       options: --privileged
     steps:
@@ -68,7 +68,7 @@ jobs:
     needs: version
     runs-on: ubuntu-24.04
     container:
-      image: node:24-trixie
+      image: node:26-trixie
       # The checks install into a clean system, and build the image with buildah.
       options: --init --privileged
     steps:

@@ -29,7 +29,7 @@ export async function instrument(
   const result = await new Instrumenter(silent).instrument(
     sources.map(({ file, text }) => ({ name: file, content: text, mutate: true })),
     // The compiler refuses a missing `?.`.
-    { plugins: null, ignorers: [], excludedMutations: ['OptionalChaining'] },
+    { plugins: null, legacyDecorators: false, ignorers: [], excludedMutations: ['OptionalChaining'] },
   )
   const mutants = sources.flatMap((source) => {
     const { file, text } = source
@@ -57,7 +57,9 @@ function createFilter({ file, text, only }: Source): (mutant: Span, mutator: str
   const bodies: Span[] = []
   const registered: Span[] = []
   const listItems = new Set<number | undefined>()
-  const addBody = ({ body }: { body: Span | null }) => void (body && bodies.push(body))
+  const addBody = ({ body }: { body: Span | null }) => {
+    if (body) bodies.push(body)
+  }
   new Visitor({
     FunctionDeclaration: addBody,
     FunctionExpression: addBody,

@@ -59,7 +59,9 @@ async function check() {
   const first = await start(oldScript, /code:\s+\S+\n/)
   const given = placeholderValues(world, first.greeting)
   const refused: string[] = []
-  const note = ({ call }: ApiRequestStep, { status }: { status: number }) => void (status >= 400 && refused.push(call))
+  const note = ({ call }: ApiRequestStep, { status }: { status: number }) => {
+    if (status >= 400) refused.push(call)
+  }
   await replayRequests(apiClientSteps, given, send, note)
   const hasGuestUpdates = !refused.some((call) => call.includes('/guest-updates/'))
   if (hasGuestUpdates) await replayRequests(unattendedWorkSteps, given, send, note)

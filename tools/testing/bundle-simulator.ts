@@ -19,7 +19,7 @@ export async function bundleSimulator(): Promise<string> {
       build: {
         ssr: true,
         outDir,
-        target: 'node24',
+        target: 'node26',
         rolldownOptions: {
           input: [join(root, 'src/main.ts'), join(root, 'src/shell/stand-in.ts')],
           external: [/\.node$/],

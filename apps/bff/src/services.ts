@@ -59,7 +59,9 @@ export async function createServices(deps: AppDeps) {
           runs,
           channel,
           settingsSaver: recorders.settingsSaver,
-          forgetPast: async (id) => void (await Promise.all([runs.forget(id), backupHistory.forget(id)])),
+          forgetPast: async (id) => {
+            await Promise.all([runs.forget(id), backupHistory.forget(id)])
+          },
           saveVersions: () => versionKeeper.round(),
         })
   await demo?.start()

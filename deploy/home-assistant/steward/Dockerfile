@@ -1,5 +1,5 @@
 # The folder rootfs is made by `npx -y pnpm@12 package:home-assistant`.
-FROM node:24.21.0-trixie-slim
+FROM node:26.15.1-trixie-slim
 ENV NODE_ENV=production \
     STEWARD_HOST=0.0.0.0 \
     STEWARD_PORT=8088 \

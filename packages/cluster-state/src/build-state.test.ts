@@ -1,5 +1,5 @@
 import { applyPatch, type GuestRow } from '@steward/contracts'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { diffRows } from './patch.ts'
 import { latestTasksAfterFailures, lastFailureActivityByNode } from './tasks.ts'
@@ -275,7 +275,7 @@ test('failures of the last day are kept when newer tasks push them out of the li
   expect(buildTestState({ tasks: [], failures: new Map([['gone', failed]]) }, later).tasks.size).toBe(0)
 })
 
-test('patches lead from any state of the lists to any other', () => {
+test('patches lead from any state of the lists to any other', async () => {
   const world = fc.uniqueArray(
     fc.record({
       vmid: fc.integer({ min: 100, max: 130 }),
@@ -285,7 +285,7 @@ test('patches lead from any state of the lists to any other', () => {
     }),
     { selector: (raw) => raw.vmid },
   )
-  fc.assert(
+  await fc.assert(
     fc.property(world, world, (first, two) => {
       const rows = (raws: typeof first) =>
         buildTestState({ resources: [nodeResource('alder'), ...raws.map((raw) => guestResource(raw.vmid, raw))] })

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { encodeForm, fillPath, urlencodedValue } from './form.ts'
 
@@ -36,11 +36,11 @@ describe('encodeForm', () => {
     expect(decodeURIComponent(decodeAsPve(form).get('sshkeys')?.[0] ?? '')).toBe('ssh-ed25519 AA+/= me@home')
   })
 
-  it('keeps any text intact through PVE’s decoder', () => {
+  it('keeps any text intact through PVE’s decoder', async () => {
     const texts = fc.dictionary(fc.stringMatching(/^[a-z][a-z0-9-]{0,8}$/), fc.string({ unit: 'binary' }), {
       minKeys: 1,
     })
-    fc.assert(
+    await fc.assert(
       fc.property(texts, (params) => {
         const decoded = decodeAsPve(encodeForm(params))
         for (const [name, value] of Object.entries(params)) expect(decoded.get(name)).toEqual([value.toWellFormed()])
@@ -63,8 +63,8 @@ describe('fillPath', () => {
     expect(() => fillPath('/nodes/{node}/status', { node })).toThrow(TypeError)
   })
 
-  it('keeps the number of segments for any value', () => {
-    fc.assert(
+  it('keeps the number of segments for any value', async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: 'binary' }), (node) => {
         let path: string
         try {

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { canonicalNetwork, parseAddressRange, rangeContains } from './address-ranges.ts'
 
@@ -21,9 +21,9 @@ test('a range includes its ends, and no address of the other version', () => {
   expect(parseAddressRange('10.0.0.9-10.0.0.5')).toBeNull()
 })
 
-test('any text is refused, or means the same as its canonical spelling', () => {
+test('any text is refused, or means the same as its canonical spelling', async () => {
   const texts = fc.tuple(fc.oneof(fc.ipV4Extended(), fc.ipV6(), fc.string()), fc.option(fc.nat(130)))
-  fc.assert(
+  await fc.assert(
     fc.property(texts, ([address, prefix]) => {
       const text = prefix === null ? address : `${address}/${prefix}`
       expect(parseAddressRange(canonicalNetwork(text) ?? '')).toEqual(parseAddressRange(text))

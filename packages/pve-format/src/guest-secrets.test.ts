@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { hasMaskedCloudInit, maskGuestSecrets } from './guest-secrets.ts'
 
@@ -43,10 +43,10 @@ test('recognises a masked input', () => {
   expect([input, maskGuestSecrets(input)].map(hasMaskedCloudInit)).toEqual([false, true])
 })
 
-test('finds a secret beside any other data', () => {
+test('finds a secret beside any other data', async () => {
   const property = fc.property(fc.jsonValue(), fc.string(), (other, text) => {
     const value = [other, { env: `${text}hunter2` }, `${text}#cloud-config\n${text}hunter2`]
     expect(JSON.stringify(maskGuestSecrets(value))).not.toContain('hunter2')
   })
-  fc.assert(property, { seed: 1 })
+  await fc.assert(property, { seed: 1 })
 })

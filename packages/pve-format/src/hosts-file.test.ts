@@ -6,8 +6,8 @@ const files = array(constantFrom('192.0.2.1 ', '::1\t', 'alder', 'Alder ', ' ', 
   size: 'medium',
 }).map((parts) => parts.join(''))
 
-test('normalizing keeps the addresses, and leaves no indented entry or trailing comment', () => {
-  assert(
+test('normalizing keeps the addresses, and leaves no indented entry or trailing comment', async () => {
+  await assert(
     property(files, (text) => {
       const normal = normalizeHostsFile(text)
       expect(addressesInHostsFile(normal, 'alder')).toEqual(addressesInHostsFile(text, 'alder'))

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { parseBootOrder, printBootOrder } from './guest/boot-order.ts'
 import { isPveTrue, parseProperty, printProperty, withOption } from './property.ts'
@@ -19,12 +19,12 @@ test.each([
 const name = fc.stringMatching(/^[a-z][a-z_]{0,8}$/)
 const value = fc.stringMatching(/^[\w:;./=+-]{0,20}$/)
 
-test('parsing a printed value returns the same value', () => {
+test('parsing a printed value returns the same value', async () => {
   const property = fc.record({
     first: fc.option(fc.stringMatching(/^[a-z][\w-]{0,8}(:[\w./=-]{1,12})?$/)),
     options: fc.dictionary(name, value, { minKeys: 1, noNullPrototype: true }),
   })
-  fc.assert(
+  await fc.assert(
     fc.property(property, (parts) => {
       expect(parseProperty(printProperty(parts))).toEqual(parts)
     }),
@@ -39,12 +39,12 @@ test('one option can be changed without the others', () => {
   expect(withOption(line, 'ssd', null)).toBe(line)
 })
 
-test('reads an order of devices', () => {
+test('reads an order of devices', async () => {
   expect(parseBootOrder('order=scsi0;net0')).toEqual(['scsi0', 'net0'])
   expect(parseBootOrder('cdn')).toBeNull()
   expect(parseBootOrder(undefined)).toBeNull()
   const devices = fc.array(fc.stringMatching(/^(scsi|net|ide)\d$/))
-  fc.assert(
+  await fc.assert(
     fc.property(devices, (order) => {
       expect(parseBootOrder(printBootOrder(order))).toEqual(order)
     }),

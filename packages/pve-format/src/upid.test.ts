@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { printUpid, parseUpid } from './upid.ts'
 
@@ -29,7 +29,7 @@ it.each([
   expect(parseUpid(text)).toBeNull()
 })
 
-it('prints what it has parsed', () => {
+it('prints what it has parsed', async () => {
   const word = fc.stringMatching(/^[a-z][a-z0-9]{0,7}$/)
   const upid = fc.record({
     node: fc.stringMatching(/^[a-zA-Z0-9]([a-zA-Z0-9-]{0,20}[a-zA-Z0-9])?$/),
@@ -40,7 +40,7 @@ it('prints what it has parsed', () => {
     id: fc.stringMatching(/^[A-Za-z0-9%._-]{0,12}$/),
     user: fc.tuple(word, word).map(([user, realm]) => `${user}@${realm}`),
   })
-  fc.assert(
+  await fc.assert(
     fc.property(upid, (parts) => {
       expect(parseUpid(printUpid(parts))).toEqual(parts)
     }),

@@ -17,7 +17,7 @@ type Source = {
   file: string
   text: string
   blocks: Node[]
-  guards: { owner: Node; property: ESTree.ObjectProperty }[]
+  guards: { owner: Node; property: ESTree.ObjectProperty | ESTree.ObjectMethodProperty }[]
   /** The returned expressions of each function. */
   results: Map<Node, Node[]>
   declarations: { name: string; scope: Node; value: Node }[]

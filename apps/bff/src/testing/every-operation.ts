@@ -1,5 +1,5 @@
 import type { JsonSchema, OpenApiDocument } from '@steward/contracts/openapi'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { z } from 'zod'
 import { checkResponse } from './check-response.ts'
 import type { TestSteward } from './steward.ts'
@@ -16,23 +16,32 @@ const known: Record<string, unknown> = {
 }
 
 /** The smallest value that a schema accepts. Any address in it points to this machine. */
-function sampleOf(document: OpenApiDocument, schema: JsonSchema | JsonSchema['items'], name = ''): unknown {
+async function sampleOf(
+  document: OpenApiDocument,
+  schema: JsonSchema | JsonSchema['items'],
+  name = '',
+): Promise<unknown> {
   if (typeof schema !== 'object' || Array.isArray(schema)) return null
   if (schema.$ref) return sampleOf(document, document.components.schemas[schema.$ref.split('/').at(-1) ?? ''])
-  if (schema.allOf) return Object.assign({}, ...schema.allOf.map((member) => sampleOf(document, member)))
+  if (schema.allOf)
+    return Object.assign({}, ...(await Promise.all(schema.allOf.map((member) => sampleOf(document, member)))))
   const [option] = schema.oneOf ?? schema.anyOf ?? []
   if (option) return sampleOf(document, option)
   if (schema.enum || 'const' in schema) return schema.enum?.[0] ?? schema.const
   if (schema.type === 'object')
     return Object.fromEntries(
-      (schema.required ?? []).map((key) => [key, sampleOf(document, schema.properties?.[key], key)]),
+      await Array.fromAsync(schema.required ?? [], async (key) => [
+        key,
+        await sampleOf(document, schema.properties?.[key], key),
+      ]),
     )
   if (name in known) return schema.type === 'integer' ? Number(known[name]) : known[name]
   if (schema.type === 'array')
-    return Array.from({ length: schema.minItems ?? 0 }, () => sampleOf(document, schema.items))
+    return Array.fromAsync({ length: schema.minItems ?? 0 }, () => sampleOf(document, schema.items))
   if (schema.type === 'boolean') return false
   if (schema.type === 'integer') return schema.minimum ?? 1
-  if (schema.pattern) return fc.sample(fc.stringMatching(new RegExp(schema.pattern)), { seed: 1, numRuns: 1 })[0]
+  if (schema.pattern)
+    return (await fc.sample(fc.stringMatching(new RegExp(schema.pattern)), { seed: 1, numRuns: 1 }))[0]
   return schema.format === 'uri' ? 'http://127.0.0.1:9/' : '127.0.0.1'
 }
 
@@ -50,14 +59,18 @@ export async function requestEveryOperation(
   for (const [template, operations] of Object.entries(document.paths))
     for (const [method, operation] of Object.entries(operations)) {
       if (!access.includes(operation['x-access']) || !include(method, template)) continue
-      const values = operation.parameters
-        .filter(({ required }) => required)
-        .map((parameter) => ({ ...parameter, value: String(sampleOf(document, parameter.schema, parameter.name)) }))
+      const values = await Array.fromAsync(
+        operation.parameters.filter(({ required }) => required),
+        async (parameter) => ({
+          ...parameter,
+          value: String(await sampleOf(document, parameter.schema, parameter.name)),
+        }),
+      )
       const path = template.replaceAll(/\{(\w+)\}/g, (_, key) => values.find(({ name }) => name === key)?.value ?? '')
       const query = values
         .filter((parameter) => parameter.in === 'query')
         .map(({ name, value }) => [name, value] as [string, string])
-      const body = sampleOf(document, operation.requestBody?.content['application/json']?.schema)
+      const body = await sampleOf(document, operation.requestBody?.content['application/json']?.schema)
       const response = await app.inject({
         method: z.enum(['get', 'post', 'put', 'delete']).parse(method),
         url: `${path}?${new URLSearchParams(query).toString()}`,

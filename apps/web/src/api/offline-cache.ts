@@ -67,4 +67,6 @@ export async function restoreOfflineCache(): Promise<void> {
     )
 }
 
-export const clearOfflineCache = async (): Promise<void> => void (await (await open())?.delete(address))
+export async function clearOfflineCache(): Promise<void> {
+  await (await open())?.delete(address)
+}

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { parseSize, formatPveSize } from '../size.ts'
 import { baseTemplateVmid, isCloudInitVolume, parseVolume, printVolume } from '../volume.ts'
@@ -46,7 +46,7 @@ test('reads network cards of VMs and of containers', () => {
   ])
 })
 
-test('reads sizes', () => {
+test('reads sizes', async () => {
   expect(['32G', '3584M', '512', '1.5T', 'x', undefined].map(parseSize)).toEqual([
     32 * 1024 ** 3,
     3584 * 1024 ** 2,
@@ -56,14 +56,14 @@ test('reads sizes', () => {
     null,
   ])
   expect(formatPveSize(32 * 1024 ** 3)).toBe('32G')
-  fc.assert(
+  await fc.assert(
     fc.property(fc.maxSafeNat(), (bytes) => {
       expect(parseSize(formatPveSize(bytes))).toBe(bytes)
     }),
   )
 })
 
-test('reads volumes', () => {
+test('reads volumes', async () => {
   expect(parseVolume('nas:iso/debian 13.iso')).toEqual({ storage: 'nas', name: 'iso/debian 13.iso' })
   expect(['none', '/dev/sdb', 'cdrom'].map(parseVolume)).toEqual([null, null, null])
   expect(['local:vm-1-cloudinit', 'nas:1/vm-1-cloudinit.qcow2', 'local:cloudinit'].every(isCloudInitVolume)).toBe(true)
@@ -72,7 +72,7 @@ test('reads volumes', () => {
     storage: fc.stringMatching(/^[A-Za-z][\w.-]{0,10}$/),
     name: fc.stringMatching(/^[\w./-]{1,20}$/),
   })
-  fc.assert(
+  await fc.assert(
     fc.property(volume, (parts) => {
       expect(parseVolume(printVolume(parts))).toEqual(parts)
     }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { parseBootStatus, parseDiskLinks, parseMounts } from './disk-report.ts'
 
@@ -32,7 +32,7 @@ test('reads the boot partitions that exist', () => {
   expect(parseBootStatus('E: /etc/kernel/proxmox-boot-uuids does not exist.')).toBeNull()
 })
 
-test('damaged output only gives well-formed values', () => {
+test('damaged output only gives well-formed values', async () => {
   const whole = [mounts, links, boot].join('\n')
   const property = fc.property(fc.nat(whole.length), fc.nat(20), fc.string(), (at, length, noise) => {
     const text = whole.slice(0, at) + noise + whole.slice(at + length)
@@ -40,7 +40,7 @@ test('damaged output only gives well-formed values', () => {
       expect(path).toMatch(/^\//)
     for (const { uuid } of parseBootStatus(text)?.partitions ?? []) expect(uuid).toHaveLength(9)
   })
-  fc.assert(property, { seed: 1 })
+  await fc.assert(property, { seed: 1 })
 })
 
 test.each([

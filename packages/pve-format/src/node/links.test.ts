@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { parseNetworkReport } from './links.ts'
 
@@ -28,9 +28,9 @@ test.each([
   expect(parse({ 'iptables-save -c': rules })).toMatchObject({ dockerDropsForwarding, hasNat })
 })
 
-test('any text in an interface’s details leaves the links as they are', () => {
+test('any text in an interface’s details leaves the links as they are', async () => {
   const property = fc.property(fc.string(), (alias) => {
     expect(parse({}, `${addresses}\n    alias ${alias}`)).toEqual(parse({}))
   })
-  fc.assert(property, { seed: 1 })
+  await fc.assert(property, { seed: 1 })
 })

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { maskPasswords } from './mask-passwords.ts'
 import { parseNodeReport, reportOutput } from './report.ts'
@@ -68,9 +68,9 @@ const line = fc.oneof(
   fc.string(),
 )
 
-test('the notes of a guest or its snapshot cannot forge or break a section', () => {
+test('the notes of a guest or its snapshot cannot forge or break a section', async () => {
   const plain = parseNodeReport(reportWith('arch: amd64\n'))
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(line), (lines) => {
       const notes = lines.map((text) => `#${text}\n`).join('')
       const guest = `${notes}arch: amd64\n\n[before]\n${notes}arch: amd64\n`
@@ -83,9 +83,9 @@ test('the notes of a guest or its snapshot cannot forge or break a section', () 
   )
 })
 
-test('a garbled report only yields text that is in it', () => {
+test('a garbled report only yields text that is in it', async () => {
   const lines = fc.array(fc.oneof(fc.constantFrom(...reportWith('a: 1\n').split('\n')), line), { size: 'medium' })
-  fc.assert(
+  await fc.assert(
     fc.property(lines, (drawn) => {
       const { files, outputs } = parseNodeReport(drawn.join('\n'))
       for (const text of Object.values({ ...files, ...outputs })) expect(drawn.join('\n')).toContain(text.trimEnd())

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { parseZfsScan, parseZfsVdevs } from './zfs-status.ts'
 
@@ -31,9 +31,9 @@ test('a missing disk keeps its GUID and its former path', () => {
   ])
 })
 
-test('a damaged text never gives NaN', () => {
+test('a damaged text never gives NaN', async () => {
   const property = fc.property(fc.constantFrom(...scans), fc.nat(80), fc.string(), ([text], at, noise) => {
     expect(Object.values(parseZfsScan(text.slice(0, at) + noise + text.slice(at + 1)) ?? {})).not.toContain(Number.NaN)
   })
-  fc.assert(property, { seed: 1 })
+  await fc.assert(property, { seed: 1 })
 })

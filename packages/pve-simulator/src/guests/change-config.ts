@@ -114,7 +114,10 @@ function needFree(call: ApiCall, { vmid, snapshots }: Guest, volid: string): voi
 /** `force` also deletes the volume. */
 function removeKey(guest: Guest, key: string, force: boolean): void {
   const value = guest.config[key]
-  if (value === undefined) return void delete guest.pending[key]
+  if (value === undefined) {
+    delete guest.pending[key]
+    return
+  }
   if (!canHotplugChange(guest, key, null)) {
     delete guest.pending[key]
     guest.pendingDelete.add(key)

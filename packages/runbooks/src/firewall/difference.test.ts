@@ -1,5 +1,5 @@
 import { formatRule, fromVersionSettings, parseRule, toVersionSettings } from '@steward/verdicts/firewall'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { writesBetween } from './difference.ts'
 import { applyWrite, reverseOf, stateBefore, stateIn } from './writes.ts'
@@ -24,8 +24,8 @@ const settings = fc.record(
   { requiredKeys: [] },
 )
 
-test('the writes lead from any version to any other, and their undos back', () => {
-  fc.assert(
+test('the writes lead from any version to any other, and their undos back', async () => {
+  await fc.assert(
     fc.property(settings, settings, (first, second) => {
       let config = fromVersionSettings(first) ?? {}
       const writes = writesBetween(config, fromVersionSettings(second) ?? {}, second.enable === '1')
@@ -69,8 +69,8 @@ test.each<[Record<string, string>, Record<string, string>, string]>([
   expect(order.join(' ')).toBe(expected)
 })
 
-test('a damaged line is refused, or is a rule that survives another round', () => {
-  fc.assert(
+test('a damaged line is refused, or is a rule that survives another round', async () => {
+  await fc.assert(
     fc.property(fc.constantFrom(...lines), fc.nat(40), fc.string({ maxLength: 4 }), (line, at, noise) => {
       const rule = parseRule(`${line.slice(0, at)}${noise}${line.slice(at)}`)
       expect(rule && parseRule(formatRule(rule))).toEqual(rule)

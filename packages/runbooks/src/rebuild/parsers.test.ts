@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { idRangesOf, parseConfig } from './guests/config-file.ts'
 import { parseMacAddresses } from './network/cards.ts'
@@ -34,12 +34,12 @@ test.each([
   expect(sourceIn(fstab, mounts)).toMatchObject(expected)
 })
 
-test('no text makes a parser fail, or puts anything but numbers into usermod', () => {
+test('no text makes a parser fail, or puts anything but numbers into usermod', async () => {
   const pieces = ['\n', ' ', '1: ', 'link/ether ', 'lxc.idmap: ', 'u 0 1 2', '[', '/mnt', 'UUID=', 'SOURCE', '; reboot']
   const texts = fc
     .array(fc.oneof(fc.constantFrom(...pieces), fc.string()), { maxLength: 30 })
     .map((parts) => parts.join(''))
-  fc.assert(
+  await fc.assert(
     fc.property(texts, (text) => {
       parseMacAddresses(text)
       sourceIn(text, text)

@@ -1,5 +1,5 @@
 import { parseGuestInspection } from '@steward/runbooks'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 
 const sample = {
@@ -80,14 +80,14 @@ const leavesOf = (value: unknown): unknown[] =>
 const isHarmless = (leaf: unknown) =>
   typeof leaf === 'string' ? /^(?:\t|[^\p{Cc}\p{Cf}\p{Cs}]){0,300}$/u.test(leaf) : Number.isFinite(Number(leaf))
 
-test('whatever a guest prints, text is short and printable, and numbers are finite', () => {
+test('whatever a guest prints, text is short and printable, and numbers are finite', async () => {
   const noise = fc.oneof(
     fc.string({ unit: 'binary-ascii', maxLength: 8 }),
     fc.string({
       unit: fc.constantFrom('\u001b[2J', '\u202e', '\ud83d', '\\u001b', '\\n', '\n@end', ' ', '9'.repeat(400), '😀'),
     }),
   )
-  fc.assert(
+  await fc.assert(
     fc.property(noise, fc.nat(), (inserted, seed) => {
       const damaged = Object.entries(sample).map(([name, text]) => {
         const at = seed % text.length

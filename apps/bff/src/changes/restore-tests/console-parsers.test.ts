@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { ConsoleFailed } from './console-stream.ts'
 import { parseProcesses } from './processes.ts'
@@ -15,13 +15,13 @@ test('processes are read between the prompt and the end mark', () => {
   ])
 })
 
-test('whatever a container prints, names are short and printable', () => {
+test('whatever a container prints, names are short and printable', async () => {
   const noise = fc.string({ unit: fc.nat(255).map((byte) => String.fromCodePoint(byte)), maxLength: 30 })
   const line = fc.oneof(
     noise,
     fc.tuple(fc.integer(), fc.oneof(noise, fc.string())).map(([pid, name]) => `@@ /proc/${pid} ${name}`),
   )
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(line), (lines) => {
       for (const { pid, name } of parseProcesses(`${lines.join('\n')}\n@@ END\n`) ?? []) {
         expect(Number.isSafeInteger(pid) && pid >= 0).toBe(true)
@@ -64,7 +64,7 @@ test('a frame is read again after the screen has changed its size', async () => 
 test('a garbled session gives a whole frame or a console error', async () => {
   const changes = fc.array(fc.tuple(fc.nat(session.length - 1), fc.nat(255)), { minLength: 1, maxLength: 4 })
   await fc.assert(
-    fc.asyncProperty(changes, async (bytes) => {
+    fc.property(changes, async (bytes) => {
       const garbled = Buffer.from(session)
       for (const [at, value] of bytes) garbled[at] = value
       const isUsable = await readFrame(streamOf(garbled)).then(

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { formatNutAddress, parseNutAddress } from './nut-client.ts'
 import { NutError, parseList, toReading } from './nut-protocol.ts'
@@ -60,7 +60,7 @@ test('no part of a response counts as all of it', () => {
   for (let length = 0; length < text.length; length += 1) expect(parseList(text.slice(0, length))).toBeNull()
 })
 
-test('any text gives a reading within its ranges, or a known failure', () => {
+test('any text gives a reading within its ranges, or a known failure', async () => {
   const piece = fc.oneof(
     fc.string({ unit: 'binary' }),
     fc.constantFrom(
@@ -85,7 +85,7 @@ test('any text gives a reading within its ranges, or a known failure', () => {
       return error instanceof NutError
     }
   })
-  expect(fc.check(property, { seed: 1, numRuns: 300 }).counterexample).toBeNull()
+  await fc.assert(property, { seed: 1, numRuns: 300 })
 })
 
 test.each([

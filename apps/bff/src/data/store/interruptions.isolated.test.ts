@@ -110,7 +110,9 @@ test('an interrupted backup leaves a whole file or none, nothing readable, and o
       await backUp(root)
       expect(temporaryFiles(root)).toEqual([])
     }
-    await decodeBackup(file, [password], async (database) => void (await buffer(database)))
+    await decodeBackup(file, [password], async (database) => {
+      await buffer(database)
+    })
     expect(statSync(file).mode & 0o077).toBe(0)
     expect(readFileSync(join(root, 'nas/steward.db'), 'utf8')).toBe('a copy made by hand')
     expect(await tokenAfterStart(placeIn(root))).toBe('token')

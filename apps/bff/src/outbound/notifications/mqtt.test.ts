@@ -16,7 +16,7 @@ async function brokerThat(answers: (socket: Socket) => void): Promise<string> {
   const server = createServer((socket) => {
     sockets.push(socket)
     socket.on('error', () => undefined)
-    socket.on('data', (packet) => (publishes(packet) ? answers(socket) : socket.write(connectionAccepted)))
+    socket.on('data', (packet: Buffer) => (publishes(packet) ? answers(socket) : socket.write(connectionAccepted)))
   })
   server.unref()
   return String(await listenOnFreePort(server))

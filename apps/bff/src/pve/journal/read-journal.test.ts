@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { addEvents, toMessage } from './messages.ts'
 import { type JournalCall, readJournal } from './read-journal.ts'
@@ -85,11 +85,11 @@ test.each([
   expect(eventsOf(line)).toEqual([])
 })
 
-test('nothing that a process can put into its name or message counts as the kernel’s', () => {
+test('nothing that a process can put into its name or message counts as the kernel’s', async () => {
   const text = fc
     .array(fc.oneof(fc.constantFrom('kernel', ': ', ioError, '\n', '[', ']', ' '), fc.string()))
     .map((parts) => parts.join(''))
-  fc.assert(
+  await fc.assert(
     fc.property(text, text, (name, message) => eventsOf(`${name}[812]: ${message}`).length === 0),
     { seed: 50, numRuns: 500 },
   )

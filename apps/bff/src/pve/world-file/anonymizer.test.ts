@@ -28,8 +28,8 @@ const keys =
   ostype rng0 rootfs sata1 scsi0 scsihw searchdomain serial0 smbios1 sshkeys startup tags timezone tpmstate0 unused3 usb0 vga
   virtio0 virtiofs0 vmgenid vmstate vmstatestorage watchdog constructor`.split(/\s+/)
 
-test('no private text remains in a configuration', () => {
-  assert(
+test('no private text remains in a configuration', async () => {
+  await assert(
     property(
       array(tuple(constantFrom(...keys), constantFrom(...lines), own), { minLength: 1, maxLength: 20 }),
       (rows) => {
@@ -49,12 +49,12 @@ const address = tuple(constantFrom('192.168', '10.0', '10.1', '172.16', '203.0',
   ([high, third, last]) => `${high}.${third}.${last}`,
 )
 
-test('new addresses keep the relations of the old ones', () => {
+test('new addresses keep the relations of the old ones', async () => {
   const isTogether = (a: string, b: string, prefix: number) => {
     const [first, other] = [parseCidr(`${a}/${prefix}`), parseCidr(`${b}/${prefix}`)]
     return first !== null && other !== null && isInNetwork(first.address, other)
   }
-  assert(
+  await assert(
     property(uniqueArray(address, { minLength: 2, maxLength: 12 }), integer({ min: 16, max: 32 }), (old, prefix) => {
       const names = createAnonymizer(JSON.stringify(old))
       const made = old.map((other) => names.address(`${other}/${prefix}`)?.split('/')[0] ?? '')

@@ -132,7 +132,9 @@ test('an older database is backed up before it is changed', async () => {
   const later = {
     ...migrations,
     '9999-later': {
-      up: async (db: Kysely<never>) => void (await sql`create table later (id integer) strict`.execute(db)),
+      up: async (db: Kysely<never>) => {
+        await sql`create table later (id integer) strict`.execute(db)
+      },
     },
   }
   await (await openDatabase(dataDir, later)).destroy()

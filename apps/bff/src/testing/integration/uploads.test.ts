@@ -111,7 +111,9 @@ test('an upload whose browser disconnects is shown as failed', async () => {
   const { call, answer } = send(
     id,
     50 * piece.length,
-    bytes(50, async (at) => void (at === 10 && call.destroy())),
+    bytes(50, async (at) => {
+      if (at === 10) call.destroy()
+    }),
   )
   await expect(answer).rejects.toThrow()
   await expectEventually(() => state(id)).toMatchObject({ state: 'failed', problem: { key: 'upload.cut' } })

@@ -56,7 +56,7 @@ test('random faults are reported, and random changes do no harm', { timeout: (mi
   const found = []
   for (let index = 0; index < (only?.length ?? 2) || Date.now() < endMs; index += 1) {
     const seed = only?.[index] ?? firstSeed + index
-    const random = seededRandom(seed)
+    const random = await seededRandom(seed)
     const { story, violations } = await runTrial(drawMoves(random), random)
     const line = `${seed}: ${[...story, ...violations.map((text) => `WRONG: ${text}`)].join(' → ')}`
     if (violations.length > 0) found.push(line)

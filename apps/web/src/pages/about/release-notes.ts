@@ -1,5 +1,5 @@
 const entries = [
-  { version: '0.21.1', keys: ['newWaitingChanges', 'newSteadySummary', 'newCurrentSaveMethod'] },
+  { version: '0.21.1', steps: ['stepNode26'], keys: ['newWaitingChanges', 'newSteadySummary', 'newCurrentSaveMethod'] },
   {
     version: '0.21.0',
     steps: ['stepSshScript'],

@@ -9,7 +9,7 @@ import {
   parseInstallState,
   parseUpdateCount,
 } from '@steward/runbooks'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 
 const seeded = { seed: 39, numRuns: 300 }
@@ -51,9 +51,9 @@ const body = fc
 const stringsIn = (value: unknown): string[] =>
   typeof value === 'string' ? [value] : Object.values(value ?? {}).flatMap(stringsIn)
 
-test('whatever a guest prints, names are short and all text is printable', () => {
+test('whatever a guest prints, names are short and all text is printable', async () => {
   let counted = 0
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(body, body, noise), (text) => {
       const count = parseUpdateCount(`@steward count\n${text}@end\n`)
       const health = parseGuestHealth(`@steward health\n${text}@end\n`)
@@ -68,8 +68,8 @@ test('whatever a guest prints, names are short and all text is printable', () =>
   expect(counted).toBeGreaterThan(0)
 })
 
-test('a report that is cut off anywhere is unreadable', () => {
-  fc.assert(
+test('a report that is cut off anywhere is unreadable', async () => {
+  await fc.assert(
     fc.property(body, fc.nat(), (text, at) => {
       const cut = (verb: string) => {
         const whole = `@steward ${verb}\n${text}@end`
@@ -83,9 +83,9 @@ test('a report that is cut off anywhere is unreadable', () => {
   )
 })
 
-test('no line of a log changes the result', () => {
+test('no line of a log changes the result', async () => {
   const forged = fc.constantFrom('@state succeeded', '@end', '@steward state', '\r@reboot no', '\u2028@state none')
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.oneof(forged, noise)), (lines) => {
       const state = parseInstallState(`@steward state\n@state running\n${section('log', lines)}@end\n`)
       expect(state).toMatchObject({ state: 'running', remaining: null, needsReboot: null })
@@ -116,7 +116,7 @@ test('long lists and logs are limited', () => {
   expect(log).toMatch(/ 899$/)
 })
 
-test('whatever is printed about mounts and users, parsing ends with printable text', () => {
+test('whatever is printed about mounts and users, parsing ends with printable text', async () => {
   const rows = fc
     .tuple(word, word)
     .chain(([a, b]) =>
@@ -136,7 +136,7 @@ test('whatever is printed about mounts and users, parsing ends with printable te
     )
   const sections = ['accounts', 'groups', 'processes', 'mounts', 'fstab', 'files', 'devices', 'test', 'shares']
   let parsed = 0
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(rows, { maxLength: 6 }), (lines) => {
       const text = `${sections.map((name) => section(name, lines)).join('')}@end\n`
       const reports = [
@@ -152,7 +152,7 @@ test('whatever is printed about mounts and users, parsing ends with printable te
   expect(parsed).toBeGreaterThan(0)
 })
 
-test('whatever Docker prints, parsing ends with printable text', () => {
+test('whatever Docker prints, parsing ends with printable text', async () => {
   const row = (...values: unknown[]) => JSON.stringify(values)
   const image = `sha256:${digest}`
   const rows = fc
@@ -173,7 +173,7 @@ test('whatever Docker prints, parsing ends with printable text', () => {
     ])
   const sections = ['containers', 'images', 'volumes', 'paths', 'disks', 'logs', 'web', 'services', 'registry', 'log']
   let projects = 0
-  fc.assert(
+  await fc.assert(
     fc.property(rows, (lines) => {
       const mounts = section('mounts', ['/ rw ext4 /dev/sda /', ...lines.slice(-4, -3)])
       const text = `@state running\n@free 1 1\n${mounts}${sections.map((name) => section(name, lines)).join('')}@end\n`

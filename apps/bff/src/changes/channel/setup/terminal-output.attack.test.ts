@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { buildTerminalCommand } from '../install.ts'
 import { createTerminalOutput } from './terminal-output.ts'
@@ -29,8 +29,8 @@ test('the script is sent once, and not for the echo of the command at any width'
   expect(read(start, start).sent).toBe(1)
 })
 
-test('other output and the size of frames make no difference', () => {
-  fc.assert(
+test('other output and the size of frames make no difference', async () => {
+  await fc.assert(
     fc.property(
       fc.string({ unit: 'binary-ascii', maxLength: 3000 }),
       fc.integer({ min: 1, max: 80 }),

@@ -209,7 +209,10 @@ async function startTogether(turn: Turn & { withinSec: number }, deps: BatchDeps
   const next = waiting.slice(0, smallBatchSize).flatMap((at) => (batch.runs[at] ? [{ at, run: batch.runs[at] }] : []))
   const all = Promise.withResolvers<void>()
   let open = next.length
-  const arrive = () => void ((open -= 1) === 0 && all.resolve())
+  const arrive = () => {
+    open -= 1
+    if (open === 0) all.resolve()
+  }
   const results = await Promise.all(
     next.map(async (member) => {
       let hasArrived = false

@@ -56,7 +56,9 @@ test('after an update, the data from before comes back, and what came later is n
 
 test('the previous release downgrades data that it does not understand', async () => {
   await use('one', 'first')
-  const up = async (db: Kysely<never>) => void (await sql`create table later (id integer) strict`.execute(db))
+  const up = async (db: Kysely<never>) => {
+    await sql`create table later (id integer) strict`.execute(db)
+  }
   await use('two', 'second', { ...migrations, '9999-later': { up } })
   await expect(openDatabase(dataDir, migrations, 'one')).rejects.toThrow('steward restore')
   expect((await restore())?.lost).toHaveLength(1)

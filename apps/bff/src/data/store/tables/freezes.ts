@@ -21,7 +21,10 @@ export function freezeStore(database: Database): FreezeStore {
       return row ? Stored.parse(JSON.parse(row.freeze)) : null
     },
     async save(cluster, freeze) {
-      if (freeze === null) return void (await database.deleteFrom('freezes').where('cluster', '=', cluster).execute())
+      if (freeze === null) {
+        await database.deleteFrom('freezes').where('cluster', '=', cluster).execute()
+        return
+      }
       // Use a single statement: a crash between a delete and an insert would end the pause.
       const text = JSON.stringify(freeze)
       await database

@@ -16,6 +16,8 @@ export const about = {
   newIn: 'What is new in {{version}}',
   afterUpdate: 'After the update',
   stepSshScript: 'If you use SSH access, update its script on the nodes. “Finish the update” does that.',
+  stepNode26:
+    'A clone or an installation by npm needs Node 26. On Linux, an older Node still fetches it, if libatomic1 is installed.',
   stepSyslog:
     'Give Steward’s API token Sys.Syslog. “Finish the update” does that if Steward has created the token; otherwise choose “Allow reading journals”.',
   stepSchedules:

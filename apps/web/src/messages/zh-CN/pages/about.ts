@@ -19,6 +19,8 @@ export const about = translationOf<typeof english>()({
   newIn: '{{version}} 的新功能',
   afterUpdate: '更新之后',
   stepSshScript: '如果使用 SSH 访问，请更新节点上的脚本。“完成更新”会执行此操作。',
+  stepNode26:
+    '从仓库克隆或通过 npm 安装时需要 Node 26。在 Linux 上，只要已安装 libatomic1，较旧的 Node 仍会自动获取它。',
   stepSyslog:
     '为 Steward 的 API 令牌添加 Sys.Syslog。如果令牌由 Steward 创建，“完成更新”会执行此操作；否则请选择“允许读取系统日志”。',
   stepSchedules: '允许重启计划任务读取存储，以便检查 ISO 镜像。“完成更新”会执行此操作。',

@@ -17,7 +17,7 @@ export type Trial = { story: string[]; broken: string | null }
 
 /** Interrupts one change in a random cluster, and then repairs the cluster with nothing but what Steward offers. */
 export async function tryOutage(seed: number): Promise<Trial> {
-  const draw = seededRandom(seed)
+  const draw = await seededRandom(seed)
   const { pve, world } = randomCluster(draw)
   const drawChange = Math.floor(seed / outages.length) % 3 === 0 ? drawNodeChange : drawGuestChange
   const nodes = world.nodes.map((node) => ({ ...node, updates }))
@@ -130,7 +130,10 @@ async function interrupt(
   { nodes }: ClusterTruth,
 ): Promise<void> {
   const others = nodes.flatMap(({ name }) => (name === node ? [] : [name]))
-  if (outage === 'is cut off') return void (await simulator.event('network-cut', { groups: [[node], others] }))
+  if (outage === 'is cut off') {
+    await simulator.event('network-cut', { groups: [[node], others] })
+    return
+  }
   await simulator.event(outage === 'is reinstalled' ? 'node-reinstall' : 'node-power-off', { node })
   if (outage === 'restarts') await simulator.event('node-power-on', { node })
 }

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 
 /** Random choices of one trial, the same for the same seed. */
 export type SeededRandom = {
@@ -8,9 +8,10 @@ export type SeededRandom = {
 
 export class NothingToChoose extends Error {}
 
-export function seededRandom(seed: number): SeededRandom {
-  const next = fc.sample(fc.infiniteStream(fc.nat({ max: 999_999 })), { seed, numRuns: 1 })[0]?.[Symbol.iterator]()
-  const number = (): number => next?.next().value ?? 0
+export async function seededRandom(seed: number): Promise<SeededRandom> {
+  const endless = fc.iterator(fc.nat({ max: 999_999 }), { minLength: Infinity })
+  const [numbers] = await fc.sample(endless, { seed, numRuns: 1 })
+  const number = (): number => numbers?.next().value ?? 0
   return {
     one(values) {
       const value = values[number() % values.length]

@@ -16,8 +16,8 @@ const guestOf = ({ input }: RandomRequest, { guests }: World): number | undefine
   guests.find(({ vmid }) => Object.values(Object(input)).includes(vmid))?.vmid
 
 /** Every change for each node, and for one guest of each set of settings. */
-function requestsIn(world: World): RandomRequest[] {
-  const draw = seededRandom(1)
+async function requestsIn(world: World): Promise<RandomRequest[]> {
+  const draw = await seededRandom(1)
   const unlike = new Map(world.guests.map((guest) => [Object.keys(world.configs.get(guest.id) ?? {}).join(), guest]))
   const ofGuests = offeredRunbookIds.flatMap((runbook) => {
     const requests = [...unlike.values()].flatMap((guest) =>
@@ -37,7 +37,7 @@ test.each(['first-installation', 'zfs-at-home', 'two-nodes', 'small-firm', 'upgr
     await simulator.ask('/scenario', { name, speed: 200, quiet: true })
     const visitor = await signInToWorld(simulator, 'root@pam')
     const place = await visitor.look()
-    const requests = requestsIn(worldOf(place.rows, await simulator.ask<SimulatorState>('/world')))
+    const requests = await requestsIn(worldOf(place.rows, await simulator.ask<SimulatorState>('/world')))
     const failed: string[] = []
     for (const request of requests) {
       const plan = await planOnly(place, request).catch(String)

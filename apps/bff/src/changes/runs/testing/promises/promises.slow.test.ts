@@ -60,7 +60,7 @@ test.runIf(only === undefined).each(offeredRunbookIds)('%s succeeds at least onc
 test('renaming anything changes nothing else', { timeout }, async () => {
   const found: string[] = []
   const worlds = await inWorlds(1 / 3, async (seed) => {
-    const differences = await tryRenaming(simulator, seededRandom(seed))
+    const differences = await tryRenaming(simulator, await seededRandom(seed))
     found.push(...differences.slice(0, 6).map((line) => `world ${seed}, ${line}`))
   })
   report(`${worlds} worlds renamed`)

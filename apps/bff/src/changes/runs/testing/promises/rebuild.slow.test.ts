@@ -54,7 +54,7 @@ const volumesIn = ({ storages, guests }: SimulatorState) => [
 ]
 
 test.each(seeds)('a node of the random world %i is rebuilt as planned, and nothing else is lost', async (seed) => {
-  const { world: drawn, pve } = plainWorld(seededRandom(seed))
+  const { world: drawn, pve } = plainWorld(await seededRandom(seed))
   const { node } = drawn.guests[0]!
   // The installer only creates the thin pool's storage under its usual name.
   const world = withHardware(

@@ -50,7 +50,7 @@ const isRich = ({ world: { nodes, guests, storages } }: RandomWorld): boolean =>
 /** Tries a runbook as root@pam, in a fixed series of worlds and with plans that are not blocked, until it succeeds. */
 export async function steerToSuccess(simulator: Simulator, runbook: string, tally: Tally): Promise<void> {
   for (let seed = 1, opened = 0; opened < maxWorlds && !tally.succeeded.includes(runbook); seed += 1) {
-    const draw = seededRandom(seed)
+    const draw = await seededRandom(seed)
     const world = randomWorld(draw)
     if (!isRich(world)) continue
     opened += 1

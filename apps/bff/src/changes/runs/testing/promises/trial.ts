@@ -43,7 +43,7 @@ type Outcome = { kind: BrokenPromise['kind']; broken: string[] } | null
 
 /** Carries out some changes in one random world, and compares each plan with PVE's behaviour. */
 export async function tryWorld(simulator: Simulator, seed: number, changes: number, tally: Tally): Promise<void> {
-  const draw = seededRandom(seed)
+  const draw = await seededRandom(seed)
   const world = randomWorld(draw)
   const visitor = await openRandomWorld(simulator, world)
   try {

@@ -44,7 +44,7 @@ async function drawAccepted(
 
 /** Returns whether the world suits the area. */
 async function trySeries(area: Area, seed: number, tally: Tally): Promise<boolean> {
-  const draw = seededRandom(seed)
+  const draw = await seededRandom(seed)
   const random = area.extend({ ...randomWorld(draw), user: 'root@pam' }, draw)
   if (!random) return false
   const { world, pve, user } = random
