@@ -113,7 +113,7 @@ async function mail(
   { title, lines, link }: NotificationMessage,
 ): Promise<string> {
   const { host = '', port = '', security, user = '', password = '', from = '', to = '' } = typed
-  const [{ createTransport }, { parseMailboxes }] = await Promise.all([import('nodemailer'), import('./mailboxes.ts')])
+  const { createTransport, parseMailboxes } = await import('./mailer.ts')
   const transport = createTransport({
     // The host is checked before connecting, like every user-supplied address.
     host: await web.addressOf(host),

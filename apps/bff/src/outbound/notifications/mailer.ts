@@ -1,5 +1,8 @@
 import parseAddresses, { type MailboxAddress } from 'nodemailer/lib/addressparser'
 
+// Nodemailer is loaded with this module at the first mail, so that the bundle has one file for both.
+export { createTransport } from 'nodemailer'
+
 const bracketed = /(?<=<)[^\s<>]+@[^\s<>]+(?=>)/g
 const bare = /[^\s<>()"，；]+@[^\s<>()"，；]+/g
 
