@@ -1,6 +1,7 @@
 import type { ApiCall } from '../protocol/context.ts'
 import { badParamsError, serverError } from '../protocol/errors.ts'
 import { replugChangedCard } from '../symptoms/network.ts'
+import { registerOnWrite } from '../world/guest-uid.ts'
 import { isRunning, lockOf, parseDrive, formatPveSize, type Config, type Guest } from '../world/guest.ts'
 import { requireMatchingDigest } from './digest.ts'
 import { allocateDrives, driveKeyPattern } from './drives.ts'
@@ -27,6 +28,7 @@ export function changeConfig(call: ApiCall, guest: Guest, change: ConfigChange, 
   checkMemory(guest, change.set)
   needNoProtection(guest, change.remove)
   requireWritableConfig(call.world, guest)
+  registerOnWrite(call.world, guest)
   if (hibernated)
     for (const key of ['lock', 'runningmachine', 'runningcpu', 'running-nets-host-mtu']) delete guest.config[key]
   for (const key of change.revert) {

@@ -2,7 +2,7 @@ import { requireBridgeAccess, requireDeviceAccess } from '../access/guest-permis
 import type { ApiCall } from '../protocol/context.ts'
 import { badParamsError, serverError } from '../protocol/errors.ts'
 import { isCloudInitVolume, drivesOf, isRunning, type Drive, type Guest } from '../world/guest.ts'
-import { isOnNode, type Storage } from '../world/storage.ts'
+import { isOnNode, type Storage, allowsContent } from '../world/storage.ts'
 import { volumeSupportsFeature } from './volume-features.ts'
 
 export interface CloneOptions {
@@ -23,7 +23,7 @@ export function checkCloneTarget(call: ApiCall, guest: Guest, { target, storage 
     if (storage.disabled) throw serverError(`storage '${storage.id}' is disabled`)
     if (!isOnNode(storage, node)) throw serverError(`storage '${storage.id}' is not available on node '${node}'`)
   }
-  if (guest.type === 'qemu' && !storage.content.split(',').includes('images'))
+  if (guest.type === 'qemu' && !allowsContent(storage, 'images'))
     throw badParamsError({ storage: `storage '${storage.id}' does not support vm images` })
   if (target !== guest.node && !storage.shared) throw serverError(`can't clone to non-shared storage '${storage.id}'`)
 }

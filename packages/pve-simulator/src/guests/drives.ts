@@ -2,7 +2,7 @@ import { requireVolumeAccess } from '../access/guest-permissions.ts'
 import type { ApiCall } from '../protocol/context.ts'
 import { badParamsError, serverError } from '../protocol/errors.ts'
 import { isCloudInitVolume, drivesOf, parseDrive, formatPveSize, type Config, type Guest } from '../world/guest.ts'
-import { addUsedBytes, isFileBased, type Storage } from '../world/storage.ts'
+import { addUsedBytes, isFileBased, type Storage, allowsContent } from '../world/storage.ts'
 import { formatOfFile, qemuImgCreateOutput, isStorageFull, nextVolumeName, volumePath } from './files.ts'
 import { checkImportSource, importSourceSize } from './import-source.ts'
 
@@ -48,11 +48,10 @@ function checkStorage(call: ApiCall, newDrive: NewDrive): void {
   if (storage.disabled) throw serverError(`storage '${storage.id}' is disabled`)
   if (newDrive.size === 'cloudinit') return
   call.need(`/storage/${storage.id}`, 'Datastore.AllocateSpace')
-  const kinds = storage.content.split(',')
   if (/^(?:rootfs|mp\d+)$/.test(newDrive.key)) {
-    if (!kinds.includes('rootdir'))
+    if (!allowsContent(storage, 'rootdir'))
       throw badParamsError({ storage: `storage '${storage.id}' does not support container directories` })
-  } else if (!kinds.includes('images'))
+  } else if (!allowsContent(storage, 'images'))
     throw badParamsError({ storage: `storage '${storage.id}' does not support vm images` })
 }
 

@@ -1,7 +1,7 @@
 import type { ApiCall } from '../protocol/context.ts'
 import { badParamsError, permissionError, serverError } from '../protocol/errors.ts'
 import { drivesOf } from '../world/guest.ts'
-import { isFileBased, type Volume } from '../world/storage.ts'
+import { isFileBased, type Volume, allowsContent } from '../world/storage.ts'
 
 const gib = 1024 ** 3
 
@@ -31,7 +31,7 @@ export function checkImportSource(call: ApiCall, key: string, source: string): v
   if (member === undefined) return
   const given = call.text('import-working-storage')
   const place = call.world.storage(given ?? id)
-  if (!isFileBased(place) || !place.content.split(',').includes('images'))
+  if (!isFileBased(place) || !allowsContent(place, 'images'))
     throw badParamsError({
       [given === undefined ? key : 'import-working-storage']:
         `import working storage '${place.id}' does not support 'images' content type or is not file based.`,

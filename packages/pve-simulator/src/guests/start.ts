@@ -1,6 +1,7 @@
 import { findBindFault } from '../attachments/container-view.ts'
 import { existsOn } from '../attachments/node-files.ts'
 import type { TaskWorker } from '../tasks/task.ts'
+import { registerOnWrite } from '../world/guest-uid.ts'
 import {
   isCloudInitVolume,
   drivesOf,
@@ -255,5 +256,6 @@ export function setLock(world: World, guest: Guest, lock: string): void {
 
 export function clearLock(world: World, guest: Guest): void {
   delete guest.config.lock
+  registerOnWrite(world, guest)
   world.touch()
 }

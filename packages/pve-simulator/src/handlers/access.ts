@@ -1,4 +1,5 @@
 import { isTotpLocked, tokenOwnerOf, type Token, type User } from '../access/store.ts'
+import { defaultTokenExpiry, requireTokenPolicy } from '../access/token-policy.ts'
 import type { ApiCall, Handlers } from '../protocol/context.ts'
 import { badParamsError, permissionError, serverError } from '../protocol/errors.ts'
 import { hash, seededUuid } from '../sim/random.ts'
@@ -131,10 +132,11 @@ async function addToken(call: ApiCall): Promise<Row> {
   const privsep = call.params.privsep === undefined || call.flag('privsep')
   const token: Token = {
     privsep,
-    expire: call.number('expire') ?? 0,
+    expire: call.number('expire') || defaultTokenExpiry(call.world),
     comment: call.text('comment'),
     value: seededUuid(hash(`${user.id} ${id} ${call.world.now()} ${Math.random()}`)),
   }
+  requireTokenPolicy(call.world, token)
   user.tokens.set(id, token)
   call.world.access.changed()
   const info = {
@@ -149,8 +151,12 @@ async function addToken(call: ApiCall): Promise<Row> {
 async function setToken(call: ApiCall): Promise<Row> {
   const token = tokenOf(call)
   await requireWritableUserConfig(call, 'updating token info failed')
-  if (call.params.privsep !== undefined) token.privsep = call.flag('privsep')
-  token.expire = call.number('expire') ?? token.expire
+  const wanted = {
+    privsep: call.params.privsep === undefined ? token.privsep : call.flag('privsep'),
+    expire: call.number('expire') ?? token.expire,
+  }
+  requireTokenPolicy(call.world, wanted, { ...token, isRegenerated: call.flag('regenerate') })
+  Object.assign(token, wanted)
   // PVE 8.4 ignores an empty comment.
   if (call.world.pve !== '8.4' || call.text('comment')) token.comment = call.text('comment') ?? token.comment
   if (call.flag('regenerate')) token.value = seededUuid(hash(`${call.world.now()} ${Math.random()}`))

@@ -4,12 +4,13 @@ import { serverError } from '../protocol/errors.ts'
 import { seededHex } from '../sim/random.ts'
 import { parseRepositories, aptSourceFilesOf, withRepositoryEnabled } from '../world/apt-sources.ts'
 import type { Node } from '../world/node.ts'
-import { changelogOf, initialQemuOf } from '../world/packages.ts'
+import { changelogOf, initialQemuOf, packageVersionsOf } from '../world/packages.ts'
 
 type Row = Record<string, unknown>
 
 function versions(call: ApiCall): Row[] {
   const nine = call.world.pve !== '8.4'
+  const own = packageVersionsOf(call.world)
   const row = (Package: string, Version: string, Title: string, more: Row = {}): Row => ({
     Package,
     Version,
@@ -32,24 +33,23 @@ function versions(call: ApiCall): Row[] {
   ]
   const newer = call.node.nextKernel.replace(/-pve$/, '')
   return [
-    row('proxmox-ve', nine ? '9.2.0' : '8.4.0', 'Proxmox Virtual Environment', {
+    row('proxmox-ve', own['proxmox-ve'], 'Proxmox Virtual Environment', {
       RunningKernel: call.node.kernel,
       Arch: 'all',
     }),
-    row('pve-manager', nine ? '9.2.11' : '8.4.21', 'Proxmox Virtual Environment Management Tools', {
-      ManagerVersion:
-        call.node.installed.get('pve-manager') ?? call.node.description.manager ?? (nine ? '9.2.11' : '8.4.21'),
+    row('pve-manager', own['pve-manager'], 'Proxmox Virtual Environment Management Tools', {
+      ManagerVersion: call.node.installed.get('pve-manager') ?? call.node.description.manager ?? own['pve-manager'],
       Arch: 'all',
     }),
     row('proxmox-firewall', nine ? '1.2.3' : '0.7.1', 'Firewall based on nftables'),
     ...[...new Set([...kernels, ...(call.node.installed.size > 0 ? [newer] : [])])]
       .filter((version) => !call.node.space.removedPackages.has(`proxmox-kernel-${version}-pve`))
       .map((version) => row(`proxmox-kernel-${version}-pve`, version, 'Proxmox Kernel Image')),
-    row('qemu-server', nine ? '9.2.6' : '8.4.10', 'QEMU Server Tools'),
+    row('qemu-server', own['qemu-server'], 'QEMU Server Tools'),
     row('pve-qemu-kvm', initialQemuOf(call.world), 'Full virtualization on x86 hardware'),
-    row('pve-container', nine ? '6.1.10' : '5.3.5', 'Proxmox VE Container management tool', { Arch: 'all' }),
-    row('pve-cluster', nine ? '9.1.6' : '8.1.3', 'Proxmox Virtual Environment cluster infrastructure'),
-    row('libpve-storage-perl', nine ? '9.1.7' : '8.3.8', 'Proxmox VE storage management library', { Arch: 'all' }),
+    row('pve-container', own['pve-container'], 'Proxmox VE Container management tool', { Arch: 'all' }),
+    row('pve-cluster', own['pve-cluster'], 'Proxmox Virtual Environment cluster infrastructure'),
+    row('libpve-storage-perl', own['libpve-storage-perl'], 'Proxmox VE storage management library', { Arch: 'all' }),
     row('corosync', nine ? '3.1.9-pve2' : '3.1.9-pve1', 'cluster engine daemon and utilities'),
     row('ceph-fuse', '18.2.7+ds-1+deb13u1', 'FUSE-based client for the Ceph distributed file system', {
       OldVersion: undefined,

@@ -1,10 +1,14 @@
 import { requireResolvableNode } from '../cluster/addresses.ts'
 import { linkKeyOf } from '../cluster/corosync-file.ts'
 import { isReinstalled } from '../cluster/standalone.ts'
+import { guestIdRules, whyGuestIdIsRefused } from '../guests/guest-ids.ts'
 import type { ApiCall, Handlers } from '../protocol/context.ts'
 import { serverError, badParamsError, ApiError } from '../protocol/errors.ts'
 import { hash, seededHex, shuffled } from '../sim/random.ts'
+import { propertiesOfOption } from '../world/datacenter-options.ts'
 import { isNodeVisibleTo, type Node } from '../world/node.ts'
+import { packageVersionsOf } from '../world/packages.ts'
+import { isSince } from '../world/pve-versions.ts'
 import type { World } from '../world/world.ts'
 
 type Row = Record<string, unknown>
@@ -134,12 +138,15 @@ function nextId(call: ApiCall): string {
   const { world } = call
   const wanted = call.number('vmid')
   if (wanted !== undefined) {
-    if (world.guests.has(wanted)) throw badParamsError({ vmid: `VM ${wanted} already exists` })
+    const used = isSince('9.3', world) ? `guest ID ${wanted} is already in use` : `VM ${wanted} already exists`
+    if (world.guests.has(wanted)) throw badParamsError({ vmid: used })
+    const refusal = whyGuestIdIsRefused(world, wanted)
+    if (refusal !== undefined) throw badParamsError({ vmid: `${refusal}\n` })
     return String(wanted)
   }
-  const range = parsed(world.options['next-id'] ?? '')
-  const [lower, upper] = [Number(range['lower'] ?? 100), Number(range['upper'] ?? 1_000_000)]
-  for (let vmid = lower; vmid < upper; vmid += 1) if (!world.guests.has(vmid)) return String(vmid)
+  const { lower, upper, unique } = guestIdRules(world)
+  for (let vmid = lower; vmid < upper; vmid += 1)
+    if (!world.guests.has(vmid) && !(unique && world.formerGuestIds.has(vmid))) return String(vmid)
   throw serverError(`unable to get any free VMID in range [${lower}, ${upper}]`)
 }
 
@@ -152,18 +159,27 @@ function options(call: ApiCall): Row {
     ),
   ]
   const allowed = { 'allowed-tags': tags.filter(Boolean).toSorted() }
-  if (!call.may('/', 'Sys.Audit', 'Sys.Modify')) return allowed
   const set = Object.entries(call.world.options).map(([key, value]) => [
     key,
-    ofProperties.has(key) ? parsed(value) : value,
+    ofProperties.has(key) ? propertiesOfOption(call.world, key) : value,
   ])
+  if (!call.may('/', 'Sys.Audit', 'Sys.Modify'))
+    return { ...Object.fromEntries(set.filter(([key]) => key === 'token-policy')), ...allowed }
   return { mac_prefix: 'BC:24:11', description: '', ...Object.fromEntries(set), ...allowed }
 }
 
 /** PVE accepts these options as strings, and returns them as objects (pve-cluster: src/PVE/DataCenterConfig.pm). */
-const ofProperties = new Set(['crs', 'ha', 'migration', 'next-id', 'notify', 'replication', 'tag-style', 'webauthn'])
-const parsed = (text: string): Row =>
-  Object.fromEntries(text.split(',').map((part) => [part.split('=')[0] ?? '', part.split('=').slice(1).join('=')]))
+const ofProperties = new Set([
+  'crs',
+  'ha',
+  'migration',
+  'next-id',
+  'notify',
+  'replication',
+  'tag-style',
+  'token-policy',
+  'webauthn',
+])
 
 function setOptions(call: ApiCall): null {
   if (!call.world.isWritable(call.node)) throw serverError("cfs-lock 'file-datacenter_cfg' error: no quorum!")
@@ -197,7 +213,7 @@ export const clusterHandlers: Handlers = {
 export function versionOf(world: World): Row {
   if (world.older !== undefined)
     return { version: world.older, release: world.older.split('.').slice(0, 2).join('.'), repoid: 'faa83925c9641325' }
-  return world.pve === '8.4'
-    ? { version: '8.4.21', release: '8.4', repoid: '6a2d9f1c7be34d05' }
-    : { version: '9.2.11', release: '9.2', repoid: '14a22df35955d97d' }
+  const version = packageVersionsOf(world)['pve-manager']
+  if (world.pve === '8.4') return { version, release: '8.4', repoid: '6a2d9f1c7be34d05' }
+  return { version, release: version.slice(0, 3), repoid: '14a22df35955d97d' }
 }

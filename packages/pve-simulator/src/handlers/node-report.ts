@@ -9,6 +9,7 @@ import type { Guest } from '../world/guest.ts'
 import { liveInterfaces, portsOf } from '../world/interfaces.ts'
 import { macOfCard } from '../world/network-cards.ts'
 import type { Node } from '../world/node.ts'
+import { isSince } from '../world/pve-versions.ts'
 import { isOnNode } from '../world/storage.ts'
 import type { World } from '../world/world.ts'
 
@@ -142,7 +143,7 @@ async function report(call: ApiCall): Promise<string> {
       output('ip -details -statistics address', addresses(node, guests)),
       own('/etc/network/interfaces'),
       directory('/etc/pve/sdn/.+\\.cfg', vnets === '' ? [] : [['/etc/pve/sdn/vnets.cfg', vnets]]),
-      ...(world.pve === '9.2' ? cardSettings(node) : []),
+      ...(isSince('9.2', world) ? cardSettings(node) : []),
     ],
     'info about firewall': firewallSection(world, node),
     'info about cluster': [

@@ -4,6 +4,7 @@ import { resolveOwnName } from '../cluster/addresses.ts'
 import type { ApiCall, Handlers } from '../protocol/context.ts'
 import { badParamsError, serverError } from '../protocol/errors.ts'
 import type { Node } from '../world/node.ts'
+import { isSince } from '../world/pve-versions.ts'
 import type { World } from '../world/world.ts'
 
 type Row = Record<string, unknown>
@@ -48,6 +49,12 @@ function checkHostsSyntax(data: string): void {
   }
 }
 
+/** Before 9.3, PVE only returns the first search domain. */
+function dnsOf({ world, node }: ApiCall): Record<string, unknown> {
+  const dns = { search: 'home.arpa', dns1: '192.168.1.1', ...node.description.dns }
+  return isSince('9.3', world) ? dns : { ...dns, search: dns.search.split(' ')[0] }
+}
+
 /** Servers that are not sent are dropped, and the others move up. */
 function setDns(call: ApiCall): null {
   const servers = new Set(['dns1', 'dns2', 'dns3'].flatMap((key) => call.text(key) ?? []))
@@ -73,7 +80,7 @@ function setTimeZone(call: ApiCall): null {
 
 export const nodeSystemHandlers: Handlers = {
   'GET /nodes/{node}/time': time,
-  'GET /nodes/{node}/dns': (call) => ({ search: 'home.arpa', dns1: '192.168.1.1', ...call.node.description.dns }),
+  'GET /nodes/{node}/dns': dnsOf,
   'GET /nodes/{node}/hosts': hosts,
   'POST /nodes/{node}/hosts': writeHosts,
   'PUT /nodes/{node}/dns': setDns,

@@ -3,6 +3,7 @@ import type { ApiCall, Handlers } from '../protocol/context.ts'
 import { SerializedJson } from '../protocol/serialised.ts'
 import { shuffled } from '../sim/random.ts'
 import { metricsReceivedFrom, areMetricsFresh } from '../stats/publish.ts'
+import { registrationOf } from '../world/guest-uid.ts'
 import { isTemplate, lockOf, maxCpu, bootDiskBytes, maxMemory, nameOf, type Guest } from '../world/guest.ts'
 import { isNodeVisibleTo, type Node, type PublishedMetrics } from '../world/node.ts'
 import { isOnNode, type Storage } from '../world/storage.ts'
@@ -30,6 +31,7 @@ function nodeRow(call: ApiCall, node: Node): Row {
 
 function guestRow(world: World, record: PublishedMetrics | undefined, guest: Guest): Row {
   const row: Row = { id: `${guest.type}/${guest.vmid}`, type: guest.type, vmid: guest.vmid, node: guest.node }
+  Object.assign(row, registrationOf(guest.config))
   const lock = lockOf(guest)
   if (lock !== undefined) row.lock = lock
   if (guest.config.tags !== undefined) row.tags = guest.config.tags

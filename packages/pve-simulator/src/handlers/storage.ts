@@ -6,7 +6,7 @@ import { shuffled } from '../sim/random.ts'
 import { listingError } from '../world/backup-server.ts'
 import { allocatedDrives } from '../world/guest.ts'
 import { reportedTotalBytes, reportedUsedBytes, thinPoolOf } from '../world/space.ts'
-import { availableBytesOn, isFileBased, isOnNode, volumesOn, type Storage } from '../world/storage.ts'
+import { availableBytesOn, isFileBased, isOnNode, volumesOn, type Storage, allowsContent } from '../world/storage.ts'
 
 type Row = Record<string, unknown>
 
@@ -60,7 +60,7 @@ async function askAll(call: ApiCall, contents: readonly string[] = []) {
     (storage) =>
       isOnNode(storage, call.node.name) &&
       !storage.disabled &&
-      (contents.length === 0 || contents.some((candidate) => storage.content.split(',').includes(candidate))),
+      (contents.length === 0 || contents.some((candidate) => allowsContent(storage, candidate))),
   )
   await call.storageAnswers(selected.map(({ id }) => id))
 }
@@ -73,7 +73,7 @@ async function onNode(call: ApiCall): Promise<Row[]> {
       isOnNode(storage, call.node.name) &&
       readable(call, storage) &&
       (wanted === undefined || storage.id === wanted) &&
-      (contents.length === 0 || contents.some((candidate) => storage.content.split(',').includes(candidate))) &&
+      (contents.length === 0 || contents.some((candidate) => allowsContent(storage, candidate))) &&
       !(call.flag('enabled') && storage.disabled),
   )
   await askAll(call, contents)

@@ -22,9 +22,9 @@ export type PermissionRule = string | number | readonly PermissionRule[]
 
 export interface CallSchema {
   /**
-   * Maps each parameter name to its index in the shared pool of parameters. `net[n]` stands for net0, net1 and so on.
+   * Maps each parameter name to its schema, or to its index in the shared pool of parameters. `net[n]` stands for net0, net1 and so on.
    */
-  readonly params: Readonly<Record<string, number>>
+  readonly params: Readonly<Record<string, number | ParamSchema>>
   /** `all`: every user; `world`: no sign-in is needed. Without this and `check`, only root@pam's ticket is accepted. */
   readonly user?: string
   readonly check?: PermissionRule

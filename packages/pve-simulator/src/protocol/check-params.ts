@@ -10,8 +10,8 @@ const unknownProperty = 'property is not defined in schema and the schema does n
 
 /** `net0` is described under `net[n]`. */
 function paramOf(row: CallSchema, name: string): ParamSchema | undefined {
-  const index = row.params[name] ?? row.params[name.replace(/\d+$/, '[n]')]
-  return index === undefined ? undefined : pool[index]
+  const entry = row.params[name] ?? row.params[name.replace(/\d+$/, '[n]')]
+  return typeof entry === 'number' ? pool[entry] : entry
 }
 
 /**
@@ -34,8 +34,8 @@ export function checkParams(row: CallSchema, given: Params): Params {
       errors[param.requires] = `missing property required by '${name}'`
     else result[name] = typed(param, value)
   }
-  for (const [name, index] of Object.entries(row.params)) {
-    if (!pool[index]?.optional && !name.endsWith('[n]') && given[name] === undefined)
+  for (const name of Object.keys(row.params)) {
+    if (!paramOf(row, name)?.optional && !name.endsWith('[n]') && given[name] === undefined)
       errors[name] = 'property is missing and it is not optional'
   }
   if (Object.keys(errors).length > 0) throw badParamsError(errors)

@@ -1,5 +1,6 @@
 import type { PveVersion } from '../world/description.ts'
-import type { CallSchema } from './call-types.ts'
+import { isSince } from '../world/pve-versions.ts'
+import type { CallSchema, ParamSchema } from './call-types.ts'
 
 /** Calls that are missing in PVE 8.4. The table itself is that of 9.2. */
 const since9 = [
@@ -16,7 +17,19 @@ const parametersSince9: Readonly<Record<string, readonly string[]>> = {
   'PUT /access/users/{userid}/token/{tokenid}': ['delete', 'regenerate'],
 }
 
+/** Parameters that PVE 9.3 has added to the table. */
+const parametersSince93: Readonly<Record<string, Readonly<Record<string, ParamSchema>>>> = {
+  'POST /nodes/{node}/qemu': { 'allow-identity-mismatch': { type: 'boolean', optional: true, requires: 'archive' } },
+  'POST /nodes/{node}/lxc': { 'allow-identity-mismatch': { type: 'boolean', optional: true, requires: 'restore' } },
+  'PUT /cluster/options': {
+    'next-id': { type: 'string', optional: true },
+    'token-policy': { type: 'string', optional: true },
+  },
+}
+
 export function schemaInVersion(pve: PveVersion, key: string, row: CallSchema): CallSchema {
+  const added = isSince('9.3', { pve }) ? parametersSince93[key] : undefined
+  if (added) return { ...row, params: { ...row.params, ...added } }
   const missing = pve === '8.4' ? parametersSince9[key] : undefined
   if (!missing) return row
   return { ...row, params: Object.fromEntries(Object.entries(row.params).filter(([name]) => !missing.includes(name))) }

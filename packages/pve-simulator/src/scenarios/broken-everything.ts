@@ -36,7 +36,7 @@ export const brokenEverythingScenario: Scenario = () => ({
       clockAhead: 40,
       repositories: { enterprise: true },
       updates: [
-        { Package: 'pve-manager', Version: '9.2.12', OldVersion: '9.2.11' },
+        { Package: 'pve-manager', Version: '9.3.2', OldVersion: '9.3.1' },
         { Package: 'openssl', Version: '3.5.4-1', OldVersion: '3.5.1-1', Title: 'Secure Sockets Layer toolkit' },
       ],
       disks: [

@@ -4,7 +4,7 @@ import { testBench } from '../testing/bench.ts'
 import { scenarioPveVersions, scenarios } from './index.ts'
 
 describe('every scenario', () => {
-  it.each(Object.keys(scenarios).flatMap((name) => [[name, '9.2'] as const, [name, '8.4'] as const]))(
+  it.each(Object.keys(scenarios).flatMap((name) => [[name, '9.3'] as const, [name, '8.4'] as const]))(
     '%s begins on %s',
     async (scenario, pve) => {
       const bench = await testBench({ scenario, pve, speed: 1 })

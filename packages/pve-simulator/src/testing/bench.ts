@@ -2,6 +2,7 @@ import { request } from 'node:https'
 import { jsonFieldsOf, stringField, type JsonFields } from '../control/input.ts'
 import { Simulator } from '../simulator.ts'
 import type { PveVersion, WorldDescription } from '../world/description.ts'
+import { pveVersions } from '../world/pve-versions.ts'
 import type { World } from '../world/world.ts'
 
 export interface Reply {
@@ -124,7 +125,7 @@ export interface BenchOptions {
 }
 
 export async function testBench(options: BenchOptions = {}): Promise<TestBench> {
-  const { scenario = 'home-lab', pve = '9.2', speed = 50 } = options
+  const { scenario = 'home-lab', pve = pveVersions[0], speed = 50 } = options
   const simulator = new Simulator({ scenario, pve, speed, port: 0, controlPort: 0 })
   await simulator.start()
   if (options.description) await simulator.change('given', { description: options.description })

@@ -8,6 +8,7 @@ import { demoAcl, demoUsers } from './accounts.ts'
 import { makeCeph } from './ceph.ts'
 import type { GuestDescription, PveVersion, TaskDescription, WorldDescription } from './description.ts'
 import { startStorageGrowth } from './growth.ts'
+import { registerDescribed } from './guest-uid.ts'
 import { isTemplate, makeGuest } from './guest.ts'
 import { isUp, makeNode } from './node.ts'
 import { makeStorage } from './storage.ts'
@@ -82,6 +83,8 @@ function addStorages(world: World, description: WorldDescription): void {
 
 export function addGuest(world: World, given: GuestDescription): void {
   const guest = makeGuest(given, world.now())
+  if (!given.complete && given.config?.meta === undefined && !given.without?.includes('meta'))
+    registerDescribed(world, guest)
   world.guests.set(given.vmid, guest)
   startEpisodes(world, guest)
   if (!world.nodes.get(given.node)?.member && world.cluster) world.ghosts.add(given.node)

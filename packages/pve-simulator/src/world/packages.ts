@@ -1,6 +1,39 @@
-import type { PackageDescription } from './description.ts'
+import type { PackageDescription, PveVersion } from './description.ts'
 import type { Node } from './node.ts'
 import type { World } from './world.ts'
+
+const on92 = {
+  'proxmox-ve': '9.2.0',
+  'pve-manager': '9.2.11',
+  'qemu-server': '9.2.6',
+  'pve-container': '6.1.10',
+  'pve-cluster': '9.1.6',
+  'libpve-storage-perl': '9.1.7',
+}
+
+const packageVersions: Readonly<Record<PveVersion, typeof on92>> = {
+  '9.3': {
+    'proxmox-ve': '9.3.0',
+    'pve-manager': '9.3.1',
+    'qemu-server': '9.2.26',
+    'pve-container': '6.1.30',
+    'pve-cluster': '9.1.17',
+    'libpve-storage-perl': '9.1.26',
+  },
+  '9.2': on92,
+  '9.1': on92,
+  '8.4': {
+    'proxmox-ve': '8.4.0',
+    'pve-manager': '8.4.21',
+    'qemu-server': '8.4.10',
+    'pve-container': '5.3.5',
+    'pve-cluster': '8.1.3',
+    'libpve-storage-perl': '8.3.8',
+  },
+}
+
+/** The versions of PVE's own packages before any update. */
+export const packageVersionsOf = ({ pve }: Pick<World, 'pve'>): typeof on92 => packageVersions[pve]
 
 export const initialQemuOf = ({ pve }: Pick<World, 'pve'>): string => (pve === '8.4' ? '9.2.0-7' : '10.0.13-1')
 

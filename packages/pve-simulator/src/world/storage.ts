@@ -103,6 +103,12 @@ export const volumesOn = (storage: Storage, node: string): Volume[] =>
   )
 
 /** Whether a storage is a directory with ordinary files. */
+const narrowContent: Readonly<Record<string, string>> = { images: 'vm-vol', rootdir: 'ct-vol' }
+
+/** Whether a storage takes a kind of content. For guests' disks, PVE 9.3 has a second, narrower content type. */
+export const allowsContent = ({ content }: Pick<Storage, 'content'>, kind: string): boolean =>
+  content.split(',').some((type) => type === kind || type === narrowContent[kind])
+
 export const isFileBased = (storage: Storage): boolean =>
   ['dir', 'nfs', 'cifs', 'cephfs', 'btrfs'].includes(storage.type)
 

@@ -99,6 +99,8 @@ export class World {
   readonly tasks: TaskStore
   readonly nodes = new Map<string, Node>()
   readonly guests = new Map<number, Guest>()
+  /** The IDs of deleted guests, which the option `next-id` can keep from being used again. */
+  readonly formerGuestIds = new Set<number>()
   readonly storages = new Map<string, Storage>()
   readonly services = new Map<string, HaService>()
   readonly fingerprints = new Map<string, string>()

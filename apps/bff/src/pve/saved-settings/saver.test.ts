@@ -28,7 +28,7 @@ test('settings are saved soon after the start, with the reading token and withou
   for (let seconds = 0; seconds < 90; seconds += 15) await passTime(world, 15)
   room.mockRestore()
   const saved = await content()
-  expect(saved).toMatchObject({ version: '9.2.11', clusterName: null, unread: [] })
+  expect(saved).toMatchObject({ version: '9.3.1', clusterName: null, unread: [] })
   expect(saved.guests.map(({ vmid, wasRunning }) => `${vmid} ${wasRunning}`).toSorted()).toEqual([
     '100 true',
     '101 true',

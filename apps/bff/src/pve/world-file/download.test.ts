@@ -38,7 +38,7 @@ test('only users who may see the whole cluster get a copy of it', async () => {
   await auditor.signIn(params.cluster, 'auditor@pve')
   await eventually(async () => (await guestsOf(auditor, params.cluster)).length > 0, 'the first reading')
   const file = await auditor.call('readWorld', { params })
-  expect(file).toMatchObject({ format: 'steward-world', pve: '9.2', world: { nodes: [{ name: 'node-1' }, {}, {}] } })
+  expect(file).toMatchObject({ format: 'steward-world', pve: '9.3', world: { nodes: [{ name: 'node-1' }, {}, {}] } })
   // Omitted sections are named without PVE's error messages.
   expect(file.leftOut.map(({ part }) => part)).toContain('storage contents')
 

@@ -18,11 +18,13 @@ import {
   takeFlock,
   volumePath,
 } from '../../guests/files.ts'
+import { requireAllowedGuestId } from '../../guests/guest-ids.ts'
 import { clearLock } from '../../guests/start.ts'
 import type { ApiCall, Handlers } from '../../protocol/context.ts'
 import { serverError, noQuorumError } from '../../protocol/errors.ts'
 import { hash, seededUuid } from '../../sim/random.ts'
 import type { TaskWorker } from '../../tasks/task.ts'
+import { newRegistration, withRegistration } from '../../world/guest-uid.ts'
 import {
   isCloudInitVolume,
   isRunning,
@@ -66,6 +68,7 @@ function plan(call: ApiCall, guest: Guest): Plan {
     throw serverError(
       `unable to create ${guest.type === 'lxc' ? 'CT' : 'VM'} ${planned.newid}: config file already exists`,
     )
+  requireAllowedGuestId(world, planned.newid)
   return planned
 }
 
@@ -144,7 +147,7 @@ function stub(call: ApiCall, source: Guest, planned: Plan): Guest {
     },
     world.now(),
   )
-  made.config = config
+  made.config = withRegistration(config, newRegistration(world, made.vmid))
   made.files = new Map(source.files)
   made.system = source.system
   return made

@@ -9,14 +9,17 @@ import {
 import { configInBackup, failedRestoreCommand, pinBackupConfigs, whyUnopenable } from '../../guests/backup-config.ts'
 import { sourceImageHasAgent, allocateDrives, checkDrives, driveKeyPattern } from '../../guests/drives.ts'
 import { requireUnlocked, requireWritableConfig, takeFlock } from '../../guests/files.ts'
+import { requireAllowedGuestId } from '../../guests/guest-ids.ts'
 import { withGeneratedMacs, withNewIdentity } from '../../guests/macs.ts'
+import { registrationAfterRestore } from '../../guests/restore-uid.ts'
 import { startGuest } from '../../guests/start.ts'
 import type { ApiCall, Handlers } from '../../protocol/context.ts'
 import { badParamsError, permissionError, serverError, noQuorumError } from '../../protocol/errors.ts'
 import { hash, seededUuid } from '../../sim/random.ts'
 import type { TaskWorker } from '../../tasks/task.ts'
+import { withRegistration } from '../../world/guest-uid.ts'
 import { isCloudInitVolume, drivesOf, isRunning, makeGuest, type Config, type Guest } from '../../world/guest.ts'
-import { addUsedBytes, isOnNode, pathOf, volumesOn } from '../../world/storage.ts'
+import { addUsedBytes, isOnNode, pathOf, volumesOn, allowsContent } from '../../world/storage.ts'
 import type { World } from '../../world/world.ts'
 import { removeFromHaRules } from '../ha-resources.ts'
 import { configOf } from './config-qemu.ts'
@@ -24,6 +27,7 @@ import { checkContainerNetworkCards } from './lxc.ts'
 import { rejectRootOnlyParams } from './power-qemu.ts'
 
 const notStored = new Set([
+  'allow-identity-mismatch',
   'archive',
   'force',
   'live-restore',
@@ -74,6 +78,7 @@ function create(call: ApiCall, type: Guest['type']): string {
     const text = `${kind} ${vmid} already exists on node '${there.node}'`
     throw serverError(type === 'lxc' ? text : `unable to create VM ${vmid} - ${text}`)
   }
+  if (!there) requireAllowedGuestId(world, vmid)
   if (pool !== undefined && !world.access.pools.has(pool)) throw serverError(`no such pool '${pool}'`)
   if (there && isRunning(there)) throw serverError(`unable to restore ${kind} ${vmid} - vm is running`)
   if (there && String(there.config.protection ?? 0) === '1')
@@ -97,7 +102,7 @@ function needRootStorage(call: ApiCall, { rootfs }: Config): void {
   const storage = call.world.storage(call.text('storage') ?? 'local')
   if (!isOnNode(storage, call.node.name))
     throw serverError(`storage '${storage.id}' is not available on node '${call.node.name}'`)
-  if (!storage.content.split(',').includes('rootdir'))
+  if (!allowsContent(storage, 'rootdir'))
     throw badParamsError({ storage: `storage '${storage.id}' does not support container directories` })
   if (!call.may(`/storage/${storage.id}`, 'Datastore.AllocateSpace'))
     call.need(`/storage/${storage.id}`, 'Datastore.AllocateSpace')
@@ -130,10 +135,16 @@ async function createBody(call: ApiCall, type: Guest['type'], config: Config, wo
   // The backup may belong to the guest that is being replaced.
   const saved = backup && configInBackup(world, backup)
   const held = saved && allowedOf(call, { saved: type === 'qemu' ? withoutHostDisks(saved) : saved, config }, worker)
+  const registration = registrationAfterRestore(call, kind, saved)
   const guest = makeGuest({ vmid, type, node: node.name, run: 'stopped', age: 0 }, world.now())
   // Its disk has never booted.
   guest.files.clear()
-  guest.config = { ...base(vmid, type, world.seconds()), ...withGeneratedMacs(config, vmid) }
+  // Containers have a time of creation since they have a uid.
+  const created = registration && !backup && { meta: `ctime=${world.seconds()}` }
+  guest.config = withRegistration(
+    { ...created, ...base(vmid, type, world.seconds()), ...withGeneratedMacs(config, vmid) },
+    registration,
+  )
   guest.config.lock = 'create'
   // A backup that a scenario describes holds what is in its guest now.
   guest.system = backup?.system ?? world.guests.get(backup?.vmid ?? 0)?.system ?? guest.system
@@ -156,14 +167,16 @@ async function createBody(call: ApiCall, type: Guest['type'], config: Config, wo
     const { lock: _lock, ...own } = guest.config
     const drives = { ...own, ...archivedConfig(call, type, { config, held }), ...withGeneratedMacs(config, vmid) }
     guest.config = {
-      ...allocateDrives(call, { ...guest, config: {} }, drives, (line) => worker.log(line)),
+      ...allocateDrives(call, { ...guest, config: {} }, withRegistration(drives, registration), (line) =>
+        worker.log(line),
+      ),
       lock: 'create',
     }
     enrolKeys(call, guest.config)
     await worker.sleep(1)
   } catch (error) {
     // PVE leaves an empty VM, which is not in the pool (seen on 9.2).
-    if (type === 'qemu' && backup?.damaged) guest.config = { memory: 128 }
+    if (type === 'qemu' && backup?.damaged) guest.config = withRegistration({ memory: 128 }, registration)
     else world.guests.delete(vmid)
     world.touch()
     const text = error instanceof Error ? error.message : String(error)
@@ -301,7 +314,7 @@ const placeOf = (type: Guest['type'], storage: string | undefined): string =>
  * parse_backup_hints).
  */
 function needImages(call: ApiCall, id: string): void {
-  if (!call.world.storage(id).content.split(',').includes('images'))
+  if (!allowsContent(call.world.storage(id), 'images'))
     throw new Error(`Content type 'images' is not available on storage '${id}'`)
 }
 
@@ -379,6 +392,7 @@ async function destroyBody(call: ApiCall, guest: Guest, worker: TaskWorker): Pro
   if (call.flag('purge')) purge(call, guest, worker)
   keepInBackups(world, guest)
   world.guests.delete(guest.vmid)
+  world.formerGuestIds.add(guest.vmid)
   world.firewalls.delete(`guest/${guest.vmid}`)
   for (const pool of world.access.pools.values()) pool.guests.delete(guest.vmid)
   world.access.acl = world.access.acl.filter((entry) => entry.path !== `/vms/${guest.vmid}`)

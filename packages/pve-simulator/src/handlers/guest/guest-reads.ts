@@ -5,6 +5,7 @@ import { guestMetricsOf, advanceIoCounters, bytesPerOperation } from '../../stat
 import { bootFailureOf } from '../../symptoms/boot.ts'
 import { pressureFields, strainOf, swappedBytesOf } from '../../symptoms/episodes.ts'
 import { currentAddresses, prefixOf } from '../../symptoms/network.ts'
+import { registrationOf } from '../../world/guest-uid.ts'
 import {
   drivesOf,
   isAgentEnabled,
@@ -52,6 +53,11 @@ function pressureOf(call: ApiCall, guest: Guest): Row {
   const fields = pressureFields(strainOf(call.world, guest, call.world.seconds()))
   if (guest.type === 'qemu') return fields
   return Object.fromEntries(Object.entries(fields).map(([name, value]) => [name, value.toFixed(2)]))
+}
+
+function uidOf({ config }: Guest): Row {
+  const uid = registrationOf(config)?.uid
+  return uid === undefined ? {} : { uid }
 }
 
 function haOf(world: World, guest: Guest): Row {
@@ -175,6 +181,7 @@ async function qemuCurrent(call: ApiCall): Promise<Row> {
   return {
     ...common(call, guest),
     ...pressureOf(call, guest),
+    ...uidOf(guest),
     qmpstatus: state,
     ha: haOf(world, guest),
     ...(isAgentEnabled(guest.config) ? { agent: 1 } : {}),
@@ -213,7 +220,13 @@ function lxcFields(guest: Guest): Row {
 
 function lxcCurrent(call: ApiCall): Row {
   const guest = call.lxc()
-  return { ...common(call, guest), ...lxcFields(guest), ...pressureOf(call, guest), ha: haOf(call.world, guest) }
+  return {
+    ...common(call, guest),
+    ...lxcFields(guest),
+    ...pressureOf(call, guest),
+    ...uidOf(guest),
+    ha: haOf(call.world, guest),
+  }
 }
 
 const lxcList = (call: ApiCall): Row[] =>

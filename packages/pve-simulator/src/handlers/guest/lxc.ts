@@ -14,6 +14,7 @@ import type { ApiCall, Handlers } from '../../protocol/context.ts'
 import { badParamsError, serverError } from '../../protocol/errors.ts'
 import { addressFormatError } from '../../protocol/formats.ts'
 import { replugChangedCard } from '../../symptoms/network.ts'
+import { registerOnWrite } from '../../world/guest-uid.ts'
 import {
   isRunning,
   isTemplate,
@@ -23,6 +24,7 @@ import {
   withRawLxcPairs,
   type Guest,
 } from '../../world/guest.ts'
+import { isSince } from '../../world/pve-versions.ts'
 import { requestHaPowerAction } from '../ha-requests.ts'
 import { configOf, resizedDiskBytes, pendingRows } from './config-qemu.ts'
 import { startGuestTask, abortPendingShutdowns, rejectRootOnlyParams, shutdownTimeoutSec } from './power-qemu.ts'
@@ -112,15 +114,25 @@ function suspend(call: ApiCall): string {
   })
 }
 
-/** PVE refuses the whole call instead of omitting `env` (docs/dev/pve-behaviour.md §3.10). */
-function requireEnvPrivilege(call: ApiCall, ...sections: readonly Row[]): void {
-  if (sections.some((section) => 'env' in section)) call.need(`/vms/${call.vmid}`, 'VM.Config.Options')
+/** Whether `env` is left out for this caller. Before 9.3, PVE refuses the whole call (docs/dev/pve-behaviour.md §3.10). */
+function hidesEnv(call: ApiCall, ...sections: readonly Row[]): boolean {
+  if (!sections.some((section) => 'env' in section)) return false
+  if (!isSince('9.3', call.world)) call.need(`/vms/${call.vmid}`, 'VM.Config.Options')
+  return !call.may(`/vms/${call.vmid}`, 'VM.Config.Options')
+}
+
+function visibleTo(call: ApiCall, settings: Row): Row {
+  const { env: _env, ...others } = settings
+  return hidesEnv(call, settings) ? others : settings
 }
 
 function pending(call: ApiCall): Row[] {
   const guest = call.lxc()
-  requireEnvPrivilege(call, guest.config, guest.pending)
-  return [...pendingRows(guest).filter(({ key }) => key !== 'lxc'), { key: 'digest', value: configDigestOf(guest) }]
+  const hidden = hidesEnv(call, guest.config, guest.pending) ? ['lxc', 'env'] : ['lxc']
+  return [
+    ...pendingRows(guest).filter(({ key }) => !hidden.includes(String(key))),
+    { key: 'digest', value: configDigestOf(guest) },
+  ]
 }
 
 function config(call: ApiCall): Row {
@@ -129,13 +141,11 @@ function config(call: ApiCall): Row {
   if (name !== undefined) {
     const snapshot = guest.snapshots.find((candidate) => candidate.name === name)
     if (!snapshot) throw serverError(`snapshot '${name}' does not exist`)
-    requireEnvPrivilege(call, snapshot.config)
-    return { ...withRawLxcPairs(snapshot.config), digest: configDigestOf(guest) }
+    return { ...visibleTo(call, withRawLxcPairs(snapshot.config)), digest: configDigestOf(guest) }
   }
   const merged: Row = { ...withRawLxcPairs(guest.config), ...(call.flag('current') ? {} : guest.pending) }
-  requireEnvPrivilege(call, merged)
   if (guest.parent !== undefined) merged.parent = guest.parent
-  return { ...merged, digest: configDigestOf(guest) }
+  return { ...visibleTo(call, merged), digest: configDigestOf(guest) }
 }
 
 /** Validates a container's network card settings (pve-container: src/PVE/LXC/Config.pm, netconf_desc). */
@@ -200,6 +210,7 @@ async function put(call: ApiCall): Promise<null> {
       if (fault) throw badParamsError({ [key]: `unable to hotplug ${key}: ${fault}\n` })
       noteBound(guest, key)
     }
+    registerOnWrite(call.world, guest)
     for (const key of revert) {
       delete guest.pending[key]
       guest.pendingDelete.delete(key)
@@ -247,7 +258,8 @@ function resize(call: ApiCall): string {
     requireWritableConfig(call.world, guest)
     await worker.sleep(1)
     if (disk === 'rootfs' && drive.size > 0) guest.diskUsed *= drive.size / size
-    guest.config[disk] = `${drive.volid},size=${formatPveSize(size)}`
+    const options = drive.options.split(',').filter((option) => option !== '' && !option.startsWith('size='))
+    guest.config[disk] = [drive.volid, ...options, `size=${formatPveSize(size)}`].join()
     call.world.touch()
   })
 }

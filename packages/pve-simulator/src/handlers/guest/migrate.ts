@@ -5,7 +5,7 @@ import type { ApiCall, Handlers } from '../../protocol/context.ts'
 import { badParamsError, serverError } from '../../protocol/errors.ts'
 import { shuffled } from '../../sim/random.ts'
 import { isCloudInitVolume, drivesOf, isRunning, lockOf, type Guest } from '../../world/guest.ts'
-import { isOnNode } from '../../world/storage.ts'
+import { isOnNode, allowsContent } from '../../world/storage.ts'
 import { requestHaMigration } from '../ha-requests.ts'
 import { startGuestTask, rejectRootOnlyParams } from './power-qemu.ts'
 
@@ -87,8 +87,7 @@ function checkStorages(call: ApiCall, guest: Guest, { target, given }: Places): 
       const storage = needEnabled(part.split(':').at(-1) ?? '', target)
       call.need(`/storage/${storage.id}`, 'Datastore.AllocateSpace')
       const [content, name] = guest.type === 'lxc' ? ['rootdir', 'container directories'] : ['images', 'vm images']
-      if (!storage.content.split(',').includes(content))
-        throw serverError(`storage '${storage.id}' does not support ${name}`)
+      if (!allowsContent(storage, content)) throw serverError(`storage '${storage.id}' does not support ${name}`)
     }
   } else if (guest.type === 'qemu')
     for (const { key, storage } of drivesOf(guest.config))

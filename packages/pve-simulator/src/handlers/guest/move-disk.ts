@@ -5,6 +5,7 @@ import { formatOfFile, requireUnlocked, requireWritableConfig, takeFlock } from 
 import type { ApiCall, Handlers } from '../../protocol/context.ts'
 import { badParamsError, serverError } from '../../protocol/errors.ts'
 import { isRunning, parseDrive, formatPveSize, type Guest } from '../../world/guest.ts'
+import { allowsContent } from '../../world/storage.ts'
 import { startGuestTask } from './power-qemu.ts'
 
 /** Moves a disk to another storage; for a VM, also while it runs (qemu-server: src/PVE/API2/Qemu.pm, move_vm_disk). */
@@ -54,7 +55,7 @@ function check(call: ApiCall, guest: Guest, key: string, storage: string) {
     throw serverError(
       `you can't move a ${guest.type === 'lxc' ? 'volume' : 'disk'} with snapshots and delete the source`,
     )
-  if (!call.world.storage(storage).content.includes(guest.type === 'lxc' ? 'rootdir' : 'images'))
+  if (!allowsContent(call.world.storage(storage), guest.type === 'lxc' ? 'rootdir' : 'images'))
     throw badParamsError({
       storage: `storage '${storage}' does not support ${guest.type === 'lxc' ? 'container' : 'vm'} images`,
     })

@@ -13,7 +13,9 @@ import { guestSupportsFeature } from '../../guests/volume-features.ts'
 import type { ApiCall, Handler, Handlers } from '../../protocol/context.ts'
 import { serverError } from '../../protocol/errors.ts'
 import type { TaskWorker } from '../../tasks/task.ts'
+import { registrationOf, withRegistration } from '../../world/guest-uid.ts'
 import { maxMemory, drivesOf, isAgentEnabled, isRunning, nameOf, type Guest, type Snapshot } from '../../world/guest.ts'
+import { isSince } from '../../world/pve-versions.ts'
 import { startGuestTask } from './power-qemu.ts'
 
 type Row = Record<string, unknown>
@@ -187,11 +189,17 @@ const remove =
     })
   }
 
+/** Since PVE 9.3, a rollback that leaves a running guest stopped, or the reverse, counts as a power action. */
+function requirePowerPrivilege(call: ApiCall, guest: Guest, name: string): void {
+  const starts = call.flag('start') || guest.snapshots.some((snapshot) => snapshot.name === name && snapshot.vmstate)
+  if (isSince('9.3', call.world) && starts !== isRunning(guest)) call.need(`/vms/${guest.vmid}`, 'VM.PowerMgmt')
+}
+
 const rollback =
   (kind: Kind): Handler =>
   (call) => {
-    guestOf(call, kind)
     const name = call.needed('snapname')
+    requirePowerPrivilege(call, guestOf(call, kind), name)
     return startGuestTask(call, `${prefix(kind)}rollback`, async (worker, guest) => {
       await takeFlock(worker, guest)
       const snapshot = guest.snapshots.find((candidate) => candidate.name === name)
@@ -212,7 +220,7 @@ const rollback =
       const kept = Object.entries(guest.config).filter(
         ([key, value]) => isKeptAtRollback(key) && !attached.has(String(value)),
       )
-      guest.config = { ...Object.fromEntries(kept), ...snapshot.config }
+      guest.config = withRegistration({ ...Object.fromEntries(kept), ...snapshot.config }, registrationOf(guest.config))
       for (const key of Object.keys(runningState)) delete guest.config[key]
       guest.system = snapshot.system
       guest.pending = {}

@@ -58,8 +58,8 @@ export function homeNode(name: string, more: Partial<NodeDescription> = {}): Nod
 export const pendingUpdates: NonNullable<NodeDescription['updates']> = [
   {
     Package: 'pve-manager',
-    Version: '9.2.12',
-    OldVersion: '9.2.11',
+    Version: '9.3.2',
+    OldVersion: '9.3.1',
     Title: 'Proxmox Virtual Environment Management Tools',
     changes: ['ui: show the state of replication jobs again', 'api: nodes: check the certificate of a proxied call'],
   },

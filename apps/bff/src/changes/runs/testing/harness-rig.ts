@@ -162,7 +162,7 @@ export async function openRig(simulator: Simulator, testCase: HarnessCase): Prom
   await simulator.ask(testCase.world ? '/world' : '/scenario', {
     world: testCase.world,
     name: testCase.scenario,
-    pve: testCase.pve ?? '9.2',
+    pve: testCase.pve ?? '9.3',
     speed: testCase.ssh ? 2 : 200,
     quiet: true,
   })

@@ -346,7 +346,7 @@ const user = 'userone@office'
 
 /** A world with the plain names of names.ts. */
 export function plainWorld(draw: SeededRandom): RandomWorld {
-  const pve = draw.one(['9.2', '9.2', '9.1', '8.4'])
+  const pve = draw.one(['9.3', '9.2', '9.1', '8.4'])
   const names = ['ash', 'beech', 'chestnut'].slice(0, draw.one([1, 2, 3, 3]))
   const isCluster = names.length > 1
   const storages = [local(draw), ...others.filter(() => draw.chance(0.55)).map((make) => make(draw))]
