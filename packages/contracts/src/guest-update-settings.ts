@@ -1,7 +1,11 @@
 import { z } from 'zod'
 
 export const GuestUpdateSettings = z.object({
-  rollBack: z.boolean().describe('Roll back without asking if the update breaks the guest.'),
+  rollBack: z
+    .boolean()
+    .describe(
+      'Roll back without asking if the update breaks the guest. That loses what it has written since the snapshot.',
+    ),
   reboot: z.boolean().describe('Reboot the guest if the update needs it.'),
   isCritical: z.boolean().describe('Other guests depend on this one, so it is updated last and alone.'),
   backupStorage: z

@@ -29,7 +29,7 @@ export async function seedDemoGuestUpdates(root: Actor, { runs, channel, nodes }
     .guests.filter(({ obstacle }) => obstacle === null)
     .map(({ vmid, looksCritical }) => ({
       vmid,
-      settings: { rollBack: true, reboot: true, isCritical: looksCritical, backupStorage: null },
+      settings: { rollBack: false, reboot: true, isCritical: looksCritical, backupStorage: null },
     }))
   await runs.guestUpdates.saveSettings(root, guests)
   await seedDemoApplications(root, runs)

@@ -23,12 +23,12 @@ export const RollbackCoverage = z
     others: z
       .array(
         z.object({
-          kind: z.enum(['application', 'container', 'service', 'unknown']),
+          kind: z.enum(['application', 'container', 'service', 'process', 'unknown']),
           name: z.string(),
           startsAtBoot: z.boolean(),
         }),
       )
-      .describe('What else runs in the guest, and is rolled back too. `unknown`: the services could not be read.'),
+      .describe('What else runs in the guest, and is rolled back too. `unknown`: not all of it could be read.'),
   })
   .describe('What a rollback of the guest means for one application. All names are untrusted input.')
 export type RollbackCoverage = z.infer<typeof RollbackCoverage>

@@ -228,6 +228,8 @@ export type RuleInput = {
       isAttended?: boolean
     }[]
     leftBackups?: readonly { vmid: number; volid: string }[]
+    /** One time for each guest whose automatic rollback an update of Steward has turned off. */
+    rollbacksWithdrawnAt?: readonly number[]
     securityFixes: readonly { vmid: number; since: number; count: number; packages: string }[]
   }>
   /** Guests whose last conclusive restore test has failed, and the VMIDs of copies that no test is using. */

@@ -96,6 +96,7 @@ import { guestPaused } from './power/guest-paused.ts'
 import { guestPrelaunch } from './power/guest-prelaunch.ts'
 import { guestQemuReplaced } from './version/guest-qemu-replaced.ts'
 import { guestRestartsOften } from './power/guest-restarts-often.ts'
+import { guestRollbackTurnedOff } from './guest/updates/guest-rollback-turned-off.ts'
 import { guestSecurityFixesWaiting } from './guest/updates/guest-security-fixes-waiting.ts'
 import { guestShutInside } from './power/guest-shut-inside.ts'
 import { guestSilentSinceStart } from './guest/guest-silent-since-start.ts'
@@ -337,6 +338,7 @@ export const rules: readonly AnyRule[] = [
   guestPrelaunch,
   guestQemuReplaced,
   guestRestartsOften,
+  guestRollbackTurnedOff,
   guestSecurityFixesWaiting,
   guestShutInside,
   guestSilentSinceStart,

@@ -58,6 +58,10 @@ export type ProjectDescription = ReadonlyInferred<typeof Project>
 export const Docker = z.strictObject({
   projects: z.array(Project),
   lacksCompose: z.boolean().exactOptional(),
+  /** The images are on the boot disk, whatever `freeBytes` says, as in a new installation of Docker 29. */
+  usesContainerd: z.boolean().exactOptional(),
+  /** What a user runs beside Docker, without a service. */
+  programs: z.array(z.string()).exactOptional(),
   /** By default what is free on the boot disk. */
   freeBytes: nonNegativeNumber.exactOptional(),
   /** By default 15 and 5. */

@@ -6,9 +6,10 @@ import { requireGuest, type GuestReadings } from '../shared/guest/read-guest.ts'
 import { say } from '../say.ts'
 import { quorateCheck } from '../shared/quorum.ts'
 import { keepDays } from './order.ts'
-import { rollsBackByItself, type SharedReadings, type UpdateInput, type UpdateReadings } from './readings.ts'
+import type { SharedReadings, UpdateInput, UpdateReadings } from './readings.ts'
 import { rollbackWithinSec } from './recovery-steps.ts'
 import { joinSome } from './report.ts'
+import { rollsBackPackages } from './rollback-rule.ts'
 
 export function updateChecks(input: UpdateInput, readings: UpdateReadings): RunCheck[] {
   const { guest, settings, obstacle, webPage, pending, self } = readings
@@ -86,7 +87,7 @@ export function saveChecks({ save }: SharedReadings): RunCheck[] {
 function recoveryChecks(readings: UpdateReadings): RunCheck[] {
   const { self, save, outsideSnapshot } = readings
   if (self) return [warn('recovery', say('guest-update.own-guest'))]
-  if (!rollsBackByItself(readings))
+  if (!rollsBackPackages(readings))
     return [
       inform('recovery', say(save.kind === 'backup' ? 'guest-update.will-offer-restore' : 'guest-update.will-ask')),
     ]

@@ -152,7 +152,3 @@ async function reachedProtectedLimit(
   const count = (await pve.backup.files({ node, storage, vmid })).filter((file) => file.protected).length
   return limit >= 0 && count >= limit ? limit : null
 }
-
-/** Steward cannot watch its own guest reboot or roll back, and a restore from a backup takes too long to do unasked. */
-export const rollsBackByItself = ({ settings, save, self }: UpdateReadings): boolean =>
-  settings?.rollBack === true && save.kind === 'snapshot' && !self

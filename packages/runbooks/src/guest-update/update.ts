@@ -7,9 +7,10 @@ import { updateChecks } from './checks.ts'
 import { keepDays } from './order.ts'
 import { countStep, recountStep, resumeSteps, startStep, waitStep } from './install-steps.ts'
 import { updateLocks, updatePermissions } from './needs.ts'
-import { readForUpdate, rollsBackByItself, UpdateInput, type UpdateReadings } from './readings.ts'
+import { readForUpdate, UpdateInput, type UpdateReadings } from './readings.ts'
 import { automaticRollbackSteps, rebootStep, restartSteps } from './recovery-steps.ts'
 import { hasInstallEnded, isRolledBack } from './report.ts'
+import { rollsBackPackages } from './rollback-rule.ts'
 import { resultStep } from './result-step.ts'
 import { discardSnapshotStep, snapshotOrBackupStep, wayBack } from './save-steps.ts'
 import { relocated, type PackageUpdate } from './update-context.ts'
@@ -40,7 +41,7 @@ export const guestUpdate = defineRunbook<UpdateInput, UpdateReadings>({
       ...(settings?.reboot && !self ? [rebootStep(installed)] : []),
       checkStep(update, 'check', hasInstallEnded),
       ...(self ? [] : restartSteps(checked)),
-      ...(rollsBackByItself(readings)
+      ...(rollsBackPackages(readings)
         ? [...automaticRollbackSteps(restarted), checkStep(restarted, 'check-rollback', isRolledBack)]
         : []),
       recountStep(update),
@@ -50,7 +51,7 @@ export const guestUpdate = defineRunbook<UpdateInput, UpdateReadings>({
   },
   impact: (_, readings) => ({
     downtime: 'maybe',
-    data: rollsBackByItself(readings) ? 'if-rolled-back' : 'none',
+    data: rollsBackPackages(readings) ? 'if-rolled-back' : 'none',
     says: say('guest-update.costs'),
   }),
   confirm: ({ vmid, by }, { guest, count }) =>

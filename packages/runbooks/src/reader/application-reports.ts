@@ -76,16 +76,22 @@ export type ComposeProject = {
   pages: string[]
 }
 
+export type DockerDirectory = { path: string; freeBytes: number; fileSystems: GuestFileSystem[] }
+
 export type DockerInventory = {
   projects: ComposeProject[]
   /** Containers outside Compose. */
   containers: (DockerContainer & { tool: string | null })[]
   /** Whether `docker compose`, version 2 or later, is there. */
   hasCompose: boolean
-  /** Where Docker keeps images and containers; null if that could not be read. */
-  dataRoot: { path: string; freeBytes: number; fileSystems: GuestFileSystem[] } | null
-  /** Running services outside Docker, without those that every system has. null if they could not be read. */
+  /** Docker's own directory; null if that could not be read. */
+  dataRoot: DockerDirectory | null
+  /** Where containerd keeps the images and the containers' layers, if that is not in `dataRoot`. */
+  imageStore?: DockerDirectory | null
+  /** Running services and open ports outside Docker, without those of every system. null if they could not be read. */
   otherServices: string[] | null
+  /** The same for programs that no service runs, as in tmux or in rootless containers. */
+  otherProcesses: string[] | null
 }
 
 export type ApplicationListing =

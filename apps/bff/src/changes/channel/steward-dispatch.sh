@@ -1468,7 +1468,8 @@ action_pull() {
     echo "$service $replicas $reference $old ${new:-$old}"
   done >"$record/services.new" || return
   report_images $(column 4,5 <"$record/services.new") | sed -n 's/^|\(\["image"\)/\1/p' >"$record/images"
-  sync -f "$(dock info -f '{{.DockerRootDir}}')"
+  find_store
+  sync -f "$root" "$store"
   sync -f "$record"
   mv "$record/services.new" "$record/services"
 }
@@ -1587,7 +1588,7 @@ restart_service() {
 }
 
 resolve_paths() {
-  sed -En 's/^\["(mount|volume|root)","(\/[^"\\]*)".*/\2/p' | sort -u | while IFS= read -r path && in_time; do
+  sed -En 's/^\["(mount|volume|root|store)","(\/[^"\\]*)".*/\2/p' | sort -u | while IFS= read -r path && in_time; do
     timeout -s KILL 3 sh -c 'kind=data; [ -d "$0/." ] || [ -f "$0" ] || [ ! -e "$0" ] || kind=special
       real=$(readlink -f "$0") && case $real in *[[:cntrl:]]*) ;; *) printf "%s\t%s\t%s\t.\n" $kind "$0" "$real" ;; esac' "$path"
   done
@@ -1600,14 +1601,26 @@ list_disks() {
   done
 }
 volume_rows='["volume",{{$to := ""}}{{range split (index .Options "o") ","}}{{if eq . "bind" "rbind"}}{{$to = index $.Options "device"}}{{end}}{{end}}{{json $to}},{{json .Name}},{{json .Driver}},{{json (index .Options "type")}}]'
-report_storage() {
+find_store() {
   root=$(dock info -f '{{.DockerRootDir}}')
+  store=$root
+  dock info -f '{{.DriverStatus}}' | grep -q io.containerd.snapshotter || return
+  store=$({
+    sed -En 's|^[^ ]+ [^ ]*/rootfs/[a-z-]+/[0-9a-f]{64} .*upperdir=(/[^, ]*)/io\.containerd\.snapshotter.*|\1|p' "$top/proc/mounts"
+    sed -En "s/^root *= *[\"'](.+)[\"'].*/\1/p" "$top/etc/containerd/config.toml"
+    [ -d "$top/var/lib/containerd" ] && echo /var/lib/containerd || lines "$root"
+  } | head -n 1)
+}
+report_storage() {
+  ! find_store || section sizes 60000 "$(dock image ls -a --no-trunc --format '{{.ID}} {{.Size}}' | grep -F "$(lines "$brief" | column 3)")"
   volumes=$(
     lines "[\"root\",\"$root\"]"
+    [ "$store" = "$root" ] || lines "[\"store\",\"$store\"]"
     dock volume inspect -f "$volume_rows" -- $(lines "$rows" | sed -En 's/^\["mount",.*,"volume","([A-Za-z0-9_.-]+)",[a-z]+]$/\1/p' | sort -u)
   )
   section volumes 40000 "$volumes"
   fact free "$(timely stat -f -c '%S %a' "$root")"
+  [ "$store" = "$root" ] || fact store-free "$(timely stat -f -c '%S %a' "$store")"
   section paths 60000 "$(lines "$rows
 $volumes" | resolve_paths)"
   section mounts 60000 "$(all_mounts | grep -Ev '^/(proc|sys|snap)/|^[^ ]+ [^ ]+ nsfs |^[^ ]*/[0-9a-f]{64}(/merged|/mounts/[a-z]+|/rootfs)? ')"
@@ -1620,7 +1633,18 @@ report_databases() {
       sed -En "s/^ *[0-9]+: [0-9A-F:]+ ([0-9A-F]+:(0599|05F1|0CEA|1538|18EB|6989)) .*/$name \1/p" | sort -u | head -n 10
   done)"
 }
+list_programs() {
+  for proc in "$top"/proc/[0-9]*; do
+    read -r size _ <"$proc/statm" && [ "$size" != 0 ] && read -r name <"$proc/comm" || continue
+    group=
+    while read -r line; do group=$line; done <"$proc/cgroup"
+    case $group in *:/system.slice/docker-*.scope* | *:/docker/*) ;; *) printf '/%s %s\n' "${group##*/}" "$name" ;; esac
+  done
+}
 report_services() {
+  programs=$(list_programs)
+  section processes 40000 "$(lines "$programs" | sort -u)"
+  [ ! -r "$top/proc/net/tcp" ] || section ports 60000 "$(listening_sockets)"
   if [ -d "$top/run/systemd/system" ]; then
     ask systemctl list-units --type=service --state=running --plain --no-legend --full && section services 20000 "$(unit_names)"
   elif has rc-status; then

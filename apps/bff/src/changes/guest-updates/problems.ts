@@ -146,6 +146,7 @@ export function updateProblemsOf(
         .find(isLeft)
       return volid === undefined ? [] : { vmid, volid }
     }),
+    rollbacksWithdrawnAt: enabled.flatMap(({ rollbackWithdrawnAt }) => rollbackWithdrawnAt ?? []),
     securityFixes: enabled.flatMap(({ vmid, count }) => {
       if (!count || count.securitySince === null) return []
       const names = count.packages.flatMap(({ name, isSecurity }) => (isSecurity ? name : []))

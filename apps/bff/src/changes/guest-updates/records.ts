@@ -101,7 +101,8 @@ export async function createUpdateRecords({ clock, store, liveRun }: Deps): Prom
     async saveSettings(cluster, vmid, settings) {
       const key = { cluster: cluster.record.id, vmid }
       const fresh = { ...key, guestSince: sinceOf(cluster, vmid), count: null, obstacle: null }
-      if (settings) return saveGuest(cluster, { ...(records.guest(cluster, vmid) ?? fresh), settings })
+      if (settings)
+        return saveGuest(cluster, { ...(records.guest(cluster, vmid) ?? fresh), settings, rollbackWithdrawnAt: null })
       guests.delete(keyOf(key))
       await store.removeGuest(key)
       cluster.publishChange('guest-updates')

@@ -212,7 +212,9 @@ async function expectUnattendedWork(root: TestBrowser, cluster: string) {
   ])
   expect((await root.call('listRestoreTests', { params })).tests).toMatchObject([{ vmid: 101, result: 'proven' }])
   const { guests } = await root.call('listGuestUpdates', { params })
-  expect(guests.filter(({ settings }) => settings)).toMatchObject([{ vmid: 103, settings: { rollBack: true } }])
+  expect(guests.filter(({ settings }) => settings)).toMatchObject([
+    { vmid: 103, settings: { rollBack: false, reboot: true } },
+  ])
   const update = (await root.call('listRuns', { params })).find(({ runbook }) => runbook === 'guest-update')
   const { steps, state } = await root.call('readRun', { params: { cluster, run: String(update?.id) } })
   expect(steps.find(({ id }) => id === 'install')).toMatchObject({ state: 'done' })

@@ -38,7 +38,7 @@ const namesOf = (items: readonly { name: string }[], t: T): string =>
 /** What a rollback restores of this application, and what else it resets. */
 export function coveredLines({ covered, others }: RollbackCoverage, guest: string, t: T): ResultLine[] {
   const inDocker = others.filter(({ kind }) => kind === 'application' || kind === 'container')
-  const services = others.filter(({ kind }) => kind === 'service')
+  const services = others.filter(({ kind }) => kind === 'service' || kind === 'process')
   const stayOff = [...inDocker, ...services].filter(({ startsAtBoot }) => !startsAtBoot)
   const too = (key: 'othersToo' | 'servicesToo', items: typeof others): ResultLine | false =>
     items.length > 0 && {

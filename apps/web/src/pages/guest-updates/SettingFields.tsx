@@ -13,11 +13,6 @@ function Explained({ label, why }: { label: string; why: string }) {
   )
 }
 
-export function RollbackLabel() {
-  const t = useT()
-  return <Explained label={t('guestUpdates:rollBack')} why={t('guestUpdates:rollBackWhy')} />
-}
-
 type Props = { guest: GuestRow; settings: GuestUpdateSettings; mayConfigure: boolean; canSnapshot: boolean }
 
 /** The update settings of one guest. Each takes effect at once. */
@@ -45,7 +40,12 @@ export function SettingFields({ guest, settings, mayConfigure, canSnapshot }: Pr
         <p className="text-sm text-ink-2">{t('guestUpdates:ownGuest')}</p>
       ) : (
         <div>
-          {canSnapshot && <SwitchField label={<RollbackLabel />} {...toggle('rollBack')} />}
+          {canSnapshot && (
+            <SwitchField
+              label={<Explained label={t('guestUpdates:rollBack')} why={t('guestUpdates:rollBackWhy')} />}
+              {...toggle('rollBack')}
+            />
+          )}
           <SwitchField label={t('guestUpdates:reboot')} {...toggle('reboot')} />
           <SwitchField
             label={<Explained label={t('guestUpdates:isCritical')} why={t('guestUpdates:isCriticalWhy')} />}

@@ -6,18 +6,18 @@ import { useT } from '../../messages/index.ts'
 import { CheckField, sanitizeInlineName } from '../../ui/index.ts'
 import { DailyCheckDialog } from './DailyCheckDialog.tsx'
 import type { GuestLine } from './groups.ts'
-import { RollbackLabel } from './SettingFields.tsx'
 
 /** Turns package updates on for guests. */
 export function TurnOnDialog({ lines, onClose }: { lines: readonly GuestLine[]; onClose: () => void }) {
   const t = useT()
   const cluster = useClusterId()
-  const [options, setOptions] = useState({ rollBack: true, reboot: true })
+  const [reboot, setReboot] = useState(true)
   const critical = new Set(lines.flatMap(({ vmid, looksCritical }) => (looksCritical ? vmid : [])))
   async function save(chosen: readonly GuestRow[]) {
     const guests = chosen.map(({ vmid }) => ({
       vmid,
-      settings: { ...options, isCritical: critical.has(vmid), backupStorage: null },
+      // Whether a guest may lose data unasked is chosen for each one, on its own tab.
+      settings: { rollBack: false, reboot, isCritical: critical.has(vmid), backupStorage: null },
     }))
     await api.saveGuestUpdateSettings({ params: { cluster }, body: { guests } })
     // Otherwise the page behind the dialog would still say that updates are off.
@@ -27,18 +27,11 @@ export function TurnOnDialog({ lines, onClose }: { lines: readonly GuestLine[]; 
     const names = chosen.flatMap(({ vmid, id, name }) => (critical.has(vmid) ? sanitizeInlineName(name ?? id, 40) : []))
     return (
       <>
-        <div>
-          <CheckField
-            label={<RollbackLabel />}
-            checked={options.rollBack}
-            onChange={({ target }) => setOptions({ ...options, rollBack: target.checked })}
-          />
-          <CheckField
-            label={t('guestUpdates:reboot')}
-            checked={options.reboot}
-            onChange={({ target }) => setOptions({ ...options, reboot: target.checked })}
-          />
-        </div>
+        <CheckField
+          label={t('guestUpdates:reboot')}
+          checked={reboot}
+          onChange={({ target }) => setReboot(target.checked)}
+        />
         {names.length > 0 && (
           <p className="text-sm text-ink-2">{t('guestUpdates:looksCritical', { names: names.join(t('comma')) })}</p>
         )}

@@ -113,6 +113,9 @@ export const guidesGuest = {
   'update-guest.title': 'Update the guest',
   'update-guest.steps':
     'Update {{name}} on its Updates tab. Steward takes a snapshot or backup first, and checks the guest afterwards.\nTo keep it up to date, add it to an update schedule.',
+  'choose-automatic-rollback.title': 'Choose for each guest',
+  'choose-automatic-rollback.steps':
+    'A rollback loses what a guest has written since its snapshot, such as mail or orders.\nFor a guest that keeps no such data, open its Updates tab and turn on “Roll back automatically”.',
   'remove-update-backup.title': 'Delete or keep the backup',
   'remove-update-backup.steps':
     'Open the guest’s Backups tab, and find the backup with the note “Steward, before update”.\nRemove its protection and delete it, or press Keep.',

@@ -70,6 +70,12 @@ export const maintenance = {
   'guest-security-fixes-waiting.says': '{{name}} has {{count}} security fixes waiting',
   'guest-security-fixes-waiting.detail': 'Waiting for more than {{days}} d: {{packages}}',
   'guest-security-fixes-waiting.cost': 'Known vulnerabilities stay open',
+  'guest-rollback-turned-off.title': 'Automatic rollback turned off',
+  'guest-rollback-turned-off.says_one': '{{count}} guest is no longer rolled back automatically',
+  'guest-rollback-turned-off.says': '{{count}} guests are no longer rolled back automatically',
+  'guest-rollback-turned-off.detail':
+    'This version of Steward has turned the setting off, because it was on by default and can lose data',
+  'guest-rollback-turned-off.cost': 'A guest that an update breaks stays broken until you decide',
   'guest-update-backup-left.title': 'Backup left after an update',
   'guest-update-backup-left.says': '{{name}} still has the backup from before a failed update',
   'guest-update-backup-left.detail': 'The guest works again, and the backup is protected',

@@ -107,6 +107,9 @@ export const guidesGuest = {
   'update-guest.title': '更新客户机',
   'update-guest.steps':
     '在“更新”标签页中更新 {{name}}。Steward 会先创建快照或备份，之后检查客户机。\n如要使其保持最新，请将它加入更新计划任务。',
+  'choose-automatic-rollback.title': '为每个客户机分别选择',
+  'choose-automatic-rollback.steps':
+    '回滚会丢失客户机在快照之后写入的内容，例如邮件或订单。\n对于不保存此类数据的客户机，请打开其“更新”标签页并开启“自动回滚”。',
   'remove-update-backup.title': '删除或保留该备份',
   'remove-update-backup.steps':
     '打开客户机的“备份”标签页，找到备注为“Steward, before update”的备份。\n取消保护并删除它，或点击“保留”。',

@@ -1,6 +1,6 @@
 import { bootDiskBytes, type Guest } from '../../world/guest.ts'
 import type { World } from '../../world/world.ts'
-import { fact, section, usualServices } from '../reports.ts'
+import { fact, section, socketOf, usualServices } from '../reports.ts'
 import { containersOf, isDockerRunning, type Container } from './containers.ts'
 import { dataRoot, fileSystemsOf, mountsOf } from './data.ts'
 import { askRegistry } from './registry.ts'
@@ -69,12 +69,19 @@ const bootDisk = '../../devices/pci0000:00/0000:00:05.0/virtio1/host0/target0:0:
 
 function storageSections(guest: Guest, containers: readonly Container[]): string {
   const mounts = containers.flatMap(mountsIn)
-  const { freeBytes = bootDiskBytes(guest) * (1 - guest.diskUsed) } = dockerOf(guest)
+  const onBootDisk = bootDiskBytes(guest) * (1 - guest.diskUsed)
+  const { freeBytes = onBootDisk, usesContainerd } = dockerOf(guest)
+  const stores = usesContainerd ? ['/var/lib/containerd'] : []
   const volumes = new Set(mounts.flatMap(({ volume }) => volume ?? []))
-  const paths = new Set([dataRoot, ...mounts.map(({ path }) => path)])
+  const paths = new Set([dataRoot, ...stores, ...mounts.map(({ path }) => path)])
   return [
-    section('volumes', [row('root', dataRoot), ...Array.from(volumes, (name) => row('volume', '', name, 'local', ''))]),
+    section('volumes', [
+      row('root', dataRoot),
+      ...stores.map((path) => row('store', path)),
+      ...Array.from(volumes, (name) => row('volume', '', name, 'local', '')),
+    ]),
     fact('free', `4096 ${Math.floor(freeBytes / 4096)}`),
+    usesContainerd ? fact('store-free', `4096 ${Math.floor(onBootDisk / 4096)}`) : '',
     section(
       'paths',
       Array.from(paths, (path) => `data\t${path}\t${path}\t.`),
@@ -114,7 +121,7 @@ export function listingReport(world: World, guest: Guest, asksRegistries: boolea
   const failure = failureOf(world, guest)
   if (failure) return failure
   const containers = containersOf(world, guest)
-  const { projects, lacksCompose } = dockerOf(guest)
+  const { projects, lacksCompose, programs = [] } = dockerOf(guest)
   const services: NonNullable<Guest['system']['services']> = guest.system.services ?? usualServices
   return [
     containerSections(world, containers),
@@ -130,6 +137,14 @@ export function listingReport(world: World, guest: Guest, asksRegistries: boolea
     section(
       'services',
       services.flatMap(({ name, failed }) => (failed ? [] : `${name}.service`)),
+    ),
+    section('processes', ['/init.scope systemd', ...programs.map((name) => `/session-1.scope ${name}`)]),
+    section(
+      'ports',
+      // The port of `docker` stands for one that a container publishes.
+      services.flatMap(({ name, port, failed, loopbackOnly }) =>
+        port && !failed && name !== 'docker' ? socketOf(port, loopbackOnly ? '0100007F' : undefined) : [],
+      ),
     ),
     section(
       'files',

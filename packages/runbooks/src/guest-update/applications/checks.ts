@@ -7,14 +7,9 @@ import { quorateCheck } from '../../shared/quorum.ts'
 import { obstacleChecks, saveChecks } from '../checks.ts'
 import { rollbackWithinSec } from '../recovery-steps.ts'
 import { joinSome } from '../report.ts'
+import { mayRollBack } from '../rollback-rule.ts'
 import { leftAloneMessage } from './describe.ts'
-import {
-  mayRollBack,
-  onFailureOf,
-  type ApplicationInput,
-  type ApplicationReadings,
-  type ProjectFacts,
-} from './readings.ts'
+import { onFailureOf, type ApplicationInput, type ApplicationReadings, type ProjectFacts } from './readings.ts'
 
 export function applicationChecks(input: ApplicationInput, readings: ApplicationReadings): RunCheck[] {
   const { guest, isEnabled, obstacle, project, webPage } = readings

@@ -74,6 +74,7 @@ test('Docker’s own directory and a remote database can be outside too', () => 
     { name: '/media/docker', reason: 'node-directory', source: '/tank/media' },
     { name: '192.0.2.5:5432', reason: 'database', source: null },
   ])
+  expect(coverageOf(project(), listing({ imageStore: dataRoot }), ct).outside).toMatchObject([{ name: dataRoot.path }])
   expect(coverageOf(project(), listing({ dataRoot: null }), ct).outside).toMatchObject([{ reason: 'unknown' }])
 })
 
@@ -88,5 +89,7 @@ test('whatever else runs is rolled back too', () => {
     'container proxy',
     'service nginx',
   ])
+  expect(othersIn({ otherProcesses: ['java'] })).toEqual(['process java'])
+  expect(othersIn({ otherProcesses: null })).toEqual(['unknown '])
   expect(othersIn({ otherServices: null })).toEqual(['unknown '])
 })

@@ -97,8 +97,14 @@ function othersOf(project: ComposeProject, inventory: DockerInventory): Rollback
   const containers = inventory.containers
     .filter(runs)
     .map(({ name, startsAtBoot }) => ({ kind: 'container' as const, name, startsAtBoot }))
-  const services = inventory.otherServices?.map((name) => ({ kind: 'service' as const, name, startsAtBoot: true }))
-  return [...projects, ...containers, ...(services ?? [{ kind: 'unknown' as const, name: '', startsAtBoot: true }])]
+  const { otherServices, otherProcesses } = inventory
+  return [
+    ...projects,
+    ...containers,
+    ...(otherServices ?? []).map((name) => ({ kind: 'service' as const, name, startsAtBoot: true })),
+    ...(otherProcesses ?? []).map((name) => ({ kind: 'process' as const, name, startsAtBoot: false })),
+    ...(otherServices && otherProcesses ? [] : [{ kind: 'unknown' as const, name: '', startsAtBoot: true }]),
+  ]
 }
 
 const distinct = <Entry extends { name: string }>(entries: Entry[]) => [
@@ -113,12 +119,15 @@ export function coverageOf(project: ComposeProject, inventory: DockerInventory, 
     .flatMap(({ fileSystems }) => fileSystems.slice(1))
     .map((one) => ({ name: one.path, place: placeOf(one, guest) }))
   // The containers' own layers are there, and many images keep some data in them.
-  const [root] = inventory.dataRoot?.fileSystems ?? []
-  const docker = { name: inventory.dataRoot?.path ?? 'Docker', place: root ? placeOf(root, guest) : unknown() }
+  const { dataRoot, imageStore = dataRoot } = inventory
+  const docker = [dataRoot, imageStore].map((directory) => {
+    const [root] = directory?.fileSystems ?? []
+    return { name: directory?.path ?? 'Docker', place: root ? placeOf(root, guest) : unknown() }
+  })
   const databases = project.containers
     .flatMap((container) => container.remoteDatabases)
     .map((name): Outside => ({ name, reason: 'database', source: null }))
-  const elsewhere = [...own, ...below, docker].flatMap(({ name, place }) =>
+  const elsewhere = [...own, ...below, ...docker].flatMap(({ name, place }) =>
     typeof place === 'string' ? [] : [{ name, ...place }],
   )
   return {

@@ -12,6 +12,7 @@ import type { ListedProject, PveReader, StoredListing } from '../../pve-reader.t
 import type { UpdateReport } from '../../reader/guest-update.ts'
 import { applicationObstacle } from '../access.ts'
 import { labelAt, mayExecuteIn, readSaveMethod, UpdateInput, type SharedReadings } from '../readings.ts'
+import { rollsBackUnasked } from '../rollback-rule.ts'
 import { holdsBack, lastInstalling, latestInstallations, needsUser } from '../report.ts'
 import { imageStateOf, isActive, newerImagesOf, servicesOf, whyLeftAlone } from './describe.ts'
 
@@ -54,7 +55,7 @@ export function factsOf(project: ListedProject, listing: StoredListing): Project
   const replaced = project.containers.filter((it) => isActive(it) && imageStateOf(it) === 'available')
   const sizes = new Map(replaced.map(({ image, imageBytes }) => [image, imageBytes ?? 0]))
   const neededBytes = [...sizes.values()].reduce((sum, bytes) => sum + bytes, spareBytes)
-  const { dataRoot } = listing
+  const { dataRoot, imageStore = dataRoot } = listing
   const others = [
     ...listing.projects.filter((other) => other !== project),
     ...listing.containers.map((container) => ({ name: container.name, containers: [container] })),
@@ -71,8 +72,8 @@ export function factsOf(project: ListedProject, listing: StoredListing): Project
     leftAlone: whyLeftAlone(project, listing.hasCompose),
     tool: project.tool,
     missingRoom:
-      dataRoot && replaced.length > 0 && dataRoot.freeBytes < neededBytes
-        ? { path: dataRoot.path, freeBytes: dataRoot.freeBytes, neededBytes }
+      imageStore && replaced.length > 0 && imageStore.freeBytes < neededBytes
+        ? { path: imageStore.path, freeBytes: imageStore.freeBytes, neededBytes }
         : null,
   }
 }
@@ -132,15 +133,11 @@ export async function readForApplication(
   }
 }
 
-/** Steward cannot watch its own guest roll back, and a restore from a backup takes too long to do unasked. */
-export const mayRollBack = ({ save, self }: SharedReadings): boolean => save.kind === 'snapshot' && !self
-
 export function onFailureOf(
   { onFailure }: Pick<ApplicationInput, 'onFailure'>,
   readings: ApplicationReadings,
   coverage: RollbackCoverage | undefined = readings.project?.coverage,
 ): OnFailure {
-  if (!mayRollBack(readings) || !coverage) return 'ask'
-  const isExact = coverage.outside.length === 0 && coverage.others.length === 0
-  return onFailure ?? readings.choice ?? (isExact ? 'roll-back' : 'ask')
+  if (!coverage) return 'ask'
+  return rollsBackUnasked(readings, { chosen: onFailure ?? readings.choice, coverage }) ? 'roll-back' : 'ask'
 }

@@ -42,10 +42,14 @@ async function mayReuseCount({ guest, name, input }: NewUpdate, pve: PveReader):
   return (newer.length > 0 && !holdsBack(lastInstalling(reports, name), newer)) || (input.by !== 'user' && isOfSibling)
 }
 
-/** Whether a rollback would now leave more, or take more with it, than the plan has said. */
+/**
+ * Whether a rollback would now leave more, or take more with it, than the plan has said. Processes come and go, so a
+ * new one only makes Steward ask before a rollback.
+ */
 function isWorse(now: RollbackCoverage, planned: RollbackCoverage | undefined): boolean {
+  const lasting = { ...now, others: now.others.filter(({ kind }) => kind !== 'process') }
   const isNew = (list: 'outside' | 'others') =>
-    now[list].some(({ name }) => !planned?.[list].some((known) => known.name === name))
+    lasting[list].some(({ name }) => !planned?.[list].some((known) => known.name === name))
   return now.method !== planned?.method || isNew('outside') || isNew('others')
 }
 

@@ -35,6 +35,11 @@ testChecks('application-update', updatable, [
   ['its files are missing', withProject({ files: 'missing' }), 'application.left-other-tool'],
   ['it is Steward', withProject({ isSteward: true }), 'application.left-steward'],
   ['the new image may not fit', withFree(1.4 * gib), 'application.no-room'],
+  [
+    'the new image does not fit into containerd’s store',
+    listed({ imageStore: { path: '/var/lib/containerd', freeBytes: gib, fileSystems: [] } }),
+    'application.no-room',
+  ],
   ['the new image fits', withFree(1.5 * gib), null],
   ['a user repeats a bad image', after(report(failed)), null],
   ['a user updates beside an undecided update', wikiFailed, null],

@@ -52,7 +52,7 @@ export const application = {
   'application.also-others':
     'A rollback also restarts these, and loses what they have saved since the snapshot: {{names}}',
   'application.others-unknown':
-    'The guest’s other services could not be read. A rollback loses what they have saved too.',
+    'What else runs in the guest could not be read in full. A rollback loses what that has saved too.',
   'application.others-stay-off': 'These may not start by themselves after a rollback: {{names}}',
   'application.will-check':
     'The application’s containers, health checks, ports and HTTP status are compared before and after',

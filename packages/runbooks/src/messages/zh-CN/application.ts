@@ -49,7 +49,7 @@ export const application = translationOf<typeof english>()({
   'application.covers_data': '回滚会恢复镜像、容器以及 {{names}}',
   'application.leaves': '回滚不会恢复以下内容，其将保持新版本留下的状态：{{names}}',
   'application.also-others': '回滚还会重启以下项目，并丢失其在快照之后保存的数据：{{names}}',
-  'application.others-unknown': '无法读取客户机的其他服务。回滚也会丢失这些服务保存的数据。',
+  'application.others-unknown': '无法完整读取客户机中运行的其他内容。回滚也会丢失它们保存的数据。',
   'application.others-stay-off': '以下项目在回滚后可能不会自行启动：{{names}}',
   'application.will-check': '更新前后会比较应用的容器、健康检查、端口和 HTTP 状态',
   'application.will-check-page': '更新前后会比较应用的容器、健康检查、端口、HTTP 状态以及 {{webPage}}',

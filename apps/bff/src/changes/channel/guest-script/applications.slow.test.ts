@@ -22,6 +22,9 @@ echo "$*" | head -n 1 >>calls
 case "$*" in
   ps*title=Steward) cat steward ;;
   ps*) echo c1 ;;
+  'info -f {{.DockerRootDir}}') echo "$PWD/data" ;;
+  info*) cat driver ;;
+  'image ls'*) echo ${oldImage} 1.25GB ;;
   'container inspect -f {{if'*) cat rows ;;
   'container inspect -f {{json'*) echo "\"web\" running notes:1 $(cat runs) \"f00\" 2099 c1 free" ;;
   'container inspect -f {{$l'*) printf '"%s"\n--file="compose.yaml"\n' "$PWD" ;;
@@ -122,6 +125,39 @@ test('only the labels that are needed leave the guest', () => {
   const rows = Object.entries(labels).map((label) => JSON.stringify(['label', ...label]))
   write('rows', rows.join('\n'))
   expect(run('app', 'notes').stdout.match(/\["label".*/g)).toEqual([rows[0]])
+})
+
+test('a listing names the processes outside Docker’s containers, and finds containerd’s image store', () => {
+  const processes = [
+    ['dockerd', '/system.slice/docker.service', 900],
+    ['node', '/system.slice/docker-4f2a.scope', 900],
+    ['redis', '/docker/4f2a', 900],
+    ['kworker/0:1', '/', 0],
+    ['postgres', '/user.slice/user-1000.slice/user@1000.service/user.slice/docker-77c1.scope', 900],
+  ]
+  for (const [index, [name, group, pages]] of processes.entries()) {
+    write(`proc/${7 + index}/comm`, `${name}\n`)
+    write(`proc/${7 + index}/cgroup`, `0::${group}\n`)
+    write(`proc/${7 + index}/statm`, `${pages} 0 0\n`)
+  }
+  write('run/systemd/system/unit')
+  write('usr/bin/systemctl', '#!/bin/sh\necho docker.service loaded')
+  write('proc/net/tcp', '   0: 00000000:0019 00000000:0000 0A 0\n')
+  write('rows', JSON.stringify(['container', '/web', 'notes:1', oldImage, 'running', 0, '', 0, '', 'always', 8]))
+  write('data/volumes')
+  expect(parseApplicationListing(run('apps').stdout)).not.toHaveProperty('imageStore')
+
+  write('driver', '[[driver-type io.containerd.snapshotter.v1]]')
+  write('store/content')
+  const layer = `upperdir=${top}/store/io.containerd.snapshotter.v1.overlayfs/snapshots/3/fs`
+  write('proc/mounts', `overlay ${top}/data/rootfs/overlayfs/${'c'.repeat(64)} overlay rw,${layer},workdir=/w 0 0\n`)
+  expect(parseApplicationListing(run('apps').stdout)).toMatchObject({
+    containers: [{ imageBytes: 1.25e9 }],
+    dataRoot: { path: `${top}/data` },
+    imageStore: { path: `${top}/store`, freeBytes: expect.any(Number) },
+    otherServices: ['TCP 25'],
+    otherProcesses: ['postgres'],
+  })
 })
 
 test('a daemon that is stopped is not asked', () => {

@@ -7,6 +7,7 @@ import { createRestoreTests } from './create-restore-tests.ts'
 import { addRecurringSchedules, createSchedules } from './create-schedules.ts'
 import { separateReusedVmids } from './reused-vmids.ts'
 import { renameBackupProblems } from './rename-backup-problems.ts'
+import { withdrawRollbackPreset } from './withdraw-rollback-preset.ts'
 
 /** Migrations as code, in order. A released one is never changed; add a new one instead. */
 export const migrations: Record<string, Migration> = {
@@ -273,4 +274,5 @@ export const migrations: Record<string, Migration> = {
       )
     },
   },
+  '0035-rollback-preset': { up: withdrawRollbackPreset },
 }

@@ -4,8 +4,14 @@ import type { Database } from '../database.ts'
 
 type GuestKey = { cluster: string; vmid: number }
 
-/** `guestSince` distinguishes the guest from earlier ones with the same VMID. */
-export type EnabledGuest = GuestKey & StoredGuestUpdates & { guestSince: number }
+export type EnabledGuest = GuestKey &
+  StoredGuestUpdates & {
+    /** Distinguishes the guest from earlier ones with the same VMID. */
+    guestSince: number
+    /** When an update of Steward turned the automatic rollback off; null once a user has saved the settings. */
+    rollbackWithdrawnAt: number | null
+  }
+
 export type StoredReport = GuestKey & { run: number; at: number; report: UpdateReport }
 
 /** `isTrusted`: an administrator has confirmed the web page, so Steward may request it. */
@@ -44,16 +50,27 @@ export const guestUpdateStore = (database: Database): GuestUpdateStore => ({
   },
   async guests() {
     const rows = await database.selectFrom('guest_updates').selectAll().execute()
-    return rows.map(({ cluster, vmid, guest_since: guestSince, settings, count, obstacle }) => ({
-      cluster,
-      vmid,
-      guestSince,
-      settings: JSON.parse(settings),
-      count: JSON.parse(count ?? 'null'),
-      obstacle: JSON.parse(obstacle ?? 'null'),
-    }))
+    return rows.map(
+      ({
+        cluster,
+        vmid,
+        guest_since: guestSince,
+        settings,
+        count,
+        obstacle,
+        rollback_withdrawn_at: rollbackWithdrawnAt,
+      }) => ({
+        cluster,
+        vmid,
+        guestSince,
+        rollbackWithdrawnAt,
+        settings: JSON.parse(settings),
+        count: JSON.parse(count ?? 'null'),
+        obstacle: JSON.parse(obstacle ?? 'null'),
+      }),
+    )
   },
-  async saveGuest({ cluster, vmid, guestSince, settings, count, obstacle }) {
+  async saveGuest({ cluster, vmid, guestSince, settings, count, obstacle, rollbackWithdrawnAt }) {
     const json = {
       settings: JSON.stringify(settings),
       count: count && JSON.stringify(count),
@@ -61,7 +78,7 @@ export const guestUpdateStore = (database: Database): GuestUpdateStore => ({
     }
     await database
       .replaceInto('guest_updates')
-      .values({ cluster, vmid, guest_since: guestSince, ...json })
+      .values({ cluster, vmid, guest_since: guestSince, rollback_withdrawn_at: rollbackWithdrawnAt, ...json })
       .execute()
   },
   async removeGuest({ cluster, vmid }) {

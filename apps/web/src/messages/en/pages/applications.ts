@@ -94,7 +94,7 @@ export const applications = {
   servicesToo_other: '{{count}} services outside Docker too',
   othersWhy: 'Restarted, and what was saved meanwhile is lost: {{names}}',
   othersUnknown: 'Anything else in {{guest}} too',
-  othersUnknownWhy: 'The services outside Docker could not be read',
+  othersUnknownWhy: 'What runs outside Docker could not be read in full',
   staysOff: 'May stay off after a rollback: {{names}}',
   notCovered: 'Not covered',
   allCovered: 'No data found outside {{guest}}',

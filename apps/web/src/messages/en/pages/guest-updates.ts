@@ -50,7 +50,7 @@ export const guestUpdates = {
   settings: 'Settings',
   isOff: 'Updates are off for this guest',
   isOffWhy:
-    'Steward can check it for updates every day, install them after a snapshot, and roll back if they break something.',
+    'Steward can check it for updates every day, install them after a snapshot, and offer a rollback if they break something.',
   notUpdated: 'Steward cannot update this guest',
   rootOnly: 'Only root@pam can set up updates in containers',
   needsExec: 'Needs VM.GuestAgent.Unrestricted, or VM.Monitor on PVE 8',
@@ -67,7 +67,7 @@ export const guestUpdates = {
   serviceError: 'The service logged:',
   rollBack: 'Roll back automatically if an update breaks the guest',
   rollBackWhy:
-    'Only from a snapshot, and within 30 minutes. What the guest has written since is lost, so turn this off for mail servers and replicated databases.',
+    'Only from a snapshot, and within 30 minutes. What the guest has written since is lost, so leave this off if it receives mail, orders or files.',
   reboot: 'Reboot if the kernel or a library in use was updated',
   isCritical: 'Other guests depend on this one',
   isCriticalWhy: 'Such as a router or DNS server. It is updated last and alone.',

@@ -89,7 +89,7 @@ export const applications = translationOf<typeof english>()({
   servicesToo_other: 'Docker 之外的 {{count}} 个服务也会回滚',
   othersWhy: '会重启，期间保存的内容会丢失：{{names}}',
   othersUnknown: '{{guest}} 中的其他内容也会回滚',
-  othersUnknownWhy: '无法读取 Docker 之外的服务',
+  othersUnknownWhy: '无法完整读取 Docker 之外运行的内容',
   staysOff: '回滚后可能不会自动启动：{{names}}',
   notCovered: '不涵盖',
   allCovered: '未发现 {{guest}} 之外的数据',

@@ -49,7 +49,7 @@ export const guestUpdates = translationOf<typeof english>()({
   sshLink: '打开 SSH 访问',
   settings: '设置',
   isOff: '此客户机的更新未开启',
-  isOffWhy: 'Steward 可以每天检查其更新，在创建快照后安装，并在更新造成损坏时回滚。',
+  isOffWhy: 'Steward 可以每天检查其更新，在创建快照后安装，并在更新造成损坏时提供回滚。',
   notUpdated: 'Steward 无法更新此客户机',
   rootOnly: '只有 root@pam 能设置容器更新',
   needsExec: '需要 VM.GuestAgent.Unrestricted；在 PVE 8 上需要 VM.Monitor',
@@ -63,7 +63,8 @@ export const guestUpdates = translationOf<typeof english>()({
   packagesHidden: '查看软件包名称需要 VM.Console 或 Guest Agent 权限',
   serviceError: '服务日志：',
   rollBack: '更新损坏客户机时自动回滚',
-  rollBackWhy: '仅从快照回滚，且限 30 分钟内。客户机此后写入的内容会丢失，因此邮件服务器和有副本的数据库请关闭此项。',
+  rollBackWhy:
+    '仅从快照回滚，且限 30 分钟内。客户机此后写入的内容会丢失，因此若它接收邮件、订单或文件，请保持此项关闭。',
   reboot: '内核或正在使用的库更新后重启',
   isCritical: '其他客户机依赖此客户机',
   isCriticalWhy: '例如路由器或 DNS 服务器。它会在最后单独更新。',

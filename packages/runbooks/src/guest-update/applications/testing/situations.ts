@@ -56,6 +56,7 @@ export const listing = (changes: Partial<StoredListing> = {}): StoredListing => 
     fileSystems: [{ path: '/', type: 'ext4', source: '/dev/sda1', isOnVirtualDisk: true }],
   },
   otherServices: [],
+  otherProcesses: [],
   listedAt: now,
   checkedAt: now,
   ...changes,

@@ -26,6 +26,12 @@ function portsOf(rows: readonly Row[], answers: readonly string[] = []): DockerC
     .slice(0, 100)
 }
 
+/** `docker image ls` rounds a size, and counts in powers of 1000. */
+function listedBytes(size = ''): number | null {
+  const [, figure, unit = ''] = /^(\d{1,4}(?:\.\d{1,4})?)([kMGT]?)B$/.exec(size) ?? []
+  return figure ? Math.round(Number(figure) * 1000 ** ['', 'k', 'M', 'G', 'T'].indexOf(unit)) : null
+}
+
 /** By the guest's own clock, which may differ from Steward's. */
 function secondsSince(time: string, frame: Frame): number | null {
   const seconds = (wholeNumber(frame.fact('now')) ?? Number.NaN) - Math.floor(Date.parse(time) / 1000)
@@ -47,6 +53,7 @@ export function readContainers(frame: Frame, storage?: Storage): LabelledContain
   const groups = groupRows(lines, 'container')
   if (!lines || groups.length > maxContainers || groups.some(({ head }) => head.values.length < 9)) return null
   const images = readImages(frame.section('images'))
+  const sizes = byFirstWord(frame.section('sizes'))
   const [web, logs] = [byFirstWord(frame.section('web')), byFirstWord(frame.section('logs'))]
   const answers = frame.section('registry') && byFirstWord(frame.section('registry'))
   const addresses = groups.flatMap(({ rows }) => valuesOf(rows, 'address').flat())
@@ -66,7 +73,7 @@ export function readContainers(frame: Frame, storage?: Storage): LabelledContain
       service: service ? shortName(service) : null,
       image: image.slice(0, 400).toWellFormed(),
       imageId: shortName(imageId),
-      imageBytes: images.get(imageId)?.bytes ?? null,
+      imageBytes: listedBytes(sizes.get(imageId)?.[0]) ?? images.get(imageId)?.bytes ?? null,
       version: images.get(imageId)?.version ?? null,
       state,
       exitCode: wholeNumber(exitCode) ?? 0,

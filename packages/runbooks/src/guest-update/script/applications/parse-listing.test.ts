@@ -48,6 +48,40 @@ test('a count has the projects, where their data is, and what the registry has',
   })
 })
 
+const running = (...lines: string[]): [string, string] => ['@processes\n', `@processes\n|${lines.join('\n|')}\n`]
+const listening = (socket: string): [string, string] => ['@ports\n', `@ports\n|${socket}\n`]
+
+test.each([
+  ['postfix for local mail', [running('/postfix@-.service master'), listening('0100007F:0019')], []],
+  ['an idle login', [running('/session-3.scope bash', '/init.scope (sd-pam)', '/dbus.service dbus-daemon')], []],
+  ['postfix on a public address', [running('/postfix@-.service master'), listening('00000000:0019')], ['TCP 25']],
+  ['a port that nothing explains', [listening(`${'0'.repeat(32)}:0801`)], ['TCP 2049']],
+  ['a project that receives mail', [['"80/tcp","::","8083"', '"25/tcp","::","25"']], ['TCP 25']],
+  ['a rootless container', [running('/docker-4f2a.scope postgres')], ['postgres']],
+  ['a container of Podman', [running('/container mariadbd')], ['mariadbd']],
+  ['a program in tmux', [running('/cron.service tmux: server', '/cron.service java')], ['java', 'tmux: server']],
+  ['a program on Alpine', [running('/openrc.local node', '/openrc.chronyd chronyd')], ['node']],
+] satisfies [string, [string, string][], string[]][])('beside Docker, %s counts as %j', (_, edits, names) => {
+  const { otherServices, otherProcesses } = listed(
+    ['|jellyfin.service', '|postfix@-.service\n|user@1000.service'],
+    ...edits,
+  )
+  expect([otherServices, otherProcesses].flat()).toEqual(names)
+})
+
+test('the script of an earlier release cannot show that nothing else runs', () => {
+  expect(listed(['@processes', '@other']).otherProcesses).toBeNull()
+})
+
+test('containerd’s image store has its own place, free space and sizes', () => {
+  const { imageStore, projects } = listed(
+    ['@free', `|["store","/var/lib/containerd"]\n@sizes\n|${oldImage} 1.25GB\n@store-free 4096 10\n@free`],
+    ['@paths\n', '@paths\n|data\t/var/lib/containerd\t/var/lib/containerd\t.\n'],
+  )
+  expect(imageStore).toEqual({ path: '/var/lib/containerd', freeBytes: 40_960, fileSystems: [root] })
+  expect(projects[0]?.containers[0]?.imageBytes).toBe(1.25e9)
+})
+
 test('a container in the network of another may not start at boot, and one that was killed for memory is marked', () => {
   const withHost = (row: string): [string, string] => ['|["label",', `|["host",${row}]\n|["label",`]
   expect(first(withHost('"container:",false'))?.startsAtBoot).toBe(false)

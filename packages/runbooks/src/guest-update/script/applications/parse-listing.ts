@@ -3,7 +3,7 @@ import { composeLabel, pagesOf, toolOf } from './labels.ts'
 import { readContainers, type LabelledContainer } from './parse-containers.ts'
 import { readStorage } from './parse-storage.ts'
 import { byFirstWord } from './rows.ts'
-import { otherServicesOf } from './system-services.ts'
+import { readOtherWork } from './system-services.ts'
 import type { ApplicationListing, ComposeProject, DockerContainer } from '../../../reader/application-reports.ts'
 
 const projectOf = (name: string, members: LabelledContainer[], files: string | undefined): ComposeProject => ({
@@ -37,8 +37,11 @@ export function parseApplicationListing(output: string): ApplicationListing | nu
       Object.assign(container, { service: null, tool: toolOf(container.name, labels) }),
     ),
     hasCompose: Number(/^v?(\d+)\./.exec(frame.fact('compose') ?? '')?.[1]) >= 2,
-    dataRoot: storage.dataRoot,
-    otherServices: otherServicesOf(frame.section('services')),
+    ...storage.places,
+    ...readOtherWork(
+      frame,
+      all.map(({ container }) => container),
+    ),
   }
 }
 

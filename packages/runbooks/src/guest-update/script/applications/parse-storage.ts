@@ -2,7 +2,12 @@ import { plainLine, shortName, type Frame } from '../frame.ts'
 import { maskLogLine } from '../mask-log.ts'
 import { readDisks } from './parse-disks.ts'
 import { readRows, valuesOf, wholeNumber, type Row } from './rows.ts'
-import type { ContainerMount, DockerInventory, GuestFileSystem } from '../../../reader/application-reports.ts'
+import type {
+  ContainerMount,
+  DockerDirectory,
+  DockerInventory,
+  GuestFileSystem,
+} from '../../../reader/application-reports.ts'
 
 /** Where the volumes and bind mounts of containers are stored. */
 
@@ -53,7 +58,10 @@ function readMounts(frame: Frame): Mounted[] {
   return visible.filter((one) => !isOntoItself(one, visible))
 }
 
-export type Storage = { mountsOf(rows: readonly Row[]): ContainerMount[]; dataRoot: DockerInventory['dataRoot'] }
+export type Storage = {
+  mountsOf(rows: readonly Row[]): ContainerMount[]
+  places: Pick<DockerInventory, 'dataRoot' | 'imageStore'>
+}
 
 export function readStorage(frame: Frame): Storage {
   const mounts = readMounts(frame)
@@ -94,11 +102,17 @@ export function readStorage(frame: Frame): Storage {
     return [{ ...named, driver: shortName(driver ?? '') || null, ...locate(volume.boundTo || source) }]
   }
 
-  const root = valuesOf(docker, 'root')[0]?.[0]
-  const [blockBytes, blocks] = frame.fact('free')?.split(' ').map(wholeNumber) ?? []
+  function directoryOf(path: string | undefined, free: string | undefined): DockerDirectory | null {
+    const [blockBytes, blocks] = free?.split(' ').map(wholeNumber) ?? []
+    return path && blockBytes && typeof blocks === 'number' ? { ...locate(path), freeBytes: blockBytes * blocks } : null
+  }
+
+  const store = valuesOf(docker, 'store')[0]?.[0]
   return {
     mountsOf: (rows) => rows.filter((row) => row.kind === 'mount').flatMap(mountOf),
-    dataRoot:
-      root && blockBytes && typeof blocks === 'number' ? { ...locate(root), freeBytes: blockBytes * blocks } : null,
+    places: {
+      dataRoot: directoryOf(valuesOf(docker, 'root')[0]?.[0], frame.fact('free')),
+      ...(store !== undefined && { imageStore: directoryOf(store, frame.fact('store-free')) }),
+    },
   }
 }

@@ -95,7 +95,8 @@ action_pull() {
     echo "$service $replicas $reference $old ${new:-$old}"
   done >"$record/services.new" || return
   report_images $(column 4,5 <"$record/services.new") | sed -n 's/^|\(\["image"\)/\1/p' >"$record/images"
-  sync -f "$(dock info -f '{{.DockerRootDir}}')"
+  find_store
+  sync -f "$root" "$store"
   sync -f "$record"
   mv "$record/services.new" "$record/services"
 }

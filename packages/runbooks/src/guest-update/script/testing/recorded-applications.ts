@@ -56,6 +56,13 @@ ${containers}
 |192.168.1.30
 @connections
 |notes-notes-1 0501A8C0:1538
+@processes
+|/init.scope systemd
+|/containerd.service containerd-shim
+|/ssh.service sshd
+@ports
+|00000000:0016
+|00000000:1F93
 @services
 |docker.service
 |jellyfin.service
