@@ -1,9 +1,15 @@
 import { layersRule } from './lint-layers.ts'
+import { nodeStateRule } from './lint-node-state.ts'
 import { storageStateRule } from './lint-storage-state.ts'
 import { uncheckedRule } from './lint-unchecked.ts'
 
 // oxlint-disable-next-line import/no-default-export -- oxlint loads a plugin by its default export
 export default {
   meta: { name: 'steward' },
-  rules: { layers: layersRule, 'storage-state': storageStateRule, unchecked: uncheckedRule },
+  rules: {
+    layers: layersRule,
+    'node-state': nodeStateRule,
+    'storage-state': storageStateRule,
+    unchecked: uncheckedRule,
+  },
 }

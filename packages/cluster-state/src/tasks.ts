@@ -1,5 +1,6 @@
 import type { NodeRow, TaskRow, TaskState } from '@steward/contracts'
 import type { PveTask } from '@steward/pve-format'
+import { reachOf } from '@steward/verdicts'
 
 /** Rows of `/cluster/tasks`: up to 25 finished tasks for each node, and the running ones. */
 export function buildTaskRows(
@@ -74,7 +75,7 @@ export function lastFailureActivityByNode(tasks: Iterable<TaskRow>): Map<string,
  * seconds.
  */
 function mayHaveEnded(raw: PveTask, node: NodeRow, before: TaskRow | undefined): boolean {
-  if (node.state !== 'online') return true
+  if (!reachOf(node).isMember) return true
   return before?.unconfirmed === true && (node.unknown === 'starting' || raw.starttime < (node.startedAt ?? 0))
 }
 

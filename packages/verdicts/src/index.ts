@@ -21,7 +21,15 @@ export {
   type DependentStorage,
   type StorageFacts,
 } from './storage.ts'
-export { acceptsGuests, expectedAbsenceSec, mayStillRun, nodeVerdict, type NodeFacts } from './node.ts'
+export {
+  acceptsGuests,
+  expectedAbsenceSec,
+  mayStillRun,
+  nodeVerdict,
+  reachOf,
+  type NodeFacts,
+  type NodeReach,
+} from './node.ts'
 export { armedNodes, hasArmedWatchdog, isHaDisarmed, nodesResetWithout, resetWithinSec } from './fencing.ts'
 export { diskAccessOn } from './disk-access.ts'
 export {

@@ -1,6 +1,6 @@
 import type { GuestRow, RunbookId, InputOf, RunRequest } from '@steward/contracts'
 import { suggestSnapshotName } from '@steward/pve-format'
-import { hasCrashed } from '@steward/verdicts'
+import { hasCrashed, reachOf } from '@steward/verdicts'
 import type { ActionName } from '../messages/index.ts'
 import { type GuestTab, paths } from '../routes/index.ts'
 import { bulkPlanSearch, toPlanSearch, type FormRequest } from '../runs/index.ts'
@@ -78,8 +78,7 @@ const dialog = (request: Omit<FormRequest, 'guest'>): Opens => ({
 })
 const tab = (name: GuestTab): Opens => ({ target: ({ id }, { cluster }) => ({ link: paths.guest(cluster, id, name) }) })
 
-const onlineNodes = ({ nodes }: ActionContext) =>
-  nodes.filter(({ state }) => state === 'online').map(({ name }) => name)
+const onlineNodes = ({ nodes }: ActionContext) => nodes.filter((row) => reachOf(row).isMember).map(({ name }) => name)
 const toNode = ({ t }: ActionContext, node: string) => t('actions:migrateToNode', { node: cleanText(node, 63).plain })
 
 /** All guest actions, in menu order. An action on a single disk or setting belongs to that row instead. */

@@ -1,5 +1,6 @@
 import type { NodeRow, StorageRow, RunbookId, RunRequest } from '@steward/contracts'
 import { isFileBasedStorage } from '@steward/pve-format'
+import { reachOf } from '@steward/verdicts'
 import type { ActionName } from '../messages/index.ts'
 import { paths } from '../routes/index.ts'
 import { toPlanSearch } from '../runs/index.ts'
@@ -38,13 +39,14 @@ function toActions(verbs: readonly Verb[], context: ActionContext): Action[] {
 }
 
 /** Changes of a node affect all its guests, so each opens the full plan. */
-export function nodeActions({ name: node, state, maintenance, ghost }: NodeRow, context: ActionContext): Action[] {
+export function nodeActions(row: NodeRow, context: ActionContext): Action[] {
+  const { name: node, state, maintenance, ghost } = row
   const { cluster, nodes, mayOpenShell } = context
   const plan = (request: RunRequest) => ({
     runbook: request.runbook,
     target: { link: paths.planRun(cluster, toPlanSearch(request)) },
   })
-  const isOnline = state === 'online'
+  const isOnline = reachOf(row).isMember
   const isMember = isOnline && nodes.length > 1
   const verbs: Verb[] = [
     {

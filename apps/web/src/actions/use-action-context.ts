@@ -1,3 +1,4 @@
+import { reachOf } from '@steward/verdicts'
 import { useQuery } from '@tanstack/react-query'
 import {
   apiQuery,
@@ -61,7 +62,7 @@ function usePvePage(cluster: string): ActionContext['pvePage'] {
     const endpoints = connections.data?.find((connection) => connection.id === cluster)?.endpoints ?? []
     const known =
       endpoints.find((candidate) => candidate.node === node) ?? endpoints.find(({ reachable }) => reachable !== false)
-    const online = nodes.filter(({ state, address }) => state === 'online' && address !== null)
+    const online = nodes.filter((row) => reachOf(row).isMember && row.address !== null)
     const reported = (online.find(({ name }) => name === node) ?? online[0])?.address
     const endpoint = known ?? (reported ? { host: reported, port: pvePort } : undefined)
     if (!endpoint)

@@ -16,7 +16,7 @@ export function nodeStateDisplay(node: Judged, t: T): StateDisplay {
     return { mark: 'critical', tone: 'critical', word: t('facts:node-offline'), reason: null }
   if (verdict.reason === 'cut-off') return { mark: 'critical', tone: 'critical', word: t('facts:node-cut-off'), reason }
   if (verdict.reason === 'starting') return { mark: 'busy', tone: 'plain', word: t('facts:nodeStarting'), reason: null }
-  if (verdict.isOnline === null) return { mark: 'unknown', tone: 'unknown', word: t('facts:node-unknown'), reason }
+  if (verdict.isMember === null) return { mark: 'unknown', tone: 'unknown', word: t('facts:node-unknown'), reason }
   if (node.stalledSince !== null || node.unknown === 'statistics-stalled')
     return { mark: 'warn', tone: 'warn', word: t('facts:nodeStalled'), reason: null }
   if (node.maintenance) return { mark: 'frozen', tone: 'frozen', word: t('facts:nodeMaintenance'), reason }

@@ -14,6 +14,7 @@ import { paths } from '../routes/index.ts'
 import { type Column, cx, DataTable, QuantityText, UntrustedText } from '../ui/index.ts'
 import { memoryShare, describeGuestCounts, hiddenGuestsNote } from './descriptions.ts'
 import type { NodeRow } from '@steward/contracts'
+import { reachOf } from '@steward/verdicts'
 
 /** `hidden`: guests may be there that this user may not see. */
 type Line = { node: NodeRow; counts: GuestCounts; hidden: boolean; votes: number | null }
@@ -38,7 +39,7 @@ export function MapTable({ clusterData }: { clusterData: ClusterData }) {
       columns={columns}
       rows={lines}
       keyOf={({ node }) => node.id}
-      isOld={({ node }) => node.state !== 'online'}
+      isOld={({ node }) => !reachOf(node).isMember || !reachOf(node).hasFigures}
     />
   )
 }

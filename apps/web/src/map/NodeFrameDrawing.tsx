@@ -1,4 +1,5 @@
 import type { GuestRow } from '@steward/contracts'
+import { reachOf } from '@steward/verdicts'
 import { Link } from '@tanstack/react-router'
 import type { KeyboardEvent } from 'react'
 import { guestName, guestStateDisplay, nodeStateDisplay, useClusterId, useFindingsBySubject } from '../cluster/index.ts'
@@ -26,7 +27,7 @@ export function NodeFrameDrawing({ frame, detail, onKey, onFocus }: Props) {
   const cluster = useClusterId()
   const { node, x, y, width, height } = frame
   const gone = isNodeUnreachable(frame)
-  const variant = gone ? 'gone' : node.state !== 'online' ? 'away' : node.maintenance ? 'maintained' : 'well'
+  const variant = gone ? 'gone' : !reachOf(node).isMember ? 'away' : node.maintenance ? 'maintained' : 'well'
   return (
     <>
       <g aria-hidden="true">
@@ -128,13 +129,12 @@ function NamedHead({ frame }: { frame: NodeFrame }) {
   const { node, x, y, width, wall } = frame
   const mark = useHeadMark(frame)
   const left = x + wall + 12
-  const caption =
-    node.state === 'online'
-      ? t('overview:frameLoad', {
-          cpu: percentOrUnknown(node.cpu, t),
-          memory: percentOrUnknown(memoryShare(node), t),
-        })
-      : describeNodeState(frame, t)
+  const caption = reachOf(node).isMember
+    ? t('overview:frameLoad', {
+        cpu: percentOrUnknown(node.cpu, t),
+        memory: percentOrUnknown(memoryShare(node), t),
+      })
+    : describeNodeState(frame, t)
   const room = width - wall * 2 - 24
   const name = fitText(sanitizeInlineName(node.name, 40), room * 0.45, 15)
   const roomForCaption = room - (mark ? 18 : 0) - textWidth(name, 15) - 8
@@ -160,7 +160,7 @@ function FootLabel({ frame }: { frame: NodeFrame }) {
   const mark = useHeadMark(frame)
   const fullest = frame.tanks[0]
   const line = y + height + 24
-  const gone = node.state !== 'online'
+  const gone = !reachOf(node).isMember
   const count = gone ? '' : frame.hidden ? '?' : formatCount(frame.guests.length)
   return (
     <>

@@ -56,8 +56,8 @@ function absenceInOutage(rule: AnyRule, subject: FindingRow['subject'], { nodes,
   if (subject.kind === 'node' && !isMissingInput(nodes)) {
     const node = nodes.value.find(({ name }) => name === subject.id.split('/')[0])
     if (!node) return 'obsolete'
-    const { isOnline } = nodeVerdict(node)
-    if (isOnline !== false) return isOnline ? null : 'unchecked'
+    const { isMember } = nodeVerdict(node)
+    if (isMember !== false) return isMember ? null : 'unchecked'
     return isPersistentProblem(rule) && node.state === 'offline' && !node.ghost ? 'unchecked' : 'obsolete'
   }
   if (subject.kind !== 'cluster' || (rule.area !== 'quorum' && rule.area !== 'ha') || isMissingInput(quorum))

@@ -1,4 +1,5 @@
 import type { GuestWithoutMetrics, TaskRow } from '@steward/contracts'
+import { reachOf } from '@steward/verdicts'
 import { memoizeByObject } from '@steward/verdicts/memoize'
 import type { RuleInput } from '../engine/rule-input.ts'
 import { taskMayLockGuest } from './task-kinds.ts'
@@ -77,5 +78,5 @@ const lockedOf = memoizeByObject((guests: RuleInput['guests']) =>
 function seesTasks(guest: GuestWithoutMetrics, nodes: RuleInput['nodes']): boolean {
   const all = nodes.value.filter((node) => !node.ghost)
   const own = all.find((node) => node.name === guest.node)
-  return own?.state === 'online' && all.every((node) => node.state !== 'online' || node.unknown !== 'no-right')
+  return reachOf(own).isMember && all.every((node) => !reachOf(node).isMember || node.unknown !== 'no-right')
 }

@@ -1,4 +1,5 @@
 import type { GuestWithoutMetrics, NodeWithoutMetrics, StorageRow, TaskRow } from '@steward/contracts'
+import { reachOf } from '@steward/verdicts'
 import type { RuleContext, ThresholdDefinitions, ProblemSubject } from '../engine/define-rule.ts'
 import { isMissingInput, type KeyedReadings, type InputReading, type RuleInputs } from '../engine/rule-input.ts'
 import { joinSorted, sortByName } from './numbers.ts'
@@ -15,9 +16,7 @@ export const hasJustBooted = (
 /** The nodes that are reachable now, even if only Steward can reach them, or their pvestatd has stopped. */
 export const onlineNodesOf = <Node extends NodeWithoutMetrics>(nodes: InputReading<readonly Node[]>) =>
   sortByName(
-    nodes.value.filter(
-      (node) => node.state === 'online' || node.state === 'cut-off' || node.unknown === 'statistics-stalled',
-    ),
+    nodes.value.filter((node) => reachOf(node).answers),
     (node) => node.name,
   )
 

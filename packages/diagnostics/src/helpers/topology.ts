@@ -1,6 +1,6 @@
 import type { GuestWithoutMetrics } from '@steward/contracts'
 import type { NodeDns, NodeNetwork } from '@steward/pve-format'
-import { guestVerdict, hasStorageFailed, isStorageActive } from '@steward/verdicts'
+import { guestVerdict, hasStorageFailed, isStorageActive, reachOf } from '@steward/verdicts'
 import type { Topology, TopologyGuest, TopologyNode } from '@steward/verdicts/dependencies'
 import {
   isMissingInput,
@@ -64,10 +64,10 @@ export function topologyOf(inputs: TopologyInputs, visible?: Visibility): Topolo
   return {
     guests: topologyGuestsOf(inputs, visible),
     nodes: new Map(
-      listOf(inputs.nodes).map(({ name, state }): [string, TopologyNode] => [
+      listOf(inputs.nodes).map(({ name, ...node }): [string, TopologyNode] => [
         name,
         {
-          state: state === 'online' ? 'ok' : state === 'offline' ? 'failed' : 'unknown',
+          state: reachOf(node).isMember ? 'ok' : node.state === 'offline' ? 'failed' : 'unknown',
           ...(visible?.node(name) === false
             ? nodeSettingsOf(undefined)
             : nodeSettingsOf(readingOf(inputs.nodeNetwork, name), readingOf(inputs.nodeDns, name))),

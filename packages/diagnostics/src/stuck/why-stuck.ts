@@ -1,4 +1,4 @@
-import { hasCrashed } from '@steward/verdicts'
+import { hasCrashed, reachOf } from '@steward/verdicts'
 import { isMissingInput } from '../engine/rule-input.ts'
 import { isCreationLock } from '../helpers/lock-owners.ts'
 import { isShutdownTask } from '../helpers/task-kinds.ts'
@@ -63,7 +63,7 @@ function judge(facts: StuckInputs, stations: Stations): Judgement {
 type StateOf = (name: StuckCheckResult['name']) => StuckCheckResult | undefined
 
 function byNode({ node, guest, recent }: StuckInputs): Judgement | null {
-  if (node === null || node.state === 'online' || node.state === 'cut-off') return null
+  if (node === null || reachOf(node).answers) return null
   const running = recent.find((task) => task.state === 'running' && task.unconfirmed)
   if (running) return { verdict: 'task-unconfirmed', params: { type: running.type, node: guest.node } }
   return { verdict: 'node-away', params: { node: guest.node } }
@@ -103,7 +103,7 @@ function byLock(facts: StuckInputs, state: StateOf): Judgement | null {
     return { verdict: 'task-unconfirmed', params: { ...params, type: unconfirmed.type, node: unconfirmed.node } }
   // The lock is only proven to be left over if all tasks that could own it are visible, none does, and HA is not
   // active.
-  const proven = missingOf(facts).length === 0 && facts.node?.state === 'online' && state('ha')?.state !== 'held'
+  const proven = missingOf(facts).length === 0 && reachOf(facts.node).isMember && state('ha')?.state !== 'held'
   if (!proven) return { verdict: 'cannot-tell', params }
   return { verdict: isCreationLock(word) ? 'half-made' : 'left-over-lock', params }
 }

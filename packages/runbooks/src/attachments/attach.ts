@@ -100,7 +100,7 @@ async function readAttaching(input: AttachInput, guest: GuestNow, { next, taken 
     planned.needsRestart || Object.entries(lines).some(([key, line]) => key in next && next[key] !== line)
   const needsRoot =
     planned.needsRoot || (replaces !== undefined && !/mapping=|^virtiofs/.test(`${replaces.key}${replaces.line}`))
-  const others = nodes.flatMap(({ name, online }) => (online ? name : []))
+  const others = nodes.flatMap(({ name, isMember }) => (isMember ? name : []))
   return { lines, readings: { method: { ...planned, checks, needsRestart, needsRoot }, test, user, others } }
 }
 

@@ -47,8 +47,8 @@ export const backupProtectFormer = defineRunbook<Input, Readings>({
 
 async function read({ vmid }: Input, pve: PveReader): Promise<Readings> {
   const places = new Map<string, { node: string; storage: string; active: boolean }>()
-  for (const { name: node, online } of await pve.cluster.nodes())
-    for (const { storage, shared, active, content } of online ? await pve.storage.on(node) : []) {
+  for (const { name: node, isMember } of await pve.cluster.nodes())
+    for (const { storage, shared, active, content } of isMember ? await pve.storage.on(node) : []) {
       const id = shared ? storage : `${node}/${storage}`
       if (content.includes('backup') && !places.get(id)?.active) places.set(id, { node, storage, active })
     }

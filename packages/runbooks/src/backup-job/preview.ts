@@ -128,8 +128,8 @@ async function isPruningRefused(
 async function listPlaces(pve: PveReader, options: Options, nodes: ReadonlySet<string>): Promise<Map<string, Place>> {
   const places = new Map<string, Place>()
   const listings = new Map<string, Place['files']>()
-  for (const { name: node, online } of await pve.cluster.nodes()) {
-    const defaults = online && nodes.has(node) && (await readDefaults(options, node, pve))
+  for (const { name: node, isMember } of await pve.cluster.nodes()) {
+    const defaults = isMember && nodes.has(node) && (await readDefaults(options, node, pve))
     const storage = defaults && withDefaults(options, defaults)['storage']
     const found = storage && (await pve.storage.on(node)).find((other) => other.storage === storage)
     if (!found || !found.active) continue

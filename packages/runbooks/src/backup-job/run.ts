@@ -83,7 +83,7 @@ export const backupJobRun = defineRunbook<Input, Readings>({
     const byNode = [...Map.groupBy(selectedGuests(options, all), ({ node }) => node)]
     const backups = await Promise.all(
       byNode.map(async ([node, guests]): Promise<NodeBackup> => {
-        if (!nodes.some(({ name, online }) => name === node && online))
+        if (!nodes.some(({ name, isMember }) => name === node && isMember))
           return { node, guests, obstacle: 'offline', isBusy: false }
         const [storages, tasks, defaults] = await Promise.all([
           pve.storage.on(node),

@@ -71,13 +71,13 @@ export async function readSnippet(
     .filter(({ name }) => name !== node)
     .toSorted((a, b) => compareNames(a.name, b.name))
   const absentOn: string[] = []
-  for (const { name, online } of others) {
-    const isUsable = online && (await storageOn(name)) !== undefined
-    if (own.shared ? isUsable || !online : isUsable && (await isOn(name))) continue
+  for (const { name, isMember } of others) {
+    const isUsable = isMember && (await storageOn(name)) !== undefined
+    if (own.shared ? isUsable || !isMember : isUsable && (await isOn(name))) continue
     if (settings.everyNode && isUsable) writeOn.push(name)
     else absentOn.push(name)
   }
-  const presentOn = [node, ...others.flatMap(({ name, online }) => (online ? name : []))].filter(
+  const presentOn = [node, ...others.flatMap(({ name, isMember }) => (isMember ? name : []))].filter(
     (name) => !absentOn.includes(name),
   )
   return { ...built, storage, content: content.toSorted(), writeOn, presentOn, absentOn }

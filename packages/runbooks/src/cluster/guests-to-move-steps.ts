@@ -226,8 +226,8 @@ const isBack = async (pve: PveReader, moving: JoiningNodeGuest): Promise<boolean
   const { vmid, node, name } = placed(moving)
   const now = await pve.guest.find(vmid)
   if (now?.lock === null && now.node === node && (now.name === name || unnamed.test(name))) return true
-  for (const { name: at, online } of await pve.cluster.nodes()) {
-    const alike = online
+  for (const { name: at, isMember } of await pve.cluster.nodes()) {
+    const alike = isMember
       ? (await pve.node.guests(at)).filter((guest) => guest.name === name && guest.lock === null)
       : []
     for (const storage of alike)

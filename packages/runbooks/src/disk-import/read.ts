@@ -58,7 +58,7 @@ export async function readImport(input: ImportInput, pve: PveReader): Promise<Im
     pve.cluster.nodes(),
     target?.guest ? pve.guest.config(target.guest) : null,
   ])
-  const online = nodes.some((candidate) => candidate.name === node && candidate.online)
+  const online = nodes.some((candidate) => candidate.name === node && candidate.isMember)
   const version = online ? await pve.node.version(node) : null
   const storageNow = (name: string | undefined) => {
     const other = storages.find(({ storage }) => storage === name)

@@ -41,12 +41,12 @@ export async function readSharing(
 ): Promise<DiskSharing> {
   const serials = new Set(remoteDisksOf(layout.links))
   let unchecked: string | null = null
-  for (const { name, online } of (await pve.cluster.nodes()).filter((other) => other.name !== node)) {
-    const listed = online ? await readDisks(pve, name).catch(nullIfUnreadable) : []
+  for (const { name, isMember } of (await pve.cluster.nodes()).filter((other) => other.name !== node)) {
+    const listed = isMember ? await readDisks(pve, name).catch(nullIfUnreadable) : []
     if (!listed) unchecked ??= name
     for (const { serial } of listed ?? []) if (serial !== null) serials.add(serial)
     // A disk that was moved here from a dead node was never seen in both.
-    if (!online)
+    if (!isMember)
       for (const [serial, { lastSeenAt }] of (await pve.disks.health(name)).histories)
         if (lastSeenAt > (histories.get(serial)?.firstSeenAt ?? Infinity)) serials.add(serial)
   }

@@ -41,7 +41,7 @@ export async function checkOutages(
   { atOnce, overrides = [] }: { atOnce: number; overrides?: readonly string[] | undefined },
 ): Promise<RunCheck[]> {
   const nodes = await pve.cluster.nodes()
-  const outages = all.filter(({ node }) => nodes.some(({ name, online }) => name === node && online))
+  const outages = all.filter(({ node }) => nodes.some(({ name, isMember }) => name === node && isMember))
   const found = new Map<string, RunCheck>()
   for (const outage of outages) {
     const { node } = outage

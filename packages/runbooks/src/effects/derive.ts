@@ -26,7 +26,7 @@ const isHaRequest = (effect: Effect): boolean => effect.kind === 'starts-guest' 
 
 /** A call for an HA resource names no node, and leaves a running guest alone unless it has to clear an error. */
 async function readHaEffects(act: Act | null, vmid: number, pve: PveReader): Promise<Effect[]> {
-  const offline = (await pve.cluster.nodes()).filter(({ online }) => !online)
+  const offline = (await pve.cluster.nodes()).filter(({ isMember }) => !isMember)
   const filed = offline.length === 0 ? null : await pve.guest.configured(vmid)
   const guest = offline.some(({ name }) => name === filed?.node) ? null : await pve.guest.find(vmid)
   return guest?.status === 'running' && guest.ha.state !== 'error' ? [] : consequencesOf(act, guest).effects

@@ -12,7 +12,7 @@ export const quorumRules = ['qdevice-disconnected', 'ha-with-two-nodes', 'two-no
 export async function checkVoteRisk({ node }: RisksVote, { pve }: SafetyContext): Promise<EffectResult> {
   const nodes = await pve.cluster.nodes()
   // A node that is cut off has no vote to lose, and the change may be its repair.
-  if (nodes.length < 2 || nodes.some(({ name, online }) => name === node && !online)) return { checks: [] }
+  if (nodes.length < 2 || nodes.some(({ name, isMember }) => name === node && !isMember)) return { checks: [] }
   const result = await checkQuorum(node, pve, { isRisk: true })
   return { ...result, checks: result.checks.filter(({ level }) => level !== 'ok') }
 }
@@ -58,7 +58,9 @@ const votesOf = (node: string, { ofNode }: VotesNow): number => getOwnProperty(o
 
 async function checkReset(node: string, stopping: readonly string[], pve: PveReader): Promise<EffectResult> {
   const all = await pve.cluster.nodes()
-  const others = all.flatMap(({ name, online }) => (online && name !== node && !stopping.includes(name) ? [name] : []))
+  const others = all.flatMap(({ name, isMember }) =>
+    isMember && name !== node && !stopping.includes(name) ? [name] : [],
+  )
   if (others.length === 0) return { checks: [] }
   const ha = await pve.safety.ha()
   if (ha === null) return { checks: [overridableBlock('ha-reset', node, say('safety.ha-unknown'), quorumRules)] }
@@ -72,7 +74,7 @@ async function checkReset(node: string, stopping: readonly string[], pve: PveRea
     running.length === 0
       ? say('safety.ha-resets-empty', names)
       : say('safety.ha-resets', { ...names, names: joinGuestNames(running) })
-  const offline = all.find(({ online }) => !online)
+  const offline = all.find(({ isMember }) => !isMember)
   const wake = offline && { instead: { runbook: 'node-wake' as const, input: { node: offline.name } } }
   return {
     checks: [{ ...overridableBlock('ha-reset', node, says, quorumRules), ...wake }],

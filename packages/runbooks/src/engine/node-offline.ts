@@ -61,7 +61,7 @@ export async function assertShellNodeOnline({
   // These commands bring a lost node back.
   if (/^(?:service|corosync|interfaces)-/.test(act.command.name)) return
   const { node } = act
-  if ((await proof.cluster.nodes()).some(({ name, online }) => name === node && online)) return
+  if ((await proof.cluster.nodes()).some(({ name, isMember }) => name === node && isMember)) return
   // An upgrade restarts the cluster's services, while the node keeps answering.
   const life = await proof.node.liveness(node)
   if (life !== 'online' && life !== 'answers') throw new PveUnreachable(`${node} is offline`, { node })

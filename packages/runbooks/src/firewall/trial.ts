@@ -29,7 +29,7 @@ async function verifyAccess(pve: PveReader, { online, connectable }: TrialNodes)
   const lost = online.filter(
     (name) =>
       (connectable.includes(name) && !reached.includes(name)) ||
-      !nodes.some((node) => node.name === name && node.online),
+      !nodes.some((node) => node.name === name && node.isMember),
   )
   return lost.length === 0 ? null : say('firewall.trial-cut', { names: listNames(lost) })
 }

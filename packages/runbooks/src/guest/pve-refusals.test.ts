@@ -50,7 +50,9 @@ function holding(values: ConfigValues, more: Partial<GuestNow> = {}, others: Rea
       nodes: async () =>
         ['alder', 'beech'].map((name) => ({
           name,
-          online: true,
+          isMember: true,
+          answers: true,
+          hasFigures: true,
           memoryFree: null,
           cpus: 8,
           version: '9.2.1',

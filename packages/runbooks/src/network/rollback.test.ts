@@ -17,7 +17,17 @@ const readerOf = (prints: Prints, diff = changes): ReaderOverrides => ({
   cluster: {
     membership: async () => null,
     nodes: async () => [
-      { name: node, online: true, memoryFree: 0, cpus: 4, version: null, maintenance: false, hvm: null },
+      {
+        name: node,
+        isMember: true,
+        answers: true,
+        hasFigures: true,
+        memoryFree: 0,
+        cpus: 4,
+        version: null,
+        maintenance: false,
+        hvm: null,
+      },
     ],
   },
   node: {

@@ -27,7 +27,7 @@ type Machine = { node: string; cores: number }
 
 export async function readPlacement({ node, storage, newid }: Place, pve: PveReader): Promise<PlacementReadings> {
   const at = (await pve.cluster.nodes()).find((candidate) => candidate.name === node)
-  const online = at?.online ?? false
+  const online = at?.isMember ?? false
   const [storages, quorate] = await Promise.all([online ? pve.storage.on(node) : [], pve.cluster.quorate(node)])
   const to = storages.find((candidate) => candidate.storage === storage)
   return {

@@ -55,9 +55,9 @@ export const nodeDrain = defineRunbook<Input, DrainReadings>({
 
 export async function readDrain({ node: name, targets }: Input, pve: PveReader): Promise<DrainReadings> {
   const [nodes, quorate] = await Promise.all([pve.cluster.nodes(), pve.cluster.quorate()])
-  const online = nodes.some((node) => node.name === name && node.online)
+  const online = nodes.some((node) => node.name === name && node.isMember)
   const guests = online ? await pve.node.guests(name) : []
-  const others = nodes.filter((node) => node.name !== name && node.online && !node.maintenance)
+  const others = nodes.filter((node) => node.name !== name && node.isMember && !node.maintenance)
   const [managed, own] = [guests.filter(({ ha }) => ha.managed), guests.filter(({ ha }) => !ha.managed)]
   const { moving, staying } = await findHaMoves(managed, others, pve)
   return {
@@ -97,7 +97,7 @@ export const nodeRefill = defineRunbook<z.infer<typeof BackInput>, BackReadings>
     const there = (await pve.cluster.nodes()).filter(({ name }) => name === node)
     const now = await Promise.all(guests.map((vmid) => pve.guest.find(vmid)))
     const away = now.filter((guest) => guest !== null && guest.node !== node).filter((guest) => guest !== null)
-    return { online: there.some(({ online }) => online), moves: await findMoves(away, there, pve) }
+    return { online: there.some(({ isMember }) => isMember), moves: await findMoves(away, there, pve) }
   },
   title: ({ node }) => say('refill.title', { node }),
   checks: ({ node, ha }, { online, moves }) =>

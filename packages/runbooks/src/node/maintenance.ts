@@ -34,7 +34,7 @@ export const nodeMaintenance = defineRunbook<Input, Readings>({
     const [nodes, quorate] = await Promise.all([pve.cluster.nodes(), pve.cluster.quorate()])
     const node = nodes.find((candidate) => candidate.name === name) ?? null
     const readings = { node: node && { ...node }, quorate, guests: [], staying: [], returning: [] }
-    if (!node?.online) return readings
+    if (!node?.isMember) return readings
     if (!on) {
       const { manager_status: status } = await pve.get('/cluster/ha/status/manager_status')
       const vmids = Object.entries(status?.service_status ?? {}).flatMap(([sid, service]) =>
@@ -44,14 +44,14 @@ export const nodeMaintenance = defineRunbook<Input, Readings>({
       return { ...readings, returning: away.filter((guest) => guest !== null) }
     }
     const managed = (await pve.node.guests(name)).filter(({ ha }) => ha.managed)
-    const others = nodes.filter((candidate) => candidate !== node && candidate.online && !candidate.maintenance)
+    const others = nodes.filter((candidate) => candidate !== node && candidate.isMember && !candidate.maintenance)
     const { moving, staying } = await findHaMoves(managed, others, pve)
     return { ...readings, guests: moving, staying }
   },
   stored: upgradeWithDefaults(2, { staying: [], returning: [] }),
   title: ({ node, on }) => say(on ? 'maintenance.title' : 'maintenance.title-end', { node }),
   checks: ({ node: name }, { node, quorate, guests, staying, returning }) => [
-    node?.online
+    node?.isMember
       ? ok('node', say('node-power.online', { node: name }))
       : block('node', say(node ? 'node-power.away' : 'node-power.missing', { node: name })),
     quorateCheck({ quorate }),
@@ -146,7 +146,7 @@ export function awaitHaMovedAwayStep({ node }: Input, guests: readonly GuestNow[
 async function whenNoTargetIsLeft(pve: PveReader, node: string): Promise<TranslatableMessage | null> {
   const others = (await pve.cluster.nodes()).filter(({ name }) => name !== node)
   const [first] = others
-  return first && others.every(({ online }) => !online) ? nodeFailedReason(pve, first.name) : null
+  return first && others.every(({ isMember }) => !isMember) ? nodeFailedReason(pve, first.name) : null
 }
 
 /** Waits until HA has moved `guests` back to the node after maintenance mode has ended. */

@@ -7,7 +7,15 @@ import { combine, readerFor, type Situation } from '../testing/situation.ts'
 import { plannedStep, planIn } from '../testing/tables.ts'
 import { nodePower } from './power.ts'
 
-const node = { name: 'alder', online: true, memoryFree: null, version: null, maintenance: false }
+const node = {
+  name: 'alder',
+  isMember: true,
+  answers: true,
+  hasFigures: true,
+  memoryFree: null,
+  version: null,
+  maintenance: false,
+}
 const plan = (command: 'reboot' | 'shutdown', policy: ShutdownPolicy | null, maintenance = false) => {
   const readings = {
     node: { ...node, maintenance },

@@ -49,7 +49,7 @@ export const nodePower = defineRunbook<Input, Readings>({
   async read({ node: name, command }, pve) {
     const nodes = await pve.cluster.nodes()
     const node = nodes.find((candidate) => candidate.name === name) ?? null
-    if (!node?.online)
+    if (!node?.isMember)
       return {
         node: node && { ...node },
         guests: [],
@@ -89,7 +89,7 @@ export const nodePower = defineRunbook<Input, Readings>({
   checks: (input, readings) =>
     listChecks(
       nodeCheck(input, readings),
-      readings.node?.online && forecast(input, readings),
+      readings.node?.isMember && forecast(input, readings),
       cephChecks(readings.ceph),
     ),
   locks: (_, { ceph }) => cephLocks(ceph),
@@ -119,7 +119,7 @@ async function readGuestsStayingOff(guests: readonly GuestNow[], pve: PveReader)
 function nodeCheck({ node: name }: Input, { node }: Readings): RunCheck[] {
   if (!node) return [block('node', say('node-power.missing', { node: name }))]
   return [
-    node.online
+    node.isMember
       ? ok('node', say('node-power.online', { node: name }))
       : block('node', say('node-power.away', { node: name })),
   ]
@@ -204,7 +204,7 @@ async function isGone(pve: PveReader, node: string, before: Json) {
   if (now !== null)
     return hasBootedSince({ uptime: Number(uptime), at: Number(at) }, { uptime: now, at: pve.now() }) ? null : stillUp
   const nodes = await pve.cluster.nodes()
-  if (nodes.some(({ name, online }) => name === node && !online)) return null
+  if (nodes.some(({ name, isMember }) => name === node && !isMember)) return null
   if (hasOtherNode(nodes, node)) return stillUp
   // No node is left to report it as offline. A second call distinguishes a slow node from one that is off.
   return pve.node.liveness(node).then(
@@ -214,4 +214,4 @@ async function isGone(pve: PveReader, node: string, before: Json) {
 }
 
 const hasOtherNode = (nodes: readonly NodeNow[], node: string): boolean =>
-  nodes.some(({ name, online }) => online && name !== node)
+  nodes.some(({ name, isMember }) => isMember && name !== node)

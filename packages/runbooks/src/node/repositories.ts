@@ -43,7 +43,7 @@ export const nodeFreeRepositories = defineRunbook<Input, Readings>({
   input: Input,
   form: { title: 'sources.form' },
   async read({ node }, pve) {
-    const online = (await pve.cluster.nodes()).some((candidate) => candidate.name === node && candidate.online)
+    const online = (await pve.cluster.nodes()).some((candidate) => candidate.name === node && candidate.isMember)
     const now = online ? await readRepositories(node, pve) : null
     return {
       online,

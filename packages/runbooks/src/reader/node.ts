@@ -1,11 +1,11 @@
 import type { NodeInterface, NodeReport, PassthroughDevice, PciRow, SavedSettings } from '@steward/pve-format'
+import type { NodeReach } from '@steward/verdicts'
 import type { PveService, ShellCommand } from '../channel/commands.ts'
 import type { ConfiguredGuest, GuestNow } from './guest.ts'
 import type { LiveTask } from './task.ts'
 
-export type NodeNow = {
+export type NodeNow = NodeReach & {
   name: string
-  online: boolean
   memoryFree: number | null
   cpus: number | null
   version: string | null

@@ -60,7 +60,7 @@ const setState = ({ kind, vmid }: GuestNow, state: string) => {
 
 /** HA does not recover a guest in its error state from a failed node, until that state is cleared. */
 async function onOfflineNode(pve: PveReader, vmid: number): Promise<GuestNow | null> {
-  const offline = (await pve.cluster.nodes()).filter(({ online }) => !online)
+  const offline = (await pve.cluster.nodes()).filter(({ isMember }) => !isMember)
   const filed = offline.length === 0 ? null : await pve.guest.configured(vmid)
   if (!filed || !offline.some(({ name }) => name === filed.node)) return null
   // A node whose statistics have stopped still answers.

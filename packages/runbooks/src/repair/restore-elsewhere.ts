@@ -1,5 +1,6 @@
 import type { RunCheck } from '@steward/contracts'
 import type { ConfigValues } from '@steward/pve-format'
+import { reachOf } from '@steward/verdicts'
 import * as z from 'zod'
 import { block, defineRunbook, listChecks, noImpact, inform, warn } from '../define-runbook.ts'
 import { guest, node, storage } from '../form/fields.ts'
@@ -29,7 +30,7 @@ const Input = z.object({
   target: node({
     suggest: bestNode,
     label: 'restore.target',
-    fits: ({ state, ghost }) => state === 'online' && !ghost,
+    fits: (row) => reachOf(row).isMember && !row.ghost,
   }),
   /** By default, each disk goes to a storage with the same name as before. */
   storage: storage({
@@ -76,7 +77,7 @@ export const guestRestoreElsewhere = defineRunbook<Input, Readings>({
       pve.cluster.freeVmid(),
     ])
     const target = nodes.find((candidate) => candidate.name === name) ?? null
-    const backup = target?.online ? await pve.guest.lastBackup(vmid, name) : null
+    const backup = target?.isMember ? await pve.guest.lastBackup(vmid, name) : null
     // The guest's own configuration is on the node that does not answer.
     const own = guest && { name: guest.name }
     const place = guest && backup ? { kind: guest.kind, node: name, volid: backup.volid, own, to } : null
@@ -133,7 +134,7 @@ export const guestRestoreElsewhere = defineRunbook<Input, Readings>({
 function checksFor({ target: name }: Input, readings: Readings, guest: ConfiguredGuest): RunCheck[] {
   const { target, backup, contents, newid } = readings
   if (!target) return [block('target', say('migrate.no-target', { target: name }))]
-  if (!target.online) return [block('target', say('migrate.away', { target: name }))]
+  if (!target.isMember) return [block('target', say('migrate.away', { target: name }))]
   if (!backup) return [block('backup', say('restore.none', { target: name }))]
   const params = { ...ageWithUnit(readings.ageSec), storage: backup.storage }
   return listChecks(

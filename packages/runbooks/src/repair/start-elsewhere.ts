@@ -1,4 +1,5 @@
 import type { RunCheck, TranslatableMessage } from '@steward/contracts'
+import { reachOf } from '@steward/verdicts'
 import * as z from 'zod'
 import { commandText } from '../channel/command-text.ts'
 import { onNodes } from '../channel/manual-step.ts'
@@ -24,7 +25,7 @@ const Input = z.object({
   target: node({
     suggest: bestNode,
     label: 'elsewhere.target',
-    fits: ({ state, ghost }) => state === 'online' && !ghost,
+    fits: (row) => reachOf(row).isMember && !row.ghost,
   }),
   start: z.boolean().default(true),
 })
@@ -123,7 +124,7 @@ async function readForStart({ vmid, target: name }: Input, pve: PveReader): Prom
     pve.cluster.quorate(name),
   ])
   const target = nodes.find((candidate) => candidate.name === name) ?? null
-  if (!guest || !target?.online)
+  if (!guest || !target?.isMember)
     return {
       guest: guest && { ...guest },
       life: 'silent',
@@ -191,7 +192,7 @@ function checksFor({ target: name, start }: Input, readings: Readings, guest: Co
   const { target, quorate, life } = readings
   if (guest.node === name) return [block('target', say('migrate.same', { target: name }))]
   if (!target) return [block('target', say('migrate.no-target', { target: name }))]
-  if (!target.online) return [block('target', say('migrate.away', { target: name }))]
+  if (!target.isMember) return [block('target', say('migrate.away', { target: name }))]
   return listChecks(
     nodeOffCheck(guest.node, life),
     quorateCheck({ quorate }),

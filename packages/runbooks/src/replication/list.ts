@@ -1,5 +1,6 @@
 import type { ResourceAction } from '@steward/contracts'
 import type { StoredSettings, ReplicationJob } from '@steward/pve-format'
+import { reachOf } from '@steward/verdicts'
 import { describeCalendarEvent, jobActions, jobState, rowAction, say } from '../resource/index.ts'
 import type { JobState, ListView } from '../resource/index.ts'
 
@@ -31,7 +32,7 @@ export const replicationList: ListView = {
   async describe({ id, settings }, pve) {
     const { target = '', schedule = '*/15', rate } = settings
     const guest = pve.guests.find(({ vmid }) => id.startsWith(`${vmid}-`))
-    const node = pve.nodes.find(({ name, state }) => name === guest?.node && state === 'online')?.name
+    const node = pve.nodes.find((row) => row.name === guest?.node && reachOf(row).isMember)?.name
     const statuses = node ? await pve.get('/nodes/{node}/replication', { node }).catch(() => []) : []
     const status = statuses.find((job) => job.id === id)
     const state = stateOf(settings, status)

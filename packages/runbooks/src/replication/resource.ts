@@ -32,7 +32,7 @@ export async function readJobContext(vmid: number, pve: PveReader) {
   return {
     guest: guest && { name: guest.name, node: guest.node },
     isHaManaged: guest?.ha.managed ?? false,
-    offline: nodes.flatMap(({ name, online }) => (online ? [] : [name])),
+    offline: nodes.flatMap(({ name, isMember }) => (isMember ? [] : [name])),
     isPve8: version?.startsWith('8.') ?? false,
   }
 }

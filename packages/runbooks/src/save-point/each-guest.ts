@@ -37,7 +37,7 @@ export async function checkEachGuest<Found>(
 
 /** The node of each guest whose node is not online. */
 async function guestsOffline(pve: PveReader): Promise<Map<number, string>> {
-  const away = (await pve.cluster.nodes()).filter(({ online }) => !online)
+  const away = (await pve.cluster.nodes()).filter(({ isMember }) => !isMember)
   const guests = await Promise.all(away.map(({ name }) => pve.node.configuredGuests(name)))
   return new Map(guests.flat().map(({ vmid, node }) => [vmid, node]))
 }

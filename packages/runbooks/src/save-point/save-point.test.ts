@@ -69,7 +69,17 @@ test('an interface with DHCP has not changed since a save point of the release b
       may: () => true,
       cluster: {
         nodes: async () => [
-          { name: 'alder', online: true, memoryFree: 0, cpus: 4, version: null, maintenance: false, hvm: null },
+          {
+            name: 'alder',
+            isMember: true,
+            answers: true,
+            hasFigures: true,
+            memoryFree: 0,
+            cpus: 4,
+            version: null,
+            maintenance: false,
+            hvm: null,
+          },
         ],
         membership: async () => null,
       },

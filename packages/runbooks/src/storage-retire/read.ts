@@ -117,7 +117,7 @@ const mayNeed = ({ values }: PolledGuest, storage: string): boolean =>
 
 async function readUsers(input: Input, pve: PveReader): Promise<Pick<Readings, 'users' | 'unreadable'>> {
   const pending = (await pve.space.configLines()).filter(({ line }) => mentions(line, input.storage))
-  const online = (await pve.cluster.nodes()).flatMap((node) => (node.online ? node.name : []))
+  const online = (await pve.cluster.nodes()).flatMap((node) => (node.isMember ? node.name : []))
   const users: User[] = []
   const unreadable: string[] = []
   for (const polled of (await pve.space.guests()).toSorted((a, b) => a.vmid - b.vmid)) {
@@ -135,8 +135,8 @@ async function readUsers(input: Input, pve: PveReader): Promise<Pick<Readings, '
 async function countStaying(storage: string, users: readonly User[], pve: PveReader): Promise<Readings['staying']> {
   const moved = new Set(users.flatMap(({ disks }) => disks.map(({ volume }) => volume)))
   const counts: Record<string, number> = {}
-  for (const { name: node, online } of await pve.cluster.nodes()) {
-    const row = online ? (await pve.storage.on(node)).find((other) => other.storage === storage) : undefined
+  for (const { name: node, isMember } of await pve.cluster.nodes()) {
+    const row = isMember ? (await pve.storage.on(node)).find((other) => other.storage === storage) : undefined
     if (!row) continue
     // Listing a failed share can block the node.
     const volumes = row.active ? await pve.space.volumes({ node, storage }).catch(nullIfUnreadable) : null
@@ -159,8 +159,8 @@ async function readJobs({ storage, backupStorage }: Input, pve: PveReader): Prom
   }))
   const jobs = all.filter(({ id }) => writing.includes(id))
   const lackingNodes: string[] = []
-  for (const { name, online } of backupStorage === undefined ? [] : await pve.cluster.nodes()) {
-    if (!online || !jobs.some(({ settings }) => (settings['node'] ?? name) === name)) continue
+  for (const { name, isMember } of backupStorage === undefined ? [] : await pve.cluster.nodes()) {
+    if (!isMember || !jobs.some(({ settings }) => (settings['node'] ?? name) === name)) continue
     const rows = await pve.storage.on(name)
     const isUsable = rows.some((row) => row.storage === backupStorage && row.active)
     if (!isUsable && rows.some((row) => row.storage === storage)) lackingNodes.push(name)

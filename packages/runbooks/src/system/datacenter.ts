@@ -38,8 +38,8 @@ function wantedOf(input: DatacenterInput, lines: StoredSettings): StoredSettings
 }
 
 async function readNodesOutside(network: string, pve: PveReader): Promise<string[]> {
-  const found = (await pve.cluster.nodes()).map(async ({ name, online }) => {
-    const addresses = online ? await pve.node.addresses(name).catch(nullIfUnreadable) : null
+  const found = (await pve.cluster.nodes()).map(async ({ name, isMember }) => {
+    const addresses = isMember ? await pve.node.addresses(name).catch(nullIfUnreadable) : null
     return addresses?.filter(({ address }) => isOnLink(address, network)).length === 1 ? [] : [name]
   })
   return (await Promise.all(found)).flat().toSorted()

@@ -53,7 +53,7 @@ export async function readTemplate(input: TemplateInput, pve: PveReader): Promis
   ])
   const source =
     'trouble' in found ? null : await withUniqueFileName(found, { node: input.node, storage: input.source }, pve)
-  const online = nodes.filter((node) => node.online).map(({ name }) => name)
+  const online = nodes.filter((node) => node.isMember).map(({ name }) => name)
   const isOnline = online.includes(input.node)
   const storageNow = (name: string) => {
     const other = storages.find(({ storage }) => storage === name)

@@ -39,7 +39,7 @@ const storageNames = ['local', 'fast', 'nas'] as const
  */
 export type Situation = Answers &
   Partial<Pick<PveReader, 'at' | 'may' | 'self' | 'entry' | 'user'>> & {
-    [Name in (typeof nodeNames)[number]]?: Partial<NodeWithKvm> | null
+    [Name in (typeof nodeNames)[number]]?: Partial<NodeWithKvm & { online: boolean }> | null
   } & { [Name in (typeof storageNames)[number]]?: Partial<StorageWithUsage> | null } & {
     input?: Record<string, unknown>
     overrides?: string[]
@@ -191,7 +191,12 @@ function nodeAnswers(situation: Situation): Answers {
   const online = nodes.flatMap((node) => (node.online ? [node.name] : []))
   const members = nodes.map((node) => ({ ...node, votes: 1, links: { 0: node.address }, fingerprint: 'AA' }))
   return {
-    'cluster.nodes': nodes,
+    'cluster.nodes': nodes.map(({ online: isUp, ...node }) => ({
+      isMember: isUp,
+      answers: isUp,
+      hasFigures: isUp,
+      ...node,
+    })),
     'cluster.quorate': quorate,
     'cluster.membership': { name: 'home', version: 3, quorate: quorate === true, members },
     'cluster.sharedVersion': 3,

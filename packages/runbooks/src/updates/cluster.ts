@@ -52,7 +52,7 @@ export const clusterUpdate = defineRunbook<Input, Readings>({
 
 async function readClusterUpdate({ nodes: wanted }: Input, pve: PveReader): Promise<Readings> {
   const all = await pve.cluster.nodes()
-  const online = all.filter((node) => node.online && (wanted?.includes(node.name) ?? true))
+  const online = all.filter((node) => node.isMember && (wanted?.includes(node.name) ?? true))
   const read = await Promise.all(
     online.map(async ({ name, version }) => {
       const updates = await pve.node.updates(name)
@@ -62,7 +62,7 @@ async function readClusterUpdate({ nodes: wanted }: Input, pve: PveReader): Prom
   )
   return {
     quorate: await pve.cluster.quorate(),
-    offline: all.filter((node) => !node.online).map(({ name }) => name),
+    offline: all.filter((node) => !node.isMember).map(({ name }) => name),
     nodes: ownNodeLast(
       read.filter(({ hasWork }) => hasWork).map(({ name }) => name),
       pve.self.node,

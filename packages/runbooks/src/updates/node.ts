@@ -62,7 +62,7 @@ export const nodeUpdate = defineRunbook<UpdateInput, UpdateReadings>({
 
 async function readUpdate({ node: name, guests: away, targets }: UpdateInput, pve: PveReader): Promise<UpdateReadings> {
   const nodes = await pve.cluster.nodes()
-  const online = nodes.some((node) => node.name === name && node.online)
+  const online = nodes.some((node) => node.name === name && node.isMember)
   const [quorate, updates, reboot, running, tasks, uptime] = await Promise.all([
     pve.cluster.quorate(),
     online ? pve.node.updates(name) : [],
@@ -71,7 +71,7 @@ async function readUpdate({ node: name, guests: away, targets }: UpdateInput, pv
     online ? pve.node.activeTasks(name) : [],
     online ? pve.node.uptime(name) : null,
   ])
-  const others = nodes.filter((node) => node.name !== name && node.online && !node.maintenance)
+  const others = nodes.filter((node) => node.name !== name && node.isMember && !node.maintenance)
   const byHa = away === 'migrate' && others.length > 0
   const own = running.find(({ vmid }) => vmid === pve.self.vmid) ?? null
   const { moving: managed, staying } = await findHaMoves(

@@ -1,3 +1,4 @@
+import { reachOf } from '@steward/verdicts'
 import * as z from 'zod'
 import { choice, node as nodeField } from '../form/fields.ts'
 import { MigrationTargets } from '../node/moves.ts'
@@ -39,7 +40,7 @@ export const guestHandlingField = () =>
   ).default('migrate')
 
 export const UpdateForm = z.object({
-  node: nodeField({ fits: ({ ghost, state }) => !ghost && state === 'online' }),
+  node: nodeField({ fits: (row) => !row.ghost && reachOf(row).isMember }),
   guests: guestHandlingField(),
   targets: MigrationTargets.optional(),
 })

@@ -14,7 +14,7 @@ export const packagesRefresh = defineRunbook<z.infer<typeof Input>, Readings>({
   subject: () => ({ kind: 'cluster', id: 'packages' }),
   read: async (_, pve) => ({
     // The order of nodes varies with each reading, but the plan must not.
-    nodes: (await pve.cluster.nodes()).flatMap(({ name, online }) => (online ? [name] : [])).toSorted(),
+    nodes: (await pve.cluster.nodes()).flatMap(({ name, isMember }) => (isMember ? [name] : [])).toSorted(),
   }),
   title: () => say('sources.refresh'),
   checks: (_, { nodes }) => [

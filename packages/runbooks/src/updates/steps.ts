@@ -212,7 +212,7 @@ const healthyStep = (node: string, { storages }: UpdateReadings): Step => ({
   title: say('update.healthy', { node }),
   act: null,
   async verify(pve) {
-    if (!(await pve.cluster.nodes()).some(({ name, online }) => name === node && online))
+    if (!(await pve.cluster.nodes()).some(({ name, isMember }) => name === node && isMember))
       return say('node-power.away', { node })
     if ((await pve.cluster.quorate(node)) !== true) return say('check.quorum-lost')
     for (const service of ['pvestatd', 'pvedaemon', 'pve-cluster'])

@@ -1,6 +1,6 @@
 import type { GuestRow, LostGuest, NodeLoss, StorageRow } from '@steward/contracts'
 import type { PveApi } from '@steward/pve-client'
-import { isStorageActive, isRestorable } from '@steward/verdicts'
+import { isStorageActive, isRestorable, reachOf } from '@steward/verdicts'
 import type { ConfiguredDisk, ReplicaNow } from '@steward/runbooks'
 import { diskAccessOn } from '@steward/verdicts'
 import { disksOfConfig, createWasRunningLookup, readNodeLiveness, readReplicas } from '../runs/reader/offline-nodes.ts'
@@ -38,7 +38,7 @@ export async function readNodeRecoveryOptions({
     row.node === node ? (view.access.row.guests(row) ?? []) : [],
   )
   const others = [...clusterState.nodes.values()].filter(
-    (candidate) => candidate.state === 'online' && candidate.name !== node,
+    (candidate) => reachOf(candidate).isMember && candidate.name !== node,
   )
   // A node in HA's maintenance mode is better than none: it may be the only one left to repair the cluster from.
   const alive = (others.every(({ maintenance }) => maintenance) ? others : others.filter((other) => !other.maintenance))

@@ -1,5 +1,6 @@
 import type { RecoveryPlan } from '@steward/contracts'
 import { describeRecovery } from '@steward/runbooks'
+import { reachOf } from '@steward/verdicts'
 import type { Cluster } from '../../pve/clusters/cluster.ts'
 import { guestsOf } from '../../pve/saved-settings/read-settings.ts'
 import { AppError } from '../../runtime/app-error.ts'
@@ -13,7 +14,7 @@ export async function readRecoveryPlan(cluster: Cluster, node: string): Promise<
   const poller = cluster.sharedPoller()
   const known = installations.of(node)
   const isCurrent = saved.installation === known?.id && known.sightedAt === null
-  if (!isCurrent || poller?.clusterState().nodes.get(node)?.state !== 'online')
+  if (!isCurrent || !poller || !reachOf(poller.clusterState().nodes.get(node)).isMember)
     return { ...(await describeRecovery(saved)), isFormer: !isCurrent }
   const [guests, copiesOf] = [guestsOf(poller, node), copiesOn(node, { poller })]
   const plan = await describeRecovery(saved, (vmid) => {

@@ -1,4 +1,5 @@
 import { lostDisksAfter, type RunRecord } from '@steward/runbooks'
+import { reachOf } from '@steward/verdicts'
 import { z } from 'zod'
 import type { NodeInstallation } from '../../data/store/tables/saved-settings.ts'
 import type { Cluster } from '../../pve/clusters/cluster.ts'
@@ -54,7 +55,7 @@ export function createReinstallFollower({
     const { installations, record } = cluster
     const { node } = known
     const poller = known.lostDisks?.length ? cluster.sharedPoller() : null
-    if (poller?.clusterState().nodes.get(node)?.state === 'online' && !poller.status().firstLook)
+    if (poller && reachOf(poller.clusterState().nodes.get(node)).isMember && !poller.status().firstLook)
       await installations.update(node, { lostDisks: remainingLostDisks(known, poller) })
     const at = reinstalledAt(known)
     if (at === null) return

@@ -1,5 +1,6 @@
 import type { GuestRow, RunReply, TaskRow } from '@steward/contracts'
 import { say, type Json, type NextRun, type RunRecord } from '@steward/runbooks'
+import { reachOf } from '@steward/verdicts'
 import type { StoredRun } from '../../data/store/tables/stored-run.ts'
 import type { Viewer } from '../../users/access/actor.ts'
 
@@ -53,8 +54,7 @@ export function locateInterruptedGuests(
   const homeOf = ({ id, vmid, node }: GuestRow) =>
     memory.failedToStart?.has(id)
       ? named.find(
-          (guest) =>
-            guest.vmid === vmid && guest.ran && guest.node !== node && nodes.get(guest.node)?.state === 'online',
+          (guest) => guest.vmid === vmid && guest.ran && guest.node !== node && reachOf(nodes.get(guest.node)).isMember,
         )?.node
       : undefined
   return {

@@ -1,5 +1,6 @@
 import type { GuestRow, ScheduleAction } from '@steward/contracts'
 import { say } from '@steward/runbooks'
+import { reachOf } from '@steward/verdicts'
 import type { Viewer } from '../../users/access/actor.ts'
 import { canStart } from '../runs/batch/plan-batch.ts'
 import { isHeldUp } from '../runs/batch/busy-guests.ts'
@@ -21,7 +22,7 @@ export async function fireNodeUpdates(
   const made = await makePlan(actor, { runbook: 'cluster-update', input: { nodes, guests: runningGuests } })
   if (made.plan.checks.some(({ says }) => says.key === 'update.none-at-all')) {
     const known = actor.clusterView.poller.clusterState().nodes
-    const away = nodes.filter((node) => known.get(node)?.state !== 'online')
+    const away = nodes.filter((node) => !reachOf(known.get(node)).isMember)
     return away.length === 0 ? nothingToDo : { kind: 'failed', says: say('update.offline', { names: away.join(', ') }) }
   }
   // The token cannot touch other guests, but HA and the reboot itself would.

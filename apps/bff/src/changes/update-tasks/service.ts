@@ -1,6 +1,7 @@
 import type { CallResult, UpdateTask, UpdateTasksReply } from '@steward/contracts'
 import type { InternalRuleInput } from '@steward/diagnostics'
 import { PveError } from '@steward/pve-client'
+import { reachOf } from '@steward/verdicts'
 import PQueue from 'p-queue'
 import type { JsonSetting } from '../../data/store/tables/settings.ts'
 import type { SettingsAuditor } from '../../data/store/tables/settings-auditor.ts'
@@ -85,7 +86,7 @@ export async function createUpdateTaskService(deps: Deps): Promise<UpdateTaskSer
     const nodes = cluster.anyPoller()?.clusterState().nodes
     if (!nodes?.size) return listed
     const due = (kind: keyof typeof unfinished) =>
-      unfinished[kind].filter((node) => nodes.get(node)?.state === 'online' || listed[kind].includes(node))
+      unfinished[kind].filter((node) => reachOf(nodes.get(node)).isMember || listed[kind].includes(node))
     return { install: due('install'), remove: due('remove'), outdated: due('outdated') }
   }
 
@@ -128,7 +129,7 @@ export async function createUpdateTaskService(deps: Deps): Promise<UpdateTaskSer
     async check(cluster) {
       // While PVE cannot be read, the last result stays.
       const nodes = [...(cluster.anyPoller()?.clusterState().nodes.values() ?? [])]
-      if (!nodes.some(({ state, version }) => state === 'online' && version !== null)) return
+      if (!nodes.some((row) => reachOf(row).isMember && row.version !== null)) return
       try {
         if (clock.monotonic() >= (tokens.get(cluster)?.dueMs ?? 0)) await readTokens(cluster)
         await collect(cluster)

@@ -1,5 +1,6 @@
 import { routes, type CollectionName } from '@steward/contracts'
 import { explainAccess } from '@steward/runbooks'
+import { reachOf } from '@steward/verdicts'
 import type { FastifyInstance } from 'fastify'
 import { listContextOf, listEntries } from '../../changes/lookups/entries.ts'
 import type { Runs } from '../../changes/runs/area.ts'
@@ -132,7 +133,7 @@ export function clusterStateHandlers({ requestAuth, connections, runs, clock }: 
     async listBackups({ params }, { request }) {
       const { cluster, auth, user, clusterView } = await actorOf(requestAuth, request, params.cluster)
       const { nodes, storages } = clusterView.poller.clusterState()
-      const alive = [...nodes.values()].filter(({ state }) => state === 'online').map(({ name }) => name)
+      const alive = [...nodes.values()].filter((row) => reachOf(row).isMember).map(({ name }) => name)
       const { access } = clusterView.view
       const rights = cluster.userAccess.get(user)?.permissions ?? {}
       const isHidden = (storage: string) =>

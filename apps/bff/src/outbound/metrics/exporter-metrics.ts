@@ -1,4 +1,5 @@
 import { isSettingEnabled } from '@steward/pve-format'
+import { reachOf } from '@steward/verdicts'
 import { clusterWideKey } from '../../pve/readers/reading-store.ts'
 import { clusterIdLabel, guestIdLabel, type MetricsSource } from './metrics-source.ts'
 import { stateSetSamples, lazySamples, type Metric, type MetricSample } from './text-format.ts'
@@ -78,8 +79,8 @@ function* haStates({ guests, nodes }: MetricsSource): Generator<MetricSample> {
   for (const guest of guests)
     if (guest.ha !== null)
       yield* stateSetSamples({ id: guestIdLabel(guest) }, 'state', guestStates.split(' '), guest.ha)
-  for (const { name, state, maintenance } of nodes)
-    if (state === 'online')
+  for (const { name, maintenance, ...node } of nodes)
+    if (reachOf(node).isMember)
       yield* stateSetSamples(
         { id: `node/${name}` },
         'state',

@@ -143,7 +143,7 @@ const ofGuest = (guest: GuestRow): Thing => ({
 
 const ofNode = (node: NodeRow): Thing => ({
   id: `node/${node.name}`,
-  up: gaugeOf(nodeVerdict(node).isOnline),
+  up: gaugeOf(nodeVerdict(node).isMember),
   disk: node.rootMax,
   diskUsed: node.rootUsed,
   memory: node.memoryMax,

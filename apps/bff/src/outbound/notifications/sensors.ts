@@ -137,7 +137,7 @@ function ofNode(node: NodeRow, strings: (typeof sensorNames)[Locale]): Sensor[] 
       key: `node/${name}`,
       name,
       device: 'connectivity',
-      value: onOff(nodeVerdict(node).isOnline),
+      value: onOff(nodeVerdict(node).isMember),
     },
     { kind: 'sensor', key: `node/${name}/cpu`, name: `${name} ${strings.cpu}`, unit: '%', value: load },
     {

@@ -1,5 +1,6 @@
 import type { GuestWithoutMetrics, NodeWithoutMetrics, QuorumStatus } from '@steward/contracts'
 import type { InternalRuleInput, ObservedSince } from '@steward/diagnostics'
+import { reachOf } from '@steward/verdicts'
 
 type Isolations = NonNullable<ObservedSince['isolations']>
 export type Isolation = NonNullable<ReturnType<Isolations['get']>>
@@ -37,7 +38,7 @@ function advance(
 ): Isolation | undefined {
   const { quorum, armed, change } = facts
   if (quorum.state === 'unknown' || node.unknown === 'starting') return last
-  const isRunning = node.state === 'cut-off' || (quorum.state === 'lost' && node.state === 'online')
+  const isRunning = node.state === 'cut-off' || (quorum.state === 'lost' && reachOf(node).isMember)
   const isIsolated = isRunning || node.state === 'offline'
   if (last?.bootedAt === null) {
     if (node.shutdownAt !== null) return undefined

@@ -1,5 +1,6 @@
 import type { NodeWithoutMetrics } from '@steward/contracts'
 import type { ObservedSince } from '@steward/diagnostics'
+import { reachOf } from '@steward/verdicts'
 
 export type NodeAbsences = NonNullable<ObservedSince['nodeAbsences']>
 export const noAbsences: NodeAbsences = []
@@ -21,7 +22,7 @@ export function trackNodeAbsences(
     if (absence.to !== null) return now - absence.to < keptSec ? absence : []
     // Its guests can take minutes to stop, and its links only go down afterwards.
     if (node?.downSince && node.downSince > absence.from) return { ...absence, from: node.downSince }
-    if (node && (node.state !== 'online' || isLeaving(node) || node.unknown === 'starting' || node.startedAt === null))
+    if (node && (!reachOf(node).isMember || isLeaving(node) || node.unknown === 'starting' || node.startedAt === null))
       return absence
     // A quick reboot can be over before the other nodes miss the node.
     const bootedAt = node?.startedAt ?? now

@@ -19,6 +19,7 @@ import {
 } from '@steward/diagnostics'
 import { PveError, type PveApi } from '@steward/pve-client'
 import { commandText } from '@steward/runbooks'
+import { reachOf } from '@steward/verdicts'
 import { AppError } from '../../runtime/app-error.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import { hasPrivilegeAt, type AccessFilter, type PermissionMap } from '../permissions/visibility.ts'
@@ -108,7 +109,7 @@ export async function readStuckDiagnosis({
     elsewhere: tasks.filter((task) => task.state === 'running' && task.node !== guest.node),
     seesElsewhere: hasPrivilegeAt(permissions, '/', 'Sys.Audit'),
     awayNodes: [...clusterState.nodes.values()]
-      .filter((candidate) => candidate.state !== 'online' && !candidate.ghost)
+      .filter((candidate) => !reachOf(candidate).isMember && !candidate.ghost)
       .map(({ name }) => name),
     lockSince: clusterView.diagnosis.lockSince(vmid, guest.lock),
     lockHolders: null,

@@ -185,7 +185,7 @@ const unseen = new Set(['unknown', 'node-offline'])
 const passing = new Set([...unseen, 'migrating', 'prelaunch'])
 const sameState = (first: string | null, other: string | null) => plain(first) === plain(other)
 const isUp = (state: string | null) => plain(state) === 'running'
-const plain = (state: string | null) => (state === 'restarted' || state === 'online' ? 'running' : state)
+const plain = (state: string | null) => (['restarted', 'online'].includes(state ?? '') ? 'running' : state)
 
 type Growing = Pick<HistoryDeps, 'store' | 'cluster'> & { sees: Sees; since: number; now: number }
 

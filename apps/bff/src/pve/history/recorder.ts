@@ -1,5 +1,6 @@
 import type { FindingRow } from '@steward/contracts'
 import type { Temperature } from '@steward/runbooks'
+import { reachOf } from '@steward/verdicts'
 import {
   historyKeyOf,
   type OpenedProblem,
@@ -171,8 +172,8 @@ export function createHistoryRecorder(deps: Deps): HistoryRecorder {
     if (measured.length > 0) await store.measure(id, measured)
     known.set(id, { ...before, hour, quarter, agentsAt: now, disksAt: now })
     if (hour === before.hour) return
-    for (const { name, state } of clusterState.nodes.values()) {
-      if (state !== 'online') continue
+    for (const { name, ...node } of clusterState.nodes.values()) {
+      if (!reachOf(node).isMember) continue
       const sensors = selectTemperatureSensors(await temperatures(id, name))
       const reading = { key: historyKeyOf('node', name), unit: 'celsius', step: hourSec, at: now, max: null } as const
       if (sensors.length > 0)

@@ -150,7 +150,7 @@ type Change = { at: number; state: string; node: string | null }
 
 const begun = ({ state, node }: Now, at: number): Change => ({ at, state, node })
 
-const isUp = (state: string) => state === 'running' || state === 'online'
+const isUp = (state: string) => ['running', 'online'].includes(state)
 
 function changesOf(
   held: TrackedObject,

@@ -60,7 +60,7 @@ const isAbandoned = (causes: readonly IncidentProblem[], findings: IncidentFacts
 function hasRecovered({ problems, failures, guests }: Incident, { nodes }: IncidentFacts): boolean {
   const causes = problems.filter(({ role }) => role === 'cause')
   const failedNodes = idsOf('node', failures).map((name) => nodes.get(name))
-  if (failedNodes.some((node) => !node || nodeVerdict(node).isOnline === false)) return false
+  if (failedNodes.some((node) => !node || nodeVerdict(node).isMember === false)) return false
   // A node that was installed again has not come back with its guests.
   if (guests.length > 0 && guests.every(({ state }) => state === 'removed')) return false
   return causes.every((problem) => {

@@ -9,6 +9,7 @@ import type {
   StorageRow,
   TaskRow,
 } from '@steward/contracts'
+import { reachOf } from '@steward/verdicts'
 import { withoutForbiddenEvidence } from './log-evidence.ts'
 import { isTileReport, withoutPastReportCause, withoutReportCause } from './report-causes.ts'
 
@@ -264,7 +265,7 @@ function bareNode(row: NodeRow, audit: boolean): NodeRow {
   return {
     ...row,
     ...metrics,
-    unknown: row.state === 'online' || row.state === 'cut-off' ? 'no-right' : row.unknown,
+    unknown: row.state === 'unknown' || !reachOf(row).answers ? row.unknown : 'no-right',
     ...(audit ? {} : { address: null, votes: null, nodeId: null }),
   }
 }

@@ -1,6 +1,7 @@
 import type { NodeRow, SaveFailure } from '@steward/contracts'
 import { PveError, readPath } from '@steward/pve-client'
 import type { PveReader } from '@steward/runbooks'
+import { reachOf } from '@steward/verdicts'
 import PQueue from 'p-queue'
 import type { NodeInstallation } from '../../data/store/tables/saved-settings.ts'
 import { AppError, errorMessageOf } from '../../runtime/app-error.ts'
@@ -166,7 +167,7 @@ export function createSettingsSaver({ clock, log, clusters, nodeFiles }: Deps): 
         if (!poller || status?.connection.state !== 'connected') continue
         const { queue } = workOf(cluster)
         if (status.firstLook) continue
-        const online = [...poller.clusterState().nodes.values()].filter(({ state }) => state === 'online')
+        const online = [...poller.clusterState().nodes.values()].filter((row) => reachOf(row).isMember)
         for (const row of online) identifyIfDue(cluster, row).catch(logFailure)
         const due = queue.pending === 0 && online.find((row) => mayBeSaved(cluster, poller, row))
         if (due) queue.add(() => save(cluster, poller, due.name)).catch(logFailure)
@@ -178,7 +179,7 @@ export function createSettingsSaver({ clock, log, clusters, nodeFiles }: Deps): 
         throw new AppError('not-found', 'Settings are saved with a reading token, and this cluster has none.')
       const row = poller.clusterState().nodes.get(node)
       if (!row) throw new AppError('not-found', `There is no node "${node}".`)
-      if (row.state !== 'online') throw new AppError('pve-node-away', `${node} is not online.`)
+      if (!reachOf(row).isMember) throw new AppError('pve-node-away', `${node} is not online.`)
       const { queue, requested } = workOf(cluster)
       const saving =
         requested.get(node) ??

@@ -7,6 +7,7 @@ import {
 } from '@steward/contracts'
 import { jobCoversGuest, storageId } from '@steward/diagnostics'
 import { usageRatio } from '@steward/pve-format'
+import { reachOf } from '@steward/verdicts'
 import type { ClusterView } from '../clusters/views.ts'
 import { type HistoryDeps, readHistory } from '../history/read-history.ts'
 import { clusterWideKey } from '../readers/reading-store.ts'
@@ -100,7 +101,7 @@ export function summaryStateOf(
       .rows('findings')
       .filter(({ severity, state }) => severity !== 'notice' && state !== 'resolved')
       .map((row) => ({ ...row, evidence: [] })),
-    nodes: { online: nodes.filter(({ state }) => state === 'online').length, all: nodes.length },
+    nodes: { online: nodes.filter((row) => reachOf(row).isMember).length, all: nodes.length },
     guests: {
       running: guests.filter(({ state, unknown }) => state === 'running' && unknown === null).length,
       unknown: guests.filter(({ unknown }) => unknown !== null).length,

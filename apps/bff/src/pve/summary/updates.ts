@@ -1,6 +1,7 @@
 import type { NodeRow, UpdatesSummary } from '@steward/contracts'
 import type { PveApi } from '@steward/pve-client'
 import { changelogSince, type PackageUpdate, parseAptUpdateLog } from '@steward/pve-format'
+import { reachOf } from '@steward/verdicts'
 import { type Clock, unixSeconds } from '../../runtime/clock.ts'
 
 /** PVE refreshes its package lists once a day, and a task shows other refreshes. */
@@ -123,7 +124,7 @@ export function createUpdatesWatch(clock: Clock): UpdatesWatch {
     const known = clusters.get(cluster) ?? nothingKnown()
     clusters.set(cluster, known)
     const members = question.nodes.filter(({ ghost }) => !ghost)
-    const nodes = members.filter(({ name, state }) => state === 'online' && mayList(name)).map(({ name }) => name)
+    const nodes = members.filter((row) => reachOf(row).isMember && mayList(row.name)).map(({ name }) => name)
     const isDue = dueLists(known, nodes, question).length + dueChangelogs(known, nodes).length > 0
     if (api && isDue && !known.isBusy) {
       known.isBusy = true
@@ -146,9 +147,9 @@ export function createUpdatesWatch(clock: Clock): UpdatesWatch {
       packages: new Set(updates.map((update) => update.Package)).size,
       security: [...namesWith(true)].toSorted(),
       unchecked: namesWith(null).size,
-      unknown: members.flatMap(({ name: node, state }) => {
+      unknown: members.flatMap(({ name: node, ...row }) => {
         const list = known.lists.get(node)
-        const why = !mayList(node) ? 'no-right' : state !== 'online' ? 'offline' : list ? list.why : 'not-read-yet'
+        const why = !mayList(node) ? 'no-right' : !reachOf(row).isMember ? 'offline' : list ? list.why : 'not-read-yet'
         return why === null ? [] : [{ node, why }]
       }),
       byNode: Object.fromEntries(byNode),

@@ -1,5 +1,6 @@
 import type { StorageScan } from '@steward/contracts'
 import type { FormContext } from '@steward/runbooks/forms'
+import { reachOf } from '@steward/verdicts'
 import { type ComponentProps, useState } from 'react'
 import { api, useSubmit } from '../../api/index.ts'
 import { FormError, useClusterId } from '../../cluster/index.ts'
@@ -22,9 +23,7 @@ export function ScanField({ type, about: { typed, nodes }, input, onChoose }: Pr
   const username = textOf('username')
   const password = type === 'nfs' ? undefined : String(typed['password'] ?? '') || undefined
   const wanted = typeof typed['nodes'] === 'object' ? typed['nodes'] : []
-  const node = nodes.find(
-    ({ name, state }) => state === 'online' && (wanted.length === 0 || wanted.includes(name)),
-  )?.name
+  const node = nodes.find((row) => reachOf(row).isMember && (wanted.length === 0 || wanted.includes(row.name)))?.name
   const [result, setResult] = useState<{ of: string; scan: StorageScan } | null>(null)
   const scan = useSubmit(async () => {
     if (server === undefined || node === undefined) return

@@ -1,3 +1,4 @@
+import { reachOf } from '@steward/verdicts'
 import { useQueries } from '@tanstack/react-query'
 import { useMemo, useState } from 'react'
 import { pveQuery, toApiError } from '../../api/index.ts'
@@ -27,7 +28,7 @@ export function OlderTasks({ search, names }: { search: Filter & { readonly node
   const t = useT()
   const nodes = useNodes().rows
   const [picked, setPicked] = useState<string>()
-  const node = picked ?? search.node ?? nodes.find(({ state }) => state === 'online')?.name
+  const node = picked ?? search.node ?? nodes.find((row) => reachOf(row).isMember)?.name
   const [requested, setRequested] = useState<string | null>(null)
   const options = sortRows(
     nodes.filter(({ ghost }) => !ghost).map(({ name }) => ({ value: name, label: sanitizeInlineName(name) })),

@@ -1,3 +1,4 @@
+import { reachOf } from '@steward/verdicts'
 import { useQueries } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
 import type { ReactNode } from 'react'
@@ -45,11 +46,11 @@ export function ComputeLines() {
               <Link {...paths.node(cluster, node.name)}>
                 <UntrustedText text={node.name} max={63} />
               </Link>{' '}
-              {node.state === 'online' && <span className="text-ink-3">{t('health:memory')}</span>}
+              {reachOf(node).isMember && <span className="text-ink-3">{t('health:memory')}</span>}
             </>
           }
         >
-          {node.state === 'online' ? (
+          {reachOf(node).isMember ? (
             <MeterWithPercent
               {...findings.meter('memory', usageFraction(node.memory, node.memoryMax))}
               label={t('overview:memoryUsed', { node: sanitizeInlineName(node.name) })}
@@ -77,9 +78,9 @@ export function NetworkLines() {
   const { clusterStatus } = useCluster()
   const nodes = byName(useNodes().rows.filter(({ ghost }) => !ghost))
   const read = useQueries({
-    queries: nodes.map(({ name: node, state }) => ({
+    queries: nodes.map(({ name: node, ...row }) => ({
       ...pveQuery(cluster, 'nodeNetwork', { node }),
-      enabled: state === 'online',
+      enabled: reachOf(row).isMember,
       staleTime: 60_000,
     })),
   })
@@ -101,7 +102,7 @@ export function NetworkLines() {
               </Link>
             }
           >
-            {node.state !== 'online' ? (
+            {!reachOf(node).isMember ? (
               <NodeStateText node={node} />
             ) : error ? (
               <UnknownValue why={t('common:failedTitle')} />

@@ -1,4 +1,5 @@
 import type { ManualStep as Manual } from '@steward/contracts'
+import { reachOf } from '@steward/verdicts'
 import { type ComponentProps, Suspense, useState } from 'react'
 import { useMayOpenConsole, useSession } from '../../api/index.ts'
 import { useCluster, useClusterId, useNodes } from '../../cluster/index.ts'
@@ -91,7 +92,7 @@ function NodeCommands({ manual, owner, onRunning }: Props) {
 /** Keeps its first choice, because another one would close the terminal. */
 function useNodeWithQuorum(): string | null {
   const quorum = useCluster().clusterStatus?.quorum
-  const online = useNodes().rows.find(({ state }) => state === 'online')?.name
+  const online = useNodes().rows.find((row) => reachOf(row).isMember)?.name
   const found = quorum?.state === 'single-node' ? online : quorum?.views.find(({ quorate }) => quorate)?.node
   const [chosen, setChosen] = useState<string | null>(null)
   if (chosen === null && found !== undefined) setChosen(found)

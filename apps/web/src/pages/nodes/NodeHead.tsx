@@ -1,4 +1,5 @@
 import type { NodeRow } from '@steward/contracts'
+import { reachOf } from '@steward/verdicts'
 import { Link } from '@tanstack/react-router'
 import { NodeActions } from '../../actions/index.ts'
 import { useIsClusterAdmin, useNow } from '../../api/index.ts'
@@ -43,7 +44,7 @@ export function NodeHead({ node }: { node: NodeRow }) {
         state={
           <StatusLabel mark={mark} tone={tone}>
             {word}{' '}
-            {node.startedAt !== null && node.state === 'online' && node.unknown === null && (
+            {node.startedAt !== null && reachOf(node).isMember && node.unknown === null && (
               <Up since={node.startedAt} />
             )}
           </StatusLabel>
@@ -113,7 +114,7 @@ function Remarks({ node }: { node: NodeRow }) {
         </p>
       )}
       {node.state === 'cut-off' && <CutOff node={node.name} />}
-      {node.state === 'online' && node.stalledSince !== null && (
+      {reachOf(node).isMember && node.stalledSince !== null && (
         <p>{t('node:stalledLead', { time: formatDateTime(node.stalledSince, locale) })}</p>
       )}
     </div>

@@ -1,3 +1,4 @@
+import { reachOf } from '@steward/verdicts'
 import { useQuery } from '@tanstack/react-query'
 import { Navigate } from '@tanstack/react-router'
 import { useMemo } from 'react'
@@ -104,7 +105,7 @@ export function NodesPage() {
                 keyOf={({ node }) => node.id}
                 sort={sort}
                 onSort={(next) => change({ sort: fromSort(next) })}
-                isOld={({ node }) => node.state !== 'online' || node.stalledSince !== null}
+                isOld={({ node }) => !reachOf(node).isMember || !reachOf(node).hasFigures}
               />
             )}
           </>

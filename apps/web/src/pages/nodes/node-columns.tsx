@@ -1,4 +1,5 @@
 import type { NodeRow } from '@steward/contracts'
+import { reachOf } from '@steward/verdicts'
 import type { ReactNode } from 'react'
 import { NodeRowActions } from '../../actions/index.ts'
 import { useNow } from '../../api/index.ts'
@@ -165,7 +166,7 @@ function StateCell({ node, running, all }: NodeLine) {
       <NodeStateText node={node} />
       {reason !== null && <small className={below}>{reason}</small>}
       {node.ghost && <small className={below}>{t('nodes:ghostWhy')}</small>}
-      {node.state === 'online' && node.stalledSince !== null && <Stalled since={node.stalledSince} />}
+      {reachOf(node).isMember && node.stalledSince !== null && <Stalled since={node.stalledSince} />}
       {lacksRight && <small className={below}>{t('nodes:noFigures', { node: sanitizeInlineName(node.name) })}</small>}
       <small className={`${below} sm:hidden`}>
         {running !== null &&

@@ -8,10 +8,10 @@ export type NodeFilterState = (typeof nodeFilters)[number]
 
 /** Each node is counted once; what is not known is never counted as online. */
 export function nodeFilterStateOf(node: NodeRow): NodeFilterState {
-  const { reason, isOnline } = nodeVerdict(node)
+  const { reason, isMember } = nodeVerdict(node)
   if (reason === 'removed') return 'ghost'
-  if (isOnline === null) return 'unknown'
-  if (!isOnline) return reason === 'cut-off' ? 'cut-off' : 'away'
+  if (isMember === null) return 'unknown'
+  if (!isMember) return reason === 'cut-off' ? 'cut-off' : 'away'
   if (node.stalledSince !== null || node.unknown === 'statistics-stalled') return 'stalled'
   return node.maintenance ? 'maintenance' : 'online'
 }

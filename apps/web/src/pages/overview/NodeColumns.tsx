@@ -1,4 +1,5 @@
 import type { GuestRow, NodeRow } from '@steward/contracts'
+import { reachOf } from '@steward/verdicts'
 import { Link } from '@tanstack/react-router'
 import { useNow } from '../../api/index.ts'
 import {
@@ -77,7 +78,7 @@ function NodeColumn({ node, guests, clusterData, layout }: Props) {
             <UntrustedText text={node.name} max={63} />
           </Link>
         </h2>
-        {node.state === 'online' && <FindingMark rows={findings.node(node)} />}
+        {reachOf(node).isMember && <FindingMark rows={findings.node(node)} />}
         <span className="ms-auto text-xs whitespace-nowrap text-ink-3">
           <NodeStanding node={node} />
         </span>

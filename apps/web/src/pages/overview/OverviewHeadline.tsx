@@ -1,3 +1,4 @@
+import { reachOf } from '@steward/verdicts'
 import { lazy, Suspense } from 'react'
 import { CreateMenu } from '../../actions/index.ts'
 import { useNow } from '../../api/index.ts'
@@ -99,7 +100,7 @@ function General({ headline, readAt, isStale, clusterData }: Props) {
   const running = runningCountOf(counts)
   const params = withDefaultParams({
     time: readAt === null ? '?' : formatClock(readAt, true),
-    online: clusterData.nodes.filter(({ state }) => state === 'online').length,
+    online: clusterData.nodes.filter((row) => reachOf(row).isMember).length,
     nodes: clusterData.nodes.filter(({ ghost }) => !ghost).length,
     running: running === null ? '?' : formatCount(running),
     // Selects the plural form of "guests".

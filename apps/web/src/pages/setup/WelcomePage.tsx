@@ -1,3 +1,4 @@
+import { reachOf } from '@steward/verdicts'
 import { useQueries, useQuery } from '@tanstack/react-query'
 import type { LinkOptions } from '@tanstack/react-router'
 import { apiQuery, useIsClusterAdmin } from '../../api/index.ts'
@@ -11,7 +12,7 @@ export function WelcomePage() {
   const t = useT()
   const cluster = useClusterId()
   const enabled = useIsClusterAdmin(cluster)
-  const nodes = useNodes().rows.filter(({ state }) => state === 'online')
+  const nodes = useNodes().rows.filter((row) => reachOf(row).isMember)
   // `readChannel` would create the key, after which only root@pam can add clusters.
   const saved = useQueries({
     queries: nodes.map(({ name }) => ({

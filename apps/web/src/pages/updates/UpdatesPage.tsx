@@ -1,3 +1,4 @@
+import { reachOf } from '@steward/verdicts'
 import { ClusterFrame, useClusterId, useNodes } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { tabsOfUpdates, updateTabs, useTab } from '../../routes/index.ts'
@@ -63,7 +64,7 @@ export function UpdatesPage() {
         {tab === 'packages' && <GuestPackageLinks list={guests} />}
         {tab === 'repositories' &&
           nodes
-            .filter(({ state }) => state === 'online')
+            .filter((row) => reachOf(row).isMember)
             .map((node) => <RepositoriesSection key={node.id} node={node} named />)}
         {tab === 'history' && <LastGuestUpdates list={guests} />}
         {tab === 'history' && <LastApplicationUpdates list={applications} />}

@@ -1,3 +1,4 @@
+import { reachOf } from '@steward/verdicts'
 import { Link } from '@tanstack/react-router'
 import type { ReactNode } from 'react'
 import { NodeStateText } from '../../cluster/index.ts'
@@ -47,7 +48,7 @@ function nodeCount({ node, count, isUnread, isOld, isUnrefreshed, hasRepositoryP
     return <UnknownValue why={t(isOld ? 'updates:oldShort' : 'updates:unrefreshedShort')} />
   if (count === 0 && hasRepositoryProblem) return <UnknownValue why={t('overview:updatesBadRepository')} />
   if (count !== null) return count === 0 ? t('updates:upToDate') : t('updates:count', { count })
-  if (node.state !== 'online') return <NodeStateText node={node} />
+  if (!reachOf(node).isMember) return <NodeStateText node={node} />
   return isUnread ? <UnknownValue why={t('updates:unread')} /> : '…'
 }
 

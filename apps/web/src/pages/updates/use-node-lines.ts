@@ -1,4 +1,5 @@
 import type { NodeRow, RunPlan } from '@steward/contracts'
+import { reachOf } from '@steward/verdicts'
 import { useQueries } from '@tanstack/react-query'
 import { apiQuery, retriesIfPaused } from '../../api/index.ts'
 import { useClusterId, useGuests } from '../../cluster/index.ts'
@@ -51,7 +52,7 @@ export function useNodeLines(nodes: readonly NodeRow[], found: Updates, selectio
   // One after another: each plan asks about every guest of its node.
   const plans = useQueries({ queries: options.map((option) => ({ ...option, enabled: false })) })
   useQueries({ queries: options.slice(0, plans.filter(({ isPending }) => !isPending).length + 1) })
-  const hasOthers = nodes.filter(({ state }) => state === 'online').length > 1
+  const hasOthers = nodes.filter((row) => reachOf(row).isMember).length > 1
   const estimateOf = (node: NodeRow): UpdateEstimate | null => {
     const plan = plans[working.indexOf(node)]?.data
     if (!plan) return null

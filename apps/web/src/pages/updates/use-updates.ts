@@ -1,5 +1,6 @@
 import type { NodeRow } from '@steward/contracts'
 import { type ChangelogExcerpt, changelogSince, parseAptUpdateLog } from '@steward/pve-format'
+import { reachOf } from '@steward/verdicts'
 import { useQueries } from '@tanstack/react-query'
 import { pveQuery } from '../../api/index.ts'
 import { useClusterId, isRepositoryProblem, useFindingsBySubject } from '../../cluster/index.ts'
@@ -11,7 +12,7 @@ const readAtOnce = 2
 
 export function useUpdates(nodes: readonly NodeRow[]) {
   const cluster = useClusterId()
-  const online = nodes.filter(({ state, ghost }) => state === 'online' && !ghost)
+  const online = nodes.filter((row) => reachOf(row).isMember && !row.ghost)
   const lists = useQueries({
     queries: online.map(({ name: node }) => ({
       ...pveQuery(cluster, 'nodeUpdates', { node }),

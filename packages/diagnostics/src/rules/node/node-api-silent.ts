@@ -1,4 +1,5 @@
 import { startNamedService } from '@steward/causes/repairs'
+import { reachOf } from '@steward/verdicts'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { hasJustBooted, nodeSubject } from '../../helpers/nodes.ts'
@@ -31,7 +32,7 @@ export const nodeApiSilent = defineRule({
     quorum.value.views.flatMap(({ node, notAsked, refused, unreachable }) => {
       const row = nodes.value.find(({ name }) => name === node)
       if (notAsked !== 'silent' || !row || row.state === 'offline' || hasJustBooted(row, passed)) return []
-      const standing = row.state === 'online' ? row.stalledSince : null
+      const standing = reachOf(row).isMember ? row.stalledSince : null
       // A node that waits for pmxcfs still accepts connections.
       const silentSince = observed.value.silentSince?.get(node) ?? now
       const isOn = passed(silentSince, clusterTellsSec)

@@ -1,4 +1,5 @@
 import { plan } from '@steward/causes/repairs'
+import { reachOf } from '@steward/verdicts'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { nodeSubject } from '../../helpers/nodes.ts'
@@ -15,7 +16,7 @@ export const nodeMaintenanceLong = defineRule({
   repairs: [plan(['End maintenance', '结束维护'], 'node-maintenance', ({ node }) => ({ node, on: false }))],
   check: ({ nodes }) =>
     nodes.value
-      .filter((node) => node.maintenance && node.state === 'online')
+      .filter((node) => node.maintenance && reachOf(node).isMember)
       .map(({ name }) => ({
         subject: nodeSubject(name),
         params: { node: name },

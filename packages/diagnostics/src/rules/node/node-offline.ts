@@ -1,6 +1,6 @@
 import { repairNode } from '@steward/causes/repairs'
 import type { GuestWithoutMetrics, NodeWithoutMetrics } from '@steward/contracts'
-import { expectedAbsenceSec, mayStillRun } from '@steward/verdicts'
+import { expectedAbsenceSec, mayStillRun, reachOf } from '@steward/verdicts'
 import { isDataDisk, isPveTrue, parseDisks, type Disk } from '@steward/pve-format'
 import { defineRule, type ProblemSubject, type RuleMatch } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
@@ -35,7 +35,7 @@ export const nodeOffline = defineRule({
     ...nodes.value
       .filter(
         (node) =>
-          node.state === 'online' && (node.unknown === 'starting' || !passed(node.startedAt ?? 0, expectedAbsenceSec)),
+          reachOf(node).isMember && (node.unknown === 'starting' || !passed(node.startedAt ?? 0, expectedAbsenceSec)),
       )
       .flatMap((node) => awaitedGuests(node, { guests, tasks, guestConfigs })),
     ...nodes.value

@@ -1,4 +1,5 @@
 import { page, startNamedService } from '@steward/causes/repairs'
+import { reachOf } from '@steward/verdicts'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { isMissingInput } from '../../engine/rule-input.ts'
@@ -35,12 +36,12 @@ export const nodeStatisticsStalled = defineRule({
   repairs: [startNamedService, page(['Show storages', '查看存储'], 'storage')],
   alsoRepairedBy: ['storage-edit', 'storage-remove', 'settings-put-back'],
   check: ({ nodes, guests, storages, pvestatd, quorum }, { now, passed, settings }) =>
-    nodes.value.flatMap(({ name, state, stalledSince }) => {
+    nodes.value.flatMap(({ name, state, unknown, stalledSince }) => {
       const standing = stalledSince === null ? 0 : now - stalledSince
       const isLong = stalledSince !== null && passed(stalledSince, settings.standing)
       const hasStopped = hasPvestatdStopped(name, pvestatd)
-      const isDropped = state === 'unknown' && stalledSince !== null && !passed(stalledSince, handoverSec)
-      if ((state !== 'online' && !isDropped) || (!isLong && !hasStopped)) return []
+      const isHandedOver = state === 'unknown' && (stalledSince === null || passed(stalledSince, handoverSec))
+      if (!reachOf({ state, unknown }).isMember || isHandedOver || (!isLong && !hasStopped)) return []
       // If the node's API does not respond either, the cause is pmxcfs rather than a storage (see node-api-silent).
       if (
         !isMissingInput(quorum) &&

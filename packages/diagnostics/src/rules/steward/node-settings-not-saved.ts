@@ -1,4 +1,5 @@
 import { page } from '@steward/causes/repairs'
+import { reachOf } from '@steward/verdicts'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { nodeSubject } from '../../helpers/nodes.ts'
@@ -18,7 +19,7 @@ export const nodeSettingsNotSaved = defineRule({
   repairs: [page(['Show saved settings', '查看已保存的设置'], 'nodes/{{node}}/system')],
   check: ({ installations, nodes }, { passed }) =>
     installations.value.flatMap(({ node, failure }) => {
-      const isOnline = nodes.value.some(({ name, state }) => name === node && state === 'online')
+      const isOnline = nodes.value.some((row) => row.name === node && reachOf(row).isMember)
       if (!failure || !isOnline || !passed(failure.since, patienceSec)) return []
       return {
         subject: nodeSubject(node, 'saved-settings'),

@@ -19,7 +19,17 @@ const reads: ReaderOverrides = {
   node: { bridges: async () => ({ all: [], isFresh: true }) },
   cluster: {
     nodes: async () => [
-      { name: 'alder', online: true, cpus: 4, hvm: false, memoryFree: null, version: '9.2.11', maintenance: false },
+      {
+        name: 'alder',
+        isMember: true,
+        answers: true,
+        hasFigures: true,
+        cpus: 4,
+        hvm: false,
+        memoryFree: null,
+        version: '9.2.11',
+        maintenance: false,
+      },
     ],
   },
 }

@@ -1,5 +1,6 @@
 import type { RunCheck } from '@steward/contracts'
 import { parseBackupName } from '@steward/pve-format'
+import { reachOf } from '@steward/verdicts'
 import * as z from 'zod'
 import { block, defineRunbook, listChecks, noImpact, inform, warn } from '../../define-runbook.ts'
 import type { FormContext } from '../../form/field-types.ts'
@@ -38,7 +39,7 @@ const Input = z.object({
   archive: backupField({ label: 'restore.archive', node: (about) => fieldValueOf(about, 'from') || null }),
   target: node({
     label: 'restore.target',
-    fits: ({ state, ghost }) => state === 'online' && !ghost,
+    fits: (row) => reachOf(row).isMember && !row.ghost,
     suggest: (about) => fieldValueOf(about, 'from') || null,
   }),
   vmid: freeVmid({
@@ -149,7 +150,7 @@ export const backupRestore = defineRunbook<Input, Readings>({
       : say('restore.backup-title', { owner: ownerOf(archive)?.vmid ?? '', vmid, target }),
   checks: ({ archive, target: name, start }, readings) =>
     listChecks(
-      !readings.target?.online && block('target', say('migrate.away', { target: name })),
+      !readings.target?.isMember && block('target', say('migrate.away', { target: name })),
       quorateCheck(readings),
       backupChecks(name, readings),
       readings.isTaken
@@ -258,7 +259,7 @@ const guestOf = (archive: string, made: Pick<GuestNow, 'vmid' | 'node' | 'name'>
 
 /** The guest with the backup's VMID. Its configuration is not known while its node is offline. */
 async function readOriginal(vmid: number, nodes: readonly NodeNow[], pve: PveReader) {
-  const offline = nodes.flatMap(({ name, online }) => (online ? [] : name))
+  const offline = nodes.flatMap(({ name, isMember }) => (isMember ? [] : name))
   const listed = offline.length > 0 ? await pve.guest.configured(vmid) : null
   if (listed && offline.includes(listed.node)) return { owner: listed, own: null }
   const owner = await pve.guest.find(vmid)

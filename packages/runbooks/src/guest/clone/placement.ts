@@ -35,8 +35,8 @@ export async function readPlacement(
   if (!spread && target === undefined) return notPlaced
   const all = await pve.cluster.nodes()
   const withSnippets: string[] = []
-  for (const { name, online } of all)
-    if (online && name !== source.node && (spread || name === target) && (await hasSnippets(name, config, pve)))
+  for (const { name, isMember } of all)
+    if (isMember && name !== source.node && (spread || name === target) && (await hasSnippets(name, config, pve)))
       withSnippets.push(name)
   if (!spread) return { ...notPlaced, withSnippets }
 

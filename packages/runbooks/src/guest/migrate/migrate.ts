@@ -75,7 +75,7 @@ export const guestMigrate = defineRunbook<Input, Readings>({
     const nodes = await pve.cluster.nodes()
     const named = (name: string | undefined) => nodes.find((node) => node.name === name) ?? null
     const { guest } = readings
-    const goes = guest !== null && named(target)?.online === true && guest.node !== target && guest.lock === null
+    const goes = guest !== null && named(target)?.isMember === true && guest.node !== target && guest.lock === null
     const allowed = goes ? await pve.guest.migration(guest, target) : null
     const disks = goes
       ? await readMigrationVolumes(guest, target, {
@@ -157,7 +157,7 @@ function targetChecks(input: Input, { target, own, allowed, disks }: Readings, g
   const name = input.target
   if (guest.node === name) return [block('target', say('migrate.same', { target: name }))]
   if (!target) return [block('target', say('migrate.no-target', { target: name }))]
-  if (!target.online) return [block('target', say('migrate.away', { target: name }))]
+  if (!target.isMember) return [block('target', say('migrate.away', { target: name }))]
   const refused = whyNotThere(input, allowed, disks)
   const room = guest.status === 'running' && target.memoryFree !== null && target.memoryFree < guest.memory
   return listChecks(
@@ -295,7 +295,7 @@ export function migrateStep(
     },
     // HA's own task has ended by then, and PVE does not report its failed migration to the user.
     async abortReason(pve) {
-      const isOnline = (await pve.cluster.nodes()).some(({ name, online }) => name === target && online)
+      const isOnline = (await pve.cluster.nodes()).some(({ name, isMember }) => name === target && isMember)
       return isOnline || (await pve.node.liveness(target)) === 'online'
         ? null
         : say('engine.node-offline', { node: target })

@@ -69,7 +69,7 @@ export async function readLock(vmid: number, pve: PveReader): Promise<LockReadin
     return { ...readings, digest: '', unasked: [], off: [], elsewhere: null, openSnapshot: null, newestSnapshot: null }
   const types = acrossNodes[guest.lock] ?? []
   const others = types.length === 0 ? [] : (await pve.cluster.nodes()).filter((node) => node.name !== guest.node)
-  const away = others.filter((node) => !node.online || !pve.may(`/nodes/${node.name}`, 'Sys.Audit'))
+  const away = others.filter((node) => !node.isMember || !pve.may(`/nodes/${node.name}`, 'Sys.Audit'))
   const living = await Promise.all(
     others
       .filter((node) => !away.includes(node))
@@ -77,7 +77,7 @@ export async function readLock(vmid: number, pve: PveReader): Promise<LockReadin
         async ({ name }) => (await pve.node.activeTasks(name)).find((task) => types.includes(task.type))?.upid ?? null,
       ),
   )
-  const offline = guest.lock === 'migrate' ? others.filter(({ online }) => !online) : []
+  const offline = guest.lock === 'migrate' ? others.filter(({ isMember }) => !isMember) : []
   const lives = await Promise.all(
     offline.map(async ({ name }) => ({ node: name, life: await pve.node.liveness(name) })),
   )

@@ -11,7 +11,7 @@ export const defaultTimeoutSec = 180
 
 export async function readBeforeShutdown(pve: PveReader, { skipsSilentNodes = false } = {}): Promise<Readings> {
   const all = await pve.cluster.nodes({ fresh: true })
-  const members = all.flatMap(({ name, online }) => (online ? name : [])).toSorted()
+  const members = all.flatMap(({ name, isMember }) => (isMember ? name : [])).toSorted()
   const answers = await Promise.all(members.map(async (name) => !skipsSilentNodes || (await isAnswering(name, pve))))
   const names = members.filter((_, at) => answers[at])
   if (names.length === 0) throw new PveUnreachable('no node answers')

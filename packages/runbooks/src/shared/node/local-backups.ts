@@ -16,8 +16,8 @@ async function readGoodBackups({ node, storage, active }: StorageNow, pve: PveRe
 /** The good backups that the other online nodes can reach. */
 async function readBackupsElsewhere(node: string, pve: PveReader): Promise<BackupFile[]> {
   const found = new Map<string, BackupFile[]>()
-  for (const { name, online } of await pve.cluster.nodes()) {
-    if (name === node || !online) continue
+  for (const { name, isMember } of await pve.cluster.nodes()) {
+    if (name === node || !isMember) continue
     for (const storage of await backupStoragesOn(name, pve)) {
       const key = storage.shared ? storage.storage : `${name}/${storage.storage}`
       const files = found.get(key) ?? (await readGoodBackups(storage, pve))

@@ -22,7 +22,7 @@ export type NetworkReadings = NetworkNow & {
 export type InterfaceSettings = Readonly<Record<string, string>>
 
 export async function readNetwork(node: string, pve: PveReader): Promise<NetworkReadings> {
-  const online = (await pve.cluster.nodes()).some((candidate) => candidate.name === node && candidate.online)
+  const online = (await pve.cluster.nodes()).some((candidate) => candidate.name === node && candidate.isMember)
   if (!online) return { online, interfaces: [], changes: null, address: null, guests: {} }
   const network = await pve.node.network(node)
   return { ...network, online, corosync: await readCorosyncAddresses(node, network.address, pve) }

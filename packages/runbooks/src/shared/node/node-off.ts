@@ -42,6 +42,6 @@ export const nodesOffDeclaration = (
 
 /** Ends a long wait that needs this node, when the node has failed. */
 export async function nodeFailedReason(pve: PveReader, node: string): Promise<TranslatableMessage | null> {
-  if ((await pve.cluster.nodes()).some(({ name, online }) => name === node && online)) return null
+  if ((await pve.cluster.nodes()).some(({ name, isMember }) => name === node && isMember)) return null
   return seemsOff(await pve.node.liveness(node)) ? say('engine.node-offline', { node }) : null
 }

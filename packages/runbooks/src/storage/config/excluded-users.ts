@@ -57,8 +57,8 @@ export async function findExcludedStorageUsers(
 
   const guests: string[] = []
   const replications: string[] = []
-  for (const { name: node, online } of nodes) {
-    if (!online || (!losesVolumes(node) && replicationJobs.length === 0)) continue
+  for (const { name: node, isMember } of nodes) {
+    if (!isMember || (!losesVolumes(node) && replicationJobs.length === 0)) continue
     for (const guest of await pve.node.guests(node)) {
       const own = replicationJobs.filter(({ guest: vmid }) => vmid === guest.vmid)
       if (!losesVolumes(node) && own.length === 0) continue

@@ -5,11 +5,12 @@ import type { PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import type { Step } from '../../step.ts'
 
+/** `online`: a member of the cluster. Runs store it under that name. */
 export type NodeState = { name: string; online: boolean }
 
 export const readNodeStates = async (pve: PveReader): Promise<NodeState[]> =>
   (await pve.cluster.nodes())
-    .map(({ name, online }) => ({ name, online }))
+    .map(({ name, isMember }) => ({ name, online: isMember }))
     .toSorted((a, b) => a.name.localeCompare(b.name))
 
 export const nodeListOf = (settings: StoredSettings): string[] => settings['nodes']?.split(',') ?? []

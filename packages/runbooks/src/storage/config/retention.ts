@@ -30,7 +30,7 @@ export async function shorterRetention(
 async function defaultStorages(jobs: readonly (StoredSettings | null)[], pve: PveReader): Promise<Set<string>> {
   const nodes = jobs.some((job) => job && !job['storage']) ? await pve.cluster.nodes() : []
   const defaults = await Promise.all(
-    nodes.filter(({ online }) => online).map(({ name }) => pve.backup.defaults({ node: name })),
+    nodes.filter(({ isMember }) => isMember).map(({ name }) => pve.backup.defaults({ node: name })),
   )
   const storages = defaults.flatMap((options) => options?.['storage'] ?? [])
   return new Set(storages.length > 0 ? storages : ['local'])

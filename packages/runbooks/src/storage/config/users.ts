@@ -41,8 +41,8 @@ export async function findJobsWritingTo(
   )
   const defaults = new Map<string, string | undefined>()
   if (jobs.some(({ storage }) => !storage))
-    for (const { name: node, online } of nodes) {
-      const options = online ? await pve.backup.defaults({ node }) : null
+    for (const { name: node, isMember } of nodes) {
+      const options = isMember ? await pve.backup.defaults({ node }) : null
       if (options) defaults.set(node, options['storage'])
     }
   const nodesOf = ({ node }: (typeof jobs)[number]) =>

@@ -51,7 +51,7 @@ export function planSetup(
     nodes: targets.map(({ node }) => node),
     containerAccess: { ...(isFirst && allOff), ...request.containerAccess },
   }
-  const terminal = targets.find(({ nodeState }) => nodeState === 'online') ?? targets[0]
+  const terminal = targets.find(({ nodeState }) => nodeState !== 'cut-off') ?? targets[0]
   return {
     action,
     nodes: nodes.map((entry) => ({

@@ -22,7 +22,7 @@ export async function planUnread(
   { error, pve, skipsOffline }: { error: unknown; pve: PveReader; skipsOffline?: boolean | undefined },
 ): Promise<BuiltPlan> {
   if (skipsOffline && error instanceof PveUnreachable) {
-    const offline = (await pve.cluster.nodes()).find(({ name, online }) => name === error.node && !online)
+    const offline = (await pve.cluster.nodes()).find(({ name, isMember }) => name === error.node && !isMember)
     if (offline) return planOnOfflineNode(book, input, offline.name)
   }
   if (!(error instanceof ReadRefused)) throw error

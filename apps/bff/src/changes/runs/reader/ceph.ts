@@ -1,5 +1,6 @@
 import { PveError, type CallReply, type PveApi } from '@steward/pve-client'
 import type { CephDaemon, CephNow, SafetyReader } from '@steward/runbooks'
+import { reachOf } from '@steward/verdicts'
 import { clusterWideKey } from '../../../pve/readers/reading-store.ts'
 import { nullIfCallFails, type ReaderContext } from './reader-context.ts'
 
@@ -21,7 +22,7 @@ export function cephReads({
     },
     async cephDaemons() {
       const { nodes } = clusterState()
-      const online = [...nodes.values()].filter(({ state }) => state === 'online')
+      const online = [...nodes.values()].filter((row) => reachOf(row).isMember)
       let absent = 0
       // Only a node that has Ceph installed can answer.
       for (const { name } of online) {

@@ -54,3 +54,9 @@ test('nodes are listed by name, in whatever order PVE has sent them', async () =
   const reader = clusterReader({ unread: async () => ({ nodes }) } as never, { vmids: {} } as never)
   expect((await reader.nodes()).map(({ name }) => name)).toEqual(names)
 })
+
+test('a node whose statistics have stopped is a member in plans', async () => {
+  const nodes = new Map([['alder', { name: 'alder', state: 'unknown', unknown: 'statistics-stalled' }]])
+  const reader = clusterReader({ unread: async () => ({ nodes }) } as never, { vmids: {} } as never)
+  expect(await reader.nodes()).toMatchObject([{ isMember: true, answers: true, hasFigures: false }])
+})

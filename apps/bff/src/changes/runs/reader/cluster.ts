@@ -1,4 +1,5 @@
 import type { ClusterReader, PveReader, VotesNow } from '@steward/runbooks'
+import { reachOf } from '@steward/verdicts'
 import {
   readCorosyncFileVersion,
   readMembership,
@@ -37,7 +38,7 @@ export const clusterReader = (
         : null
     return polled.map((node) => ({
       name: node.name,
-      online: node.state === 'online' && !lost?.includes(node.name),
+      ...reachOf(lost?.includes(node.name) ? null : node),
       memoryFree: node.memory === null || node.memoryMax === null ? null : node.memoryMax - node.memory,
       cpus: node.cpuMax,
       version: node.version,

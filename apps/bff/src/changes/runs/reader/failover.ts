@@ -1,6 +1,6 @@
 import { parseNodeInterface } from '@steward/pve-format'
 import type { FailoverFacts } from '@steward/runbooks'
-import { isStorageActive } from '@steward/verdicts'
+import { isStorageActive, reachOf } from '@steward/verdicts'
 import type { ReaderView } from './reader-context.ts'
 
 /** What the failover forecast needs from the last poll, without the guests that the user may not see. */
@@ -15,7 +15,7 @@ export function polledFailoverFacts({ poller, view }: Pick<ReaderView, 'poller' 
     failingJobs: jobs.flatMap((job) => (job.fail_count ? job.id : [])),
     nodes: [...nodes.values()]
       .filter(({ ghost }) => !ghost)
-      .map(({ name, state, maintenance, memory, memoryMax, cpuMax, votes }) => {
+      .map(({ name, state, unknown, maintenance, memory, memoryMax, cpuMax, votes }) => {
         const network = nodeNetwork.read.get(name)?.value
         const online = state !== 'offline'
         return {
@@ -25,7 +25,8 @@ export function polledFailoverFacts({ poller, view }: Pick<ReaderView, 'poller' 
           cpus: cpuMax,
           memoryFree: memory === null || memoryMax === null ? null : memoryMax - memory,
           isQuorateWithout: spareVotes === null ? null : spareVotes >= (online ? (votes ?? 1) : 0),
-          storages: state === 'online' ? usable.filter(({ node }) => node === name) : null,
+          storages:
+            online && reachOf({ state, unknown }).hasFigures ? usable.filter(({ node }) => node === name) : null,
           // Pending changes are listed as if they were in use.
           interfaces: network?.changes === null ? network.interfaces.map(parseNodeInterface) : null,
         }

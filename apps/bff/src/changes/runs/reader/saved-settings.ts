@@ -1,6 +1,7 @@
 import { readPath } from '@steward/pve-client'
 import { ReadRefused, type NodeReader, type PveReader } from '@steward/runbooks'
 import type { NodeReport } from '@steward/pve-format'
+import { reachOf } from '@steward/verdicts'
 import { findHangingStorage, readReport } from '../../../pve/saved-settings/read-settings.ts'
 import { createReportMemory, type ReportMemory } from '../../../pve/saved-settings/report-memory.ts'
 import type { ReaderContext } from './reader-context.ts'
@@ -21,7 +22,7 @@ export const savedSettingsReads = ({
     const { installations } = cluster
     if (!installations || !isAdminOfAllGuests({ cluster, user })) return null
     return installation === undefined
-      ? installations.toRebuild(node, clusterState().nodes.get(node)?.state === 'online')
+      ? installations.toRebuild(node, reachOf(clusterState().nodes.get(node)).isMember)
       : installations.copies.newest(node, { installation })
   },
   async report(node, options) {

@@ -4,9 +4,12 @@ import { readStoragesNow } from './storages-now.ts'
 
 const row = (storage: string, unknown: string) => ({ storage, node: 'ash', state: 'unknown', unknown, free: null })
 
-test('a storage that was just added is read instead of being called inactive', async () => {
+test('a storage that was just added, or whose node has no figures, is not called inactive', async () => {
   const storages = new Map(
-    [row('keep', 'not-read-yet'), row('nas', 'read-failed')].map((storage) => [storage.storage, storage]),
+    [row('keep', 'not-read-yet'), row('nas', 'read-failed'), row('stalled', 'statistics-stalled')].map((storage) => [
+      storage.storage,
+      storage,
+    ]),
   )
   const view = { access: { row: { storages: (other: unknown) => other } } }
   const answer = { data: ['keep', 'nas'].map((storage) => ({ storage, active: true, avail: 5 })) }
@@ -21,5 +24,6 @@ test('a storage that was just added is read instead of being called inactive', a
   expect(now.map(({ storage, active, free, hasFailed }) => [storage, active, free, hasFailed])).toEqual([
     ['keep', true, 5, undefined],
     ['nas', false, 5, true],
+    ['stalled', true, null, undefined],
   ])
 })

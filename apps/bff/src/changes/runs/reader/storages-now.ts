@@ -18,6 +18,7 @@ export async function readStoragesNow({ view, poller }: Sight, node: string, api
   )
   // In the first minutes after a start the usage is not known yet, but a plan must check the free space.
   const isNew = ({ unknown }: (typeof rows)[number]) => unknown === 'not-read-yet'
+  const lacksFigures = ({ unknown }: (typeof rows)[number]) => unknown === 'statistics-stalled'
   const isUnsure = rows.some(
     (row) => isNew(row) || (isStorageMeasured(row) && !row.unknown && row.free === null && !reportsNoSize(row)),
   )
@@ -28,7 +29,8 @@ export async function readStoragesNow({ view, poller }: Sight, node: string, api
     content: row.content,
     shared: row.shared,
     ...(usage.get(row.storage) ?? { free: row.free, filled: usageRatio(row) }),
-    active: isStorageActive(row) || (isNew(row) && usage.has(row.storage)),
+    // A node without figures still has its storages. Asking it could hang, as its pvestatd does on a dead share.
+    active: isStorageActive(row) || (isNew(row) ? usage.has(row.storage) : lacksFigures(row) && !hasStorageFailed(row)),
     kind: row.kind,
     ...(hasStorageFailed(row) && { hasFailed: true }),
     ...(row.zfsPool && { zfsPool: row.zfsPool.name }),

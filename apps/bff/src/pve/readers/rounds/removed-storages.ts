@@ -1,5 +1,6 @@
 import { disksOf } from '@steward/diagnostics'
 import { PveError } from '@steward/pve-client'
+import { reachOf } from '@steward/verdicts'
 import { clusterWideKey } from '../reading-store.ts'
 import type { RoundContext, PollTarget } from '../scheduler/round.ts'
 
@@ -27,7 +28,7 @@ export const unlistedStorageTargets = (context: RoundContext): PollTarget[] => [
  * before it looks up the storage.
  */
 export async function readRemovedStorages(_: string, context: RoundContext): Promise<string[]> {
-  const node = [...context.clusterState.nodes.values()].find(({ state }) => state === 'online')?.name ?? ''
+  const node = [...context.clusterState.nodes.values()].find((row) => reachOf(row).isMember)?.name ?? ''
   const pending = unlisted(context).map(async (storage) => {
     const refusal = await context.api
       .call('storageContent', { node, storage, content: 'none' }, { signal: context.signal })

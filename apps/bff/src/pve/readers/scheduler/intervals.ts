@@ -1,4 +1,5 @@
 import type { ClusterState } from '@steward/cluster-state'
+import { reachOf } from '@steward/verdicts'
 
 /**
  * Seconds between two readings: `watched` while a user has a page open, `idle` otherwise. `watchedCalm` and `calm`
@@ -33,4 +34,4 @@ const isWell = ({ quorum, nodes }: ClusterState) =>
   (quorum.state === 'quorate' || quorum.state === 'single-node') &&
   !quorum.statusIsStale &&
   !quorum.expectedLowered &&
-  [...nodes.values()].every(({ state, ghost }) => ghost || state === 'online')
+  [...nodes.values()].every((node) => node.ghost || reachOf(node).isMember)

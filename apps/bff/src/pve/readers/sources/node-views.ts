@@ -2,6 +2,7 @@ import { connect, isIP } from 'node:net'
 import type { NodeRow } from '@steward/contracts'
 import { guardedLookup, probeCertificate, type PveTransport } from '@steward/pve-client'
 import type { NodeClusterView, ClusterState } from '@steward/cluster-state'
+import { reachOf } from '@steward/verdicts'
 import { isAllowedAddress } from '../../../runtime/allowed-addresses.ts'
 
 /**
@@ -35,8 +36,7 @@ export function collectNodeViews(
 }
 
 /** Nodes that can be read from, including one that the cluster has lost but that answers Steward. */
-export const isNodeReadable = (node: NodeRow | null | undefined): boolean =>
-  node?.state === 'online' || node?.state === 'cut-off'
+export const isNodeReadable = (node: NodeRow | null | undefined): boolean => reachOf(node).answers
 
 /** A node that is on accepts at once, and users should not wait longer than this to learn that it is off. */
 const connectMs = 3_000

@@ -1,5 +1,6 @@
 import type { CallReply } from '@steward/pve-client'
 import type { GuestNow, LockFileNow } from '@steward/runbooks'
+import { reachOf } from '@steward/verdicts'
 import { unixSeconds } from '../../../../runtime/clock.ts'
 import { parseLockHolders } from '../../../channel/lock-holders.ts'
 import { isLargeBatchChild, type ReaderContext } from '../reader-context.ts'
@@ -16,7 +17,7 @@ export async function readLockFile(
 ): Promise<LockFileNow | null> {
   const { nodes, tasks } = context.clusterState()
   // SSH to a node that is off would delay the plan until it times out.
-  if (isLargeBatchChild(context) || nodes.get(node)?.state !== 'online') return null
+  if (isLargeBatchChild(context) || !reachOf(nodes.get(node)).isMember) return null
   const printed = await shell({ name: 'lock-holders', kind, vmid }, node)
   if (printed?.status === 0) {
     const holders = parseLockHolders(printed.output)

@@ -8,6 +8,7 @@ import {
 } from '@steward/pve-format'
 import { PveError, type PveApi } from '@steward/pve-client'
 import type { PveReader, UsedAddress, UsedAddresses } from '@steward/runbooks'
+import { reachOf } from '@steward/verdicts'
 import type { GuestConfigs } from '../../../../pve/readers/fresh-configs.ts'
 import type { ReaderView } from '../reader-context.ts'
 
@@ -70,9 +71,10 @@ async function addressesOfNodes({ api, view }: Deps): Promise<{ used: UsedAddres
   const networks = view.poller.gathered().inputs.nodeNetwork.read
   const links = await unlessRefused(api().call('clusterConfigNodes', {}))
   const interfaces = await Promise.all(
-    nodes.map(async ({ name, state }) => {
+    nodes.map(async ({ name, ...node }) => {
       const known = networks.get(name)?.value.interfaces
-      const rows = known ?? (state === 'online' ? await unlessRefused(api().call('nodeNetwork', { node: name })) : null)
+      const rows =
+        known ?? (reachOf(node).isMember ? await unlessRefused(api().call('nodeNetwork', { node: name })) : null)
       return {
         name,
         addresses: rows?.flatMap((row) => [row.cidr ?? row.address, row.address6]) ?? null,
