@@ -25,7 +25,7 @@ export function pveWrites(): string {
     const members = [...Map.groupBy(all, ([name]) => name)]
       .filter(([name]) => !call.includes(`{${name}}`))
       .map(([name, uses]) => {
-        const types = new Set(uses.flatMap(([, index]) => typesOf(params[index])))
+        const types = new Set(uses.flatMap(([, entry]) => typesOf(typeof entry === 'number' ? params[entry] : entry)))
         return `${keyOf(name)}: ${[...types].join(' | ')}`
       })
     return `  '${call}': { ${members.join('; ')} }`

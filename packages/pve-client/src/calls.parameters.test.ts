@@ -19,7 +19,9 @@ describe("PVE's own description of its API", () => {
   it.each(Object.entries(pveCalls))('%s exists with its parameters', (_, { method, path, params }) => {
     const row = callTable[`${method} ${path}`]
     expect(row, `${method} ${path}`).toBeDefined()
-    const properties = Object.entries(row?.params ?? {}).map(([name, at]) => [name, described[at]] as const)
+    const properties = Object.entries(row?.params ?? {}).map(
+      ([name, at]) => [name, typeof at === 'number' ? described[at] : at] as const,
+    )
     const names = properties.map(([name]) => name)
     expect(names).toEqual(expect.arrayContaining(pathParams(path)))
     for (const [name, kind] of Object.entries(params)) {
