@@ -45,7 +45,10 @@ export const ApplicationService = z.object({
   version: z.string().nullable().describe('From the label of the image.'),
   state: z.enum(['running', 'starting', 'unhealthy', 'restarting', 'exited', 'stopped']),
   update: ImageState,
-  logLine: z.string().nullable().describe('What a failing service has logged, masked.'),
+  logLine: z
+    .string()
+    .nullable()
+    .describe('What a failing service has logged, masked. null without VM.Console, and in a plan.'),
 })
 export type ApplicationService = z.infer<typeof ApplicationService>
 
@@ -99,7 +102,7 @@ export const ApplicationGuest = z.object({
   mayConfigure: z.boolean(),
   hidesDetails: z
     .boolean()
-    .describe('Versions, tags, paths and logs need VM.Console or a privilege of the guest agent, like package names.'),
+    .describe('Versions, tags and paths need VM.Console or a privilege of the guest agent, like package names.'),
   obstacle: TranslatableMessage.nullable().describe('Why the guest could not be read, or never can be.'),
   listedAt: z.number().nullable().describe('When its containers were last read.'),
   checkedAt: z.number().nullable().describe('When it last asked the registries.'),
@@ -118,8 +121,8 @@ export const ApplicationUpdateRecord = ApplicationUpdateResult.extend({
     .describe('The images that were pulled, with the versions in their labels; the main one first.'),
   coverage: RollbackCoverage.nullable(),
   broken: z.array(z.string()).describe('What did not work after the update.'),
-  error: z.string().nullable().describe('What the broken service has logged, masked.'),
-  log: z.string().nullable().describe('The end of the output of Docker, masked.'),
+  error: z.string().nullable().describe('What the broken service has logged, masked. null without VM.Console.'),
+  log: z.string().nullable().describe('The end of the output of Docker, masked. null without VM.Console.'),
   savedAt: z.number().nullable().describe('When the snapshot or backup was begun. A rollback loses what came later.'),
   startedAt: z.number().nullable().describe('When the services were recreated.'),
   checkedAt: z.number().nullable().describe('When the check of the update ended.'),

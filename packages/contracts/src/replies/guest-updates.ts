@@ -57,6 +57,10 @@ export const GuestUpdateRow = z.object({
   isSupported: z.boolean().describe('false for Windows, appliances and OCI containers; `obstacle` says why.'),
   looksCritical: z.boolean().describe('By its name, the guest is a router or a DNS server.'),
   obstacle: TranslatableMessage.nullable().describe('Why the last check failed, or why none is possible.'),
+  output: z
+    .string()
+    .exactOptional()
+    .describe('What the package manager printed in the failed check; untrusted input. Needs VM.Console.'),
   count: z
     .object({
       at: z.number(),

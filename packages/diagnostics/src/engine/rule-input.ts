@@ -221,8 +221,6 @@ export type RuleInput = {
       reason: string
       broken: string
       packages: string
-      /** The broken service's own error, or else the end of the installation's log. */
-      log: string
       cause?: 'reboot' | 'migration' | 'undecided'
       causeNode?: string
       isAttended?: boolean

@@ -101,7 +101,7 @@ async function checkPackages(guest: GuestNow, pve: PveReader): Promise<Translata
 /** One node that has gone away must not hold up the guests of the others. */
 async function whenOutOfReach(vmid: number, error: unknown, pve: PveReader): Promise<TranslatableMessage> {
   if (!(error instanceof ReadRefused || (error instanceof PveUnreachable && error.node !== null))) throw error
-  const obstacle = say('guest-update.count-unreadable', { words: error.message })
+  const obstacle = say('guest-update.count-unreadable', { context: 'words', words: error.message })
   await pve.guestUpdate.saveCheck(vmid, { count: (await pve.guestUpdate.stored(vmid))?.count ?? null, obstacle })
   await pve.applications.saveListing(vmid, {
     listing: (await pve.applications.stored(vmid))?.listing ?? null,

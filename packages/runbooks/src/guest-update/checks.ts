@@ -20,9 +20,9 @@ export function updateChecks(input: UpdateInput, readings: UpdateReadings): RunC
     quorateCheck(readings),
     unlockedChecks(readings),
     packageChecks(input, readings),
-    readings.countError !== undefined &&
+    readings.hasCheckFailed === true &&
       input.by !== 'schedule' &&
-      warn('last-check', say('guest-update.last-check-failed', { words: readings.countError })),
+      warn('last-check', say('guest-update.last-check-failed')),
     historyChecks(input, readings),
     saveChecks(readings),
     ok('check', webPage === null ? say('guest-update.will-check') : say('guest-update.will-check-page', { webPage })),

@@ -16,7 +16,11 @@ export async function countUpdates(guest: GuestNow, pve: PveReader): Promise<Cou
   const before = (await guestUpdate.stored(guest.vmid))?.count ?? null
   if ('key' in found || found.kind !== 'counted') {
     const obstacle = 'key' in found ? found : explain(found)
-    await guestUpdate.saveCheck(guest.vmid, { count: before, obstacle })
+    await guestUpdate.saveCheck(guest.vmid, {
+      count: before,
+      obstacle,
+      ...('words' in found && { output: found.words.slice(-400) }),
+    })
     return { obstacle }
   }
   const at = pve.now()
@@ -29,7 +33,7 @@ export async function countUpdates(guest: GuestNow, pve: PveReader): Promise<Cou
 const explain = (found: Exclude<UpdateCount, { kind: 'counted' }>): TranslatableMessage =>
   found.kind === 'unsupported'
     ? say(`guest-update.${found.reason}`, { system: found.system?.name ?? '?' })
-    : say(`guest-update.count-${found.reason}`, { words: found.words.slice(-400) })
+    : say(`guest-update.count-${found.reason}`)
 
 const unsupportedKeys: ReadonlySet<string> = new Set(
   ['windows', 'oci', 'appliance', 'no-package-manager', 'read-only'].map((reason) => `guest-update.${reason}`),

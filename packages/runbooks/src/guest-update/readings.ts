@@ -50,8 +50,8 @@ export type UpdateReadings = SharedReadings & {
   obstacle: TranslatableMessage | null
   /** The last check, with the names of its packages only. */
   count: (Omit<StoredCount, 'packages'> & { packages: readonly string[] }) | null
-  /** The package manager's error in the last check. */
-  countError?: string
+  /** The package manager has failed in the last check. */
+  hasCheckFailed?: true
   /** The last update went wrong, and nothing has changed since. */
   brokeBefore: boolean
   /** Mounts whose data a rollback leaves as it is. */
@@ -82,10 +82,10 @@ export async function readForUpdate({ vmid }: UpdateInput, pve: PveReader): Prom
   const mayEnter = guest?.kind === 'lxc' ? pve.guestUpdate.mayEnterContainers : mayExecute
   // Outdated packages show how a guest can be attacked.
   const count = mayEnter ? (stored?.count ?? null) : null
-  const countError = mayEnter && stored && !isPassing(stored.obstacle) && stored.obstacle?.params?.['words']
+  const hasCheckFailed = mayEnter && stored?.output !== undefined && !isPassing(stored.obstacle)
   const known: UpdateReadings = {
     ...readings,
-    ...(typeof countError === 'string' && { countError }),
+    ...(hasCheckFailed && { hasCheckFailed }),
     today: labelAt(
       pve.now(),
       reports.filter(({ application }) => application),

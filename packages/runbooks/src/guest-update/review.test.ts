@@ -23,8 +23,12 @@ test('a reverted update does not count as installed', () => {
   expect(resultOfUpdate({ ...report, wasReverted: true }).outcome).toBe('not-installed')
 })
 
-const obstacle = { key: 'guest-update.count-interrupted', params: { words: 'No space left on device' } }
+const obstacle = { key: 'guest-update.count-interrupted' }
 
 testWarnings('guest-update', update('user'), [
-  ['the last check failed', { 'guestUpdate.stored': { settings, count, obstacle } }, 'guest-update.last-check-failed'],
+  [
+    'the last check failed',
+    { 'guestUpdate.stored': { settings, count, obstacle, output: 'E: full' } },
+    'guest-update.last-check-failed',
+  ],
 ])

@@ -125,13 +125,15 @@ export type StoredGuestUpdates = {
   count: StoredCount | null
   /** Why the last check failed; null if it succeeded. */
   obstacle: TranslatableMessage | null
+  /** What the package manager printed then. Like a log, it can hold secrets, so no message may quote it. */
+  output?: string | undefined
 }
 
 /** Steward's own records, which steps keep up to date. Writing them changes nothing in PVE or in a guest. */
 export type GuestUpdateRecords = {
   /** null while updates are off for the guest. */
   stored(vmid: number): Promise<StoredGuestUpdates | null>
-  saveCheck(vmid: number, check: Pick<StoredGuestUpdates, 'count' | 'obstacle'>): Promise<void>
+  saveCheck(vmid: number, check: Pick<StoredGuestUpdates, 'count' | 'obstacle' | 'output'>): Promise<void>
   /** The last updates of the guest and of its applications, newest first. */
   reports(vmid: number): Promise<readonly UpdateReport[]>
   saveReport(vmid: number, report: UpdateReport): Promise<void>

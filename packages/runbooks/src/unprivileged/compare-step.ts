@@ -38,11 +38,7 @@ export function compareStep(guest: GuestNow, before: Baseline): Step {
     async verify(pve) {
       const sample = await takeSample(guest, before.webPage, pve)
       const verdict = await judgeSample(guest, { before, sample, hasBooted: true }, pve)
-      if (verdict.kind === 'broken')
-        return say('unprivileged.broken', {
-          names: listNames(verdict.lost),
-          ...(verdict.error && { context: 'log', error: verdict.error }),
-        })
+      if (verdict.kind === 'broken') return say('unprivileged.broken', { names: listNames(verdict.lost) })
       if (verdict.kind === 'unknown')
         return verdict.undecided
           ? say('unprivileged.differs', { names: listNames(verdict.undecided) })

@@ -63,3 +63,12 @@ test('VM.Audit alone shows no version, image, path or log, and nobody sees a pas
   expect(new Set(await seenBy(owner))).toEqual(new Set(['1.4.2', 'postgres', 'private', 'cannot log in']))
   expect(await seenBy(viewer)).toBeNull()
 })
+
+test('an auditor sees versions, but no log line', async () => {
+  const auditor = await userWith(world, 'ada@pve', 'PVEAuditor', [vm])
+  expect((await auditor.call('readApplication', notesOf(vm))).services).toMatchObject([
+    { version: '1.4.2' },
+    { state: 'restarting', logLine: null },
+  ])
+  expect(JSON.stringify(await planOf(vm, owner))).not.toContain('cannot log in')
+})

@@ -3,13 +3,13 @@ import { brokenBy, lastInstalling, mayHaveDamaged, serviceErrorOf, servicesOf } 
 import type { StoredReport } from '../../data/store/tables/guest-updates.ts'
 import type { Viewer } from '../../users/access/actor.ts'
 import { keptReports, type UpdateRecords } from '../guest-updates/records.ts'
-import { maySeePackages, reportsOf } from '../guest-updates/rows.ts'
+import { mayReadLog, maySeePackages, reportsOf } from '../guest-updates/rows.ts'
 import { toApplicationResult, toApplicationRows } from './rows.ts'
 
 function toRecord(
   stored: StoredReport,
   records: UpdateRecords,
-  { isVisible, isLatest }: Record<'isVisible' | 'isLatest', boolean>,
+  { isVisible, showsLog, isLatest }: Record<'isVisible' | 'showsLog' | 'isLatest', boolean>,
 ): ApplicationUpdateRecord {
   const { report } = stored
   const { application, rollback, verdicts, verdictTimes } = report
@@ -25,8 +25,8 @@ function toRecord(
     })),
     coverage: details?.coverage ?? null,
     broken: brokenBy(report),
-    error: isVisible ? serviceErrorOf(report) : null,
-    log: details ? report.install?.log || details.log : null,
+    error: showsLog ? serviceErrorOf(report) : null,
+    log: showsLog && details ? report.install?.log || details.log : null,
     savedAt: report.savedAt,
     startedAt: application?.startedAt ?? null,
     checkedAt: verdictTimes?.check ?? null,
@@ -54,6 +54,8 @@ export function toApplicationDetails(
   const project = records.host(cluster, guest.vmid)?.listing?.projects.find((it) => it.name === name)
   if (!row || !project) return null
   const isVisible = maySeePackages(viewer, guest.vmid)
+  const showsLog = mayReadLog(viewer, guest)
+  const services = servicesOf(project).map((service) => (showsLog ? service : { ...service, logLine: null }))
   const reports = reportsOf(records.reports(cluster, guest.vmid), name)
   const latest = lastInstalling(
     reports.map(({ report }) => report),
@@ -61,9 +63,9 @@ export function toApplicationDetails(
   )
   return {
     ...row,
-    services: isVisible ? servicesOf(project) : [],
+    services: isVisible ? services : [],
     history: reports
       .filter((stored, at) => at < keptReports || stored.report === latest)
-      .map((stored) => toRecord(stored, records, { isVisible, isLatest: stored.report === latest })),
+      .map((stored) => toRecord(stored, records, { isVisible, showsLog, isLatest: stored.report === latest })),
   }
 }

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { TestBrowser } from '../../testing/steward.ts'
 import { cluster, params, type RunWorld } from '../runs/testing/world.ts'
-import { container, dns, openLab, setSystem, turnOn, update, userWith, vm } from './testing/lab.ts'
+import { check, container, dns, openLab, setSystem, turnOn, update, userWith, vm } from './testing/lab.ts'
 
 let world: RunWorld
 let owner: TestBrowser
@@ -57,4 +57,21 @@ test('the owner of a container cannot use SSH access through an update', async (
 test('backups cannot be directed to a storage that the user may not fill', async () => {
   const refusal = await owner.refusal('saveGuestUpdateSettings', saving(vm, { backupStorage: 'local' }))
   expect(refusal).toMatchObject({ status: 403, reason: { key: 'update-setting-forbidden' } })
+})
+
+test('what the package manager prints in a failed check is in no run, and hidden from an auditor', async () => {
+  await setSystem(world, vm, { refresh: 'fails' })
+  await check(world, vm)
+  const { output = '' } = await owner.call('readGuestUpdates', reading(vm))
+  const line = 'Failed to fetch http'
+  expect(output).toContain(line)
+  const runs = await world.root.call('listRuns', { params })
+  const replies = [
+    await auditor.call('readGuestUpdates', reading(vm)),
+    await auditor.call('listGuestUpdates', { params }),
+    await world.plan('guest-update', { vmid: vm }, owner),
+    ...(await Promise.all(runs.map(({ id }) => world.root.call('readRun', { params: { cluster, run: String(id) } })))),
+  ]
+  expect(JSON.stringify(replies)).toContain('guest-update.count-refresh')
+  expect(JSON.stringify(replies).includes(line)).toBe(false)
 })

@@ -1,24 +1,18 @@
 import { expect, test } from 'vitest'
-import { notificationTranslator } from '../../outbound/notifications/phrases.ts'
 import { accessFilterOf } from '../../pve/permissions/visibility.ts'
-import { endOfLog, isBrokenByUpdate, isBrokenDuringUpdate, updateProblemsOf } from './problems.ts'
+import { isBrokenByUpdate, isBrokenDuringUpdate, updateProblemsOf } from './problems.ts'
 
-test('a notification ends with the last lines of the log', async () => {
-  const log = endOfLog(`Get:1 http://deb.debian.org/debian trixie/main amd64 nginx amd64 1.26.3-3 [609 kB]
-Fetched 609 kB in 0s (17.3 MB/s)
-(Reading database ... 6967 files and directories currently installed.)
-Errors were encountered while processing:
- nginx
-E: Sub-process /usr/bin/dpkg returned an error code (1)
-`)
-  const say = await notificationTranslator('en')
-  expect(say('rules:guest-update-failed.detail', { run: 3, packages: 'nginx 1.26.3-3', log })).toMatch(
-    /log:\sErrors were .* nginx E: .* error code \(1\)$/,
-  )
-})
-
-test('a last line that is too long keeps its start', () => {
-  expect(endOfLog(`Unpacking\nE: ${'x'.repeat(500)}`)).toBe(`E: ${'x'.repeat(117)}`)
+test('a problem, and so its notification, has no line of the guest’s log', () => {
+  const report = {
+    packages: [{ name: 'nginx', to: '2' }],
+    install: { state: 'succeeded', log: 'mysql -phunter2' },
+    verdicts: { check: { kind: 'broken', lost: ['nginx'], error: 'redis-cli -a hunter2' } },
+    rollback: null,
+  }
+  const records = { guest: () => ({}), reports: () => [{ report }], isRunning: () => false, isFollowedUp: () => false }
+  const { failed } = updateProblemsOf({} as never, [{ vmid: 101 }], records as never, { now: 0, backupsOn: () => [] })
+  expect(failed).toMatchObject([{ outcome: 'broken', broken: 'nginx' }])
+  expect(JSON.stringify(failed)).not.toContain('hunter2')
 })
 
 test.each([
@@ -29,7 +23,7 @@ test.each([
   const held = Object.fromEntries(privileges.map((name) => [name, 1]))
   const access = accessFilterOf('ann@pve', { '/': held, '/vms': held, '/nodes': held, '/storage': held }, new Set())
   const subject = { kind: 'guest', id: '101' }
-  const row = { rule: 'guest-update-failed', subject, params: { packages: 'nginx', log: 'nginx' }, evidence: ['nginx'] }
+  const row = { rule: 'guest-update-failed', subject, params: { packages: 'nginx' }, evidence: ['nginx'] }
   const seen = access.row.findings(row as never)
   expect(seen).toMatchObject({ subject })
   expect(JSON.stringify(seen).includes('nginx')).toBe(isNamed)

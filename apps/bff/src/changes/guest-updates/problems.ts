@@ -9,7 +9,6 @@ import {
   mayHaveDamaged,
   needsUser,
   resultOfUpdate,
-  serviceErrorOf,
   undecidedIn,
   wouldRepeat,
   type UpdateReport,
@@ -19,18 +18,6 @@ import type { ClusterRef, UpdateRecords } from './records.ts'
 
 export type UpdateProblems = InternalRuleInput['guestUpdates']['value']
 export const noUpdateProblems: UpdateProblems = { failed: [], securityFixes: [] }
-
-/** A notification cuts off every value after this length. The whole log is on the run's page. */
-const logCharacters = 120
-
-/** The last whole lines that fit into a notification, or the start of the last line if that alone is too long. */
-export function endOfLog(log: string): string {
-  const text = log.trim()
-  if (text.length <= logCharacters) return text
-  const lineBreak = text.indexOf('\n', text.length - logCharacters - 1)
-  const start = (lineBreak === -1 ? text.lastIndexOf('\n') : lineBreak) + 1
-  return text.slice(start, start + logCharacters)
-}
 
 /** A rollback has lost data, so it is reported for this long even if newer packages are waiting. */
 const rollbackReportedSec = 3 * 86_400
@@ -101,7 +88,6 @@ function failureOf(
   if (!stored) return null
   const { report } = stored
   const { outcome, says } = resultOfUpdate(report)
-  const error = serviceErrorOf(report)
   const undecided = undecidedIn(report)
   const { interruption } = report
   const isUnexplained = outcome === 'check-failed' || outcome === 'install-failed'
@@ -118,7 +104,6 @@ function failureOf(
       !report.application && { cause: interruption.kind, causeNode: interruption.node }),
     ...(undecided.length > 0 && { cause: 'undecided' as const }),
     packages: joinSome(report.packages.map(({ name, to }) => (report.application ? name : `${name} ${to}`))),
-    log: endOfLog(error ?? report.install?.log ?? ''),
   }
 }
 

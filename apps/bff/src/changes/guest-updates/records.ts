@@ -114,7 +114,7 @@ export async function createUpdateRecords({ clock, store, liveRun }: Deps): Prom
       stored: async (vmid) => records.guest(cluster, vmid),
       async saveCheck(vmid, check) {
         const guest = records.guest(cluster, vmid)
-        if (guest) await saveGuest(cluster, { ...guest, ...check })
+        if (guest) await saveGuest(cluster, { ...guest, ...check, output: check.output })
       },
       reports: async (vmid) => records.reports(cluster, vmid).map(({ report }) => report),
       async saveReport(vmid, report) {

@@ -42,7 +42,7 @@ test.each([
   expect(ranSteps(run)).toEqual(['take', 'install', 'restart', 'rollback', 'start'])
   expect(await setSystem(world, vmid)).toMatchObject({ broken: [], installationsRun: 1, packages: [{ name: 'nginx' }] })
   expect(await updateProblems(world)).toMatchObject([
-    { severity: 'notice', params: { broken: names, packages: 'nginx 1.1', log: 'nginx: cannot open database' } },
+    { severity: 'notice', params: { broken: names, packages: 'nginx 1.1' } },
   ])
   await setSystem(world, vmid, { packages: [{ name: 'nginx', from: '1.0', to: '1.2' }] })
   await check(world, vmid)

@@ -24,6 +24,10 @@ export const mayConfigure = (viewer: Viewer, { kind, vmid }: GuestRow): boolean 
 export const maySeePackages = (viewer: Viewer, vmid: number): boolean =>
   packagePrivileges.some((privilege) => hasPrivilege(viewer, { path: `/vms/${vmid}`, privilege }))
 
+/** Any line of a guest's log can hold a secret, and no mask finds them all. A console would show the same lines. */
+export const mayReadLog = (viewer: Viewer, guest: GuestRow): boolean =>
+  mayConfigure(viewer, guest) || hasPrivilege(viewer, { path: `/vms/${guest.vmid}`, privilege: 'VM.Console' })
+
 /** The updates of one application, or else of the packages. */
 export const reportsOf = (all: readonly StoredReport[], application?: string): StoredReport[] =>
   all.filter(({ report }) => report.application?.name === application)
@@ -55,6 +59,7 @@ export function toUpdateRow(guest: GuestRow, viewer: Viewer, records: UpdateReco
     isSupported: !(obstacle && isUnsupported(obstacle)),
     looksCritical: looksCritical(name ?? ''),
     obstacle,
+    ...(!byConfig && stored?.output && mayReadLog(viewer, guest) && { output: stored.output }),
     count: count && {
       at: count.at,
       system: count.system.name,
@@ -82,9 +87,7 @@ export function toUpdateDetails(guest: GuestRow, viewer: Viewer, records: Update
     held = [],
     newRelease = null,
   } = (isVisible ? records.guest(viewer.cluster, vmid)?.count : null) ?? {}
-  // The log shows what a console in the guest would.
-  const mayReadLog =
-    mayConfigure(viewer, guest) || hasPrivilege(viewer, { path: `/vms/${vmid}`, privilege: 'VM.Console' })
+  const showsLog = mayReadLog(viewer, guest)
   return {
     ...toUpdateRow(guest, viewer, records),
     packages,
@@ -96,8 +99,8 @@ export function toUpdateDetails(guest: GuestRow, viewer: Viewer, records: Update
       .map((stored) => ({
         ...toResult(stored, records),
         packages: isVisible ? stored.report.packages : [],
-        error: mayReadLog ? serviceErrorOf(stored.report) : null,
-        log: mayReadLog ? (stored.report.install?.log ?? '') : null,
+        error: showsLog ? serviceErrorOf(stored.report) : null,
+        log: showsLog ? (stored.report.install?.log ?? '') : null,
       })),
   }
 }

@@ -66,6 +66,7 @@ export type Tables = {
     settings: string
     count: string | null
     obstacle: string | null
+    output: string | null
     rollback_withdrawn_at: number | null
   }
   /** `report` is JSON. */

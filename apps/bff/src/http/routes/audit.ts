@@ -1,6 +1,7 @@
 import type { AuditLine, AuditRow } from '@steward/contracts'
 import type { FastifyRequest } from 'fastify'
 import { maskGuestSecrets } from '@steward/pve-format'
+import { withoutGuestReport } from '../../data/store/migrations/remove-guest-logs.ts'
 import { auditPageSize, runIdOfAuditRow, type AuditLog } from '../../data/store/tables/audit.ts'
 import type { RunStore } from '../../data/store/tables/runs.ts'
 import type { ClusterRegistry } from '../../pve/clusters/registry.ts'
@@ -14,6 +15,12 @@ type Deps = {
   registry: ClusterRegistry
   audit: AuditLog
   runs: Pick<RunStore, 'titles' | 'find'>
+}
+
+/** The chain of hashes keeps the rows of earlier releases from being cleaned. */
+function withoutGuestLogs(row: AuditRow): AuditRow {
+  const calls = row.calls.map((call) => ({ ...call, result: withoutGuestReport(call.result) }))
+  return calls.some(({ result }, at) => result !== row.calls[at]?.result) ? { ...row, calls } : row
 }
 
 export function auditHandlers({
@@ -32,7 +39,7 @@ export function auditHandlers({
     return async (row) => {
       const viewer = viewers.find(({ cluster }) => cluster.record.id === row.cluster)
       if (row.user === (viewer ?? viewers[0])?.user) return row
-      const masked = maskGuestSecrets(row)
+      const masked = maskGuestSecrets(withoutGuestLogs(row))
       // A search must not reveal what is masked.
       if (masked !== row && !JSON.stringify(masked).toLowerCase().includes(text.trim().toLowerCase())) return null
       if (!viewer) return viewers.every(({ seesAll }) => seesAll) ? masked : null

@@ -225,7 +225,7 @@ function withoutGuestNames(row: FindingRow): FindingRow {
   return { ...row, params, repairs }
 }
 
-const hiddenPackages = { packages: '…', log: '…' }
+const hiddenPackages = { packages: '…' }
 
 function withoutPackages(permissions: PermissionMap, row: FindingRow): FindingRow {
   if (row.subject.kind !== 'guest' || !('packages' in row.params)) return row

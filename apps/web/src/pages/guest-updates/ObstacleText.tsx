@@ -3,7 +3,7 @@ import { Link } from '@tanstack/react-router'
 import { useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { translateRunMessage } from '../../runs/index.ts'
-import { StatusLabel } from '../../ui/index.ts'
+import { StatusLabel, UntrustedText } from '../../ui/index.ts'
 import { type Checked, sshAccessLinks } from './daily-check.ts'
 
 const aboutSsh = /\.(?:no-ssh|old-dispatcher|not-enabled)$/
@@ -12,20 +12,22 @@ type Props = {
   of: Checked
   guest: GuestRow
   obstacle: TranslatableMessage | null
+  /** What the package manager printed. */
+  output?: string | undefined
   isOn: boolean
   isSupported?: boolean
 }
 
 export const PackageObstacle = ({
   guest,
-  row: { obstacle, settings, isSupported },
+  row: { obstacle, output, settings, isSupported },
 }: {
   guest: GuestRow
   row: GuestUpdateRow
-}) => <ObstacleText of="guestUpdates" isOn={settings !== null} {...{ guest, obstacle, isSupported }} />
+}) => <ObstacleText of="guestUpdates" isOn={settings !== null} {...{ guest, obstacle, output, isSupported }} />
 
 /** Why a guest's updates are not known, and where to go on. */
-export function ObstacleText({ of, guest, obstacle, isOn, isSupported = true }: Props) {
+export function ObstacleText({ of, guest, obstacle, output, isOn, isSupported = true }: Props) {
   const t = useT()
   const cluster = useClusterId()
   const isOff = isSupported && isOn && guest.state !== 'running'
@@ -56,6 +58,11 @@ export function ObstacleText({ of, guest, obstacle, isOn, isSupported = true }: 
     <StatusLabel mark="unknown" wrap>
       <span>
         {obstacle || isOff ? t('guestUpdates:couldNotCheck', { reason }) : reason} {wayOut}
+        {output && !isOff && (
+          <span className="block text-xs text-ink-2">
+            <UntrustedText text={output} max={400} mono />
+          </span>
+        )}
       </span>
     </StatusLabel>
   )

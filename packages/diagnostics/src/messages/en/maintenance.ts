@@ -44,11 +44,11 @@ export const maintenance = {
   'guest-update-failed.says_rolled-back': 'An update broke {{name}} and was rolled back',
   'guest-update-failed.says_broken': 'An update broke {{name}}',
   'guest-update-failed.says_check-failed': '{{name}} could not be checked after its update',
-  'guest-update-failed.detail': 'Packages in R-{{run}}: {{packages}}. End of the log:\n{{log}}',
+  'guest-update-failed.detail': 'Packages in R-{{run}}: {{packages}}. The log is on that change’s page.',
   'guest-update-failed.detail_rolled-back':
-    'Broken: {{broken}}. Packages in R-{{run}}: {{packages}}. End of the log:\n{{log}}',
+    'Broken: {{broken}}. Packages in R-{{run}}: {{packages}}. The log is on that change’s page.',
   'guest-update-failed.detail_broken':
-    'Broken: {{broken}}. Packages in R-{{run}}: {{packages}}. End of the log:\n{{log}}',
+    'Broken: {{broken}}. Packages in R-{{run}}: {{packages}}. The log is on that change’s page.',
   'guest-update-failed.cost': 'Some packages may be half installed',
   'guest-update-failed.cost_undecided': 'The guest may be broken, and Steward leaves the decision to you',
   'guest-update-failed.cost_rolled-back':
@@ -58,9 +58,10 @@ export const maintenance = {
   'guest-update-failed.says_application': '{{application}} in {{name}} has not passed the check after its update',
   'guest-update-failed.says_application-broken': 'An update broke {{application}} in {{name}}',
   'guest-update-failed.says_application-rolled-back': 'An update broke {{application}}, and {{name}} was rolled back',
-  'guest-update-failed.detail_application': 'Services in R-{{run}}: {{packages}}. End of the log:\n{{log}}',
-  'guest-update-failed.detail_application-broken': 'Broken in R-{{run}}: {{broken}}. End of the log:\n{{log}}',
-  'guest-update-failed.detail_application-rolled-back': 'Broken in R-{{run}}: {{broken}}. End of the log:\n{{log}}',
+  'guest-update-failed.detail_application': 'Services in R-{{run}}: {{packages}}. The log is on that change’s page.',
+  'guest-update-failed.detail_application-broken': 'Broken in R-{{run}}: {{broken}}. The log is on that change’s page.',
+  'guest-update-failed.detail_application-rolled-back':
+    'Broken in R-{{run}}: {{broken}}. The log is on that change’s page.',
   'guest-update-failed.cost_application': 'The application may be broken, and Steward leaves the decision to you',
   'guest-update-failed.cost_application-broken': 'The later you roll back, the more of the guest’s new data is lost',
   'guest-update-failed.cost_application-rolled-back':

@@ -42,11 +42,11 @@ export const maintenance = translationOf<typeof english>()({
   'guest-update-failed.says_rolled-back': '更新损坏了 {{name}}，已回滚',
   'guest-update-failed.says_broken': '更新损坏了 {{name}}',
   'guest-update-failed.says_check-failed': '{{name}} 更新后无法检查',
-  'guest-update-failed.detail': 'R-{{run}} 中的软件包：{{packages}}。日志末尾：\n{{log}}',
+  'guest-update-failed.detail': 'R-{{run}} 中的软件包：{{packages}}。日志见该变更的页面。',
   'guest-update-failed.detail_rolled-back':
-    '损坏的内容：{{broken}}。R-{{run}} 中的软件包：{{packages}}。日志末尾：\n{{log}}',
+    '损坏的内容：{{broken}}。R-{{run}} 中的软件包：{{packages}}。日志见该变更的页面。',
   'guest-update-failed.detail_broken':
-    '损坏的内容：{{broken}}。R-{{run}} 中的软件包：{{packages}}。日志末尾：\n{{log}}',
+    '损坏的内容：{{broken}}。R-{{run}} 中的软件包：{{packages}}。日志见该变更的页面。',
   'guest-update-failed.cost': '部分软件包可能只安装了一半',
   'guest-update-failed.cost_undecided': '客户机可能已损坏，Steward 将决定权留给你',
   'guest-update-failed.cost_rolled-back': '客户机已恢复正常，但更新期间写入的内容已丢失。计划任务会跳过这些版本。',
@@ -55,9 +55,9 @@ export const maintenance = translationOf<typeof english>()({
   'guest-update-failed.says_application': '{{name}} 中的 {{application}} 更新后未通过检查',
   'guest-update-failed.says_application-broken': '更新导致 {{name}} 中的 {{application}} 故障',
   'guest-update-failed.says_application-rolled-back': '更新导致 {{application}} 故障，{{name}} 已回滚',
-  'guest-update-failed.detail_application': 'R-{{run}} 中的服务：{{packages}}。日志结尾：\n{{log}}',
-  'guest-update-failed.detail_application-broken': 'R-{{run}} 中的故障：{{broken}}。日志结尾：\n{{log}}',
-  'guest-update-failed.detail_application-rolled-back': 'R-{{run}} 中的故障：{{broken}}。日志结尾：\n{{log}}',
+  'guest-update-failed.detail_application': 'R-{{run}} 中的服务：{{packages}}。日志见该变更的页面。',
+  'guest-update-failed.detail_application-broken': 'R-{{run}} 中的故障：{{broken}}。日志见该变更的页面。',
+  'guest-update-failed.detail_application-rolled-back': 'R-{{run}} 中的故障：{{broken}}。日志见该变更的页面。',
   'guest-update-failed.cost_application': '应用可能有故障，Steward 交由你决定',
   'guest-update-failed.cost_application-broken': '回滚越晚，客户机丢失的新数据越多',
   'guest-update-failed.cost_application-rolled-back':

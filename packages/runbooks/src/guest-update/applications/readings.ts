@@ -62,7 +62,8 @@ export function factsOf(project: ListedProject, listing: StoredListing): Project
   ]
   const withTag = (image: string) => image.replace(/^(?:docker\.io\/)?(?:library\/)?/, '').replace(/:latest$/, '')
   return {
-    services: servicesOf(project),
+    // Readings are stored with the run, which is no place for a guest's log.
+    services: servicesOf(project).map((service) => ({ ...service, logLine: null })),
     coverage: project.coverage,
     sharedTags: others.flatMap(({ name, containers }) =>
       [...sizes.keys()].flatMap((image) =>

@@ -25,18 +25,19 @@ export const guestUpdate = {
   'guest-update.old-dispatcher': 'The SSH script on {{node}} is too old for container updates',
   'guest-update.not-enabled': 'Container updates are not enabled in the SSH access of {{node}}',
   'guest-update.no-answer': 'The guest did not answer in time',
-  'guest-update.count-refresh': 'The package lists could not be refreshed: {{words}}',
+  'guest-update.count-refresh': 'The package lists could not be refreshed',
   'guest-update.count-repository-changed':
-    'A repository has changed its origin or release. Review and accept it in the guest: {{words}}',
-  'guest-update.count-locked': 'Another process is using the package manager: {{words}}',
-  'guest-update.count-interrupted': 'An earlier installation was interrupted. Finish it in the guest: {{words}}',
+    'A repository has changed its origin or release. Review and accept it in the guest.',
+  'guest-update.count-locked': 'Another process is using the package manager',
+  'guest-update.count-interrupted': 'An earlier installation was interrupted. Finish it in the guest.',
   'guest-update.count-confined':
-    'SELinux keeps the guest agent from using the package manager. Update this VM by hand, or change its policy: {{words}}',
-  'guest-update.count-unreadable': 'The answer could not be read: {{words}}',
+    'SELinux keeps the guest agent from using the package manager. Update this VM by hand, or change its policy.',
+  'guest-update.count-unreadable': 'The answer could not be read',
+  'guest-update.count-unreadable_words': 'The answer could not be read: {{words}}',
   'guest-update.is-updating': 'The guest is being updated',
   'guest-update.check-only':
     'Package lists are refreshed in one guest after another. Nothing is installed, and no guest is started.',
-  'guest-update.last-check-failed': 'The last check for updates failed, so the update may fail too: {{words}}',
+  'guest-update.last-check-failed': 'The last check for updates failed, so the update may fail too',
   'guest-update.will-count': 'The package lists are refreshed first. If nothing is waiting, nothing else happens.',
   'guest-update.packages_one':
     '{{count}} package was waiting at the last check: {{names}}. Newer updates are installed too.',

@@ -35,7 +35,6 @@ export const unprivileged = {
   'unprivileged.step-compare': 'Compare its services with those before',
   'unprivileged.works': 'All works as before: {{services}}',
   'unprivileged.broken': 'These worked before, and do not now: {{names}}',
-  'unprivileged.broken_log': 'These worked before, and do not now: {{names}}. The log says: {{error}}',
   'unprivileged.differs': 'These are not as before: {{names}}',
   'unprivileged.unseen': 'The services could not be read, so they were not compared',
   'unprivileged.remove-original': 'Remove the original, {{vmid}}',

@@ -30,7 +30,6 @@ export const unprivileged = translationOf<typeof english>()({
   'unprivileged.step-compare': '比较其前后的服务',
   'unprivileged.works': '一切与之前相同：{{services}}',
   'unprivileged.broken': '以下内容之前正常，现在无法运行：{{names}}',
-  'unprivileged.broken_log': '以下内容之前正常，现在无法运行：{{names}}。日志显示：{{error}}',
   'unprivileged.differs': '以下内容与之前不同：{{names}}',
   'unprivileged.unseen': '无法读取其服务，因此未进行比较',
   'unprivileged.remove-original': '删除原容器 {{vmid}}',

@@ -6,6 +6,7 @@ import { createPageChecks } from './create-page-checks.ts'
 import { createRestoreTests } from './create-restore-tests.ts'
 import { addRecurringSchedules, createSchedules } from './create-schedules.ts'
 import { separateReusedVmids } from './reused-vmids.ts'
+import { removeGuestLogs } from './remove-guest-logs.ts'
 import { renameBackupProblems } from './rename-backup-problems.ts'
 import { withdrawRollbackPreset } from './withdraw-rollback-preset.ts'
 
@@ -275,4 +276,5 @@ export const migrations: Record<string, Migration> = {
     },
   },
   '0035-rollback-preset': { up: withdrawRollbackPreset },
+  '0036-guest-logs': { up: removeGuestLogs },
 }

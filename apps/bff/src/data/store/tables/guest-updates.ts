@@ -58,6 +58,7 @@ export const guestUpdateStore = (database: Database): GuestUpdateStore => ({
         settings,
         count,
         obstacle,
+        output,
         rollback_withdrawn_at: rollbackWithdrawnAt,
       }) => ({
         cluster,
@@ -67,10 +68,11 @@ export const guestUpdateStore = (database: Database): GuestUpdateStore => ({
         settings: JSON.parse(settings),
         count: JSON.parse(count ?? 'null'),
         obstacle: JSON.parse(obstacle ?? 'null'),
+        output: output ?? undefined,
       }),
     )
   },
-  async saveGuest({ cluster, vmid, guestSince, settings, count, obstacle, rollbackWithdrawnAt }) {
+  async saveGuest({ cluster, vmid, guestSince, settings, count, obstacle, output = null, rollbackWithdrawnAt }) {
     const json = {
       settings: JSON.stringify(settings),
       count: count && JSON.stringify(count),
@@ -78,7 +80,7 @@ export const guestUpdateStore = (database: Database): GuestUpdateStore => ({
     }
     await database
       .replaceInto('guest_updates')
-      .values({ cluster, vmid, guest_since: guestSince, rollback_withdrawn_at: rollbackWithdrawnAt, ...json })
+      .values({ cluster, vmid, guest_since: guestSince, rollback_withdrawn_at: rollbackWithdrawnAt, output, ...json })
       .execute()
   },
   async removeGuest({ cluster, vmid }) {
