@@ -124,6 +124,15 @@ test.describe('in the demo', () => {
     await page.getByLabel('Create API token').uncheck()
     await page.getByRole('button', { name: 'Create board' }).click()
     await expect(page.getByText('API token missing')).toBeVisible()
+    await page.getByRole('button', { name: 'Save', exact: true }).click()
+    await expect(page.getByText('Saved, but the buttons need a fitting API token')).toBeVisible()
+    await page
+      .getByRole('button', { name: /^Edit / })
+      .nth(1)
+      .click()
+    await page.getByLabel('restart it').last().check()
+    await page.getByRole('button', { name: 'Save', exact: true }).click()
+    await expect(page.getByText('API token ready'), 'a button that is added later gets its token').toBeVisible()
     await page.getByRole('button', { name: 'Household board' }).click()
     await page
       .getByRole('button', { name: /what can be done/ })

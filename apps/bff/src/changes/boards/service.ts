@@ -149,9 +149,10 @@ export function createBoardService(deps: Deps): BoardService {
         if (answer.isNew) await auditSettings('board-pin-locked', by, board.name, { outcome: 'refused' })
         return { result: 'pin-locked', until: answer.until }
       }
-      const { result, runs } = await presses.press({ board: board.id, tile, action, key: press, address })
+      const { result, runs, isPartial } = await presses.press({ board: board.id, tile, action, key: press, address })
       const detail = [board.name, tile.name, action, ...runs.map((run) => `R-${run}`)].join(' · ')
-      await auditSettings('board-pressed', by, detail, { outcome: result === 'started' ? 'done' : 'refused' })
+      const outcome = result !== 'started' ? 'refused' : isPartial ? 'failed' : 'done'
+      await auditSettings('board-pressed', by, detail, { outcome })
       return { result }
     },
     async report(key, { tile: id, complaint }) {

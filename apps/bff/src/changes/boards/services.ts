@@ -2,6 +2,7 @@ import type { Runs } from '../runs/area.ts'
 import type { HouseholdBoardStore } from '../../data/store/tables/boards.ts'
 import type { SettingsAuditor } from '../../data/store/tables/settings-auditor.ts'
 import type { ClusterRegistry } from '../../pve/clusters/registry.ts'
+import { unreadableSinceOf } from '../../pve/readers/connection.ts'
 import { diagnoseUnattended } from '../../pve/symptoms/unattended.ts'
 import type { PageMonitor } from '../../pve/web-pages/monitor.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
@@ -47,6 +48,7 @@ export function createBoardServices(deps: Deps) {
     return {
       ...poller.clusterState(),
       readAt: poller.readAt(),
+      isUnreadable: unreadableSinceOf(poller.status().connection) !== null,
       isSuspect,
       downSince: (vmid) => guestsDownIn(cluster.incidents.all()).get(vmid),
     }

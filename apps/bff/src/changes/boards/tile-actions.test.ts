@@ -40,8 +40,16 @@ test('a tile neither offers nor accepts turning off the guest in which Steward r
     address: '',
   }
   expect(presses.possible(testBoardId, request.tile)).toEqual(['restart'])
-  expect(await presses.press({ ...request, action: 'shutdown' })).toEqual({ result: 'not-now', runs: [] })
-  expect(await presses.press({ ...request, action: 'restart' })).toEqual({ result: 'started', runs: [1] })
+  expect(await presses.press({ ...request, action: 'shutdown' })).toEqual({
+    result: 'not-now',
+    runs: [],
+    isPartial: false,
+  })
+  expect(await presses.press({ ...request, action: 'restart' })).toEqual({
+    result: 'started',
+    runs: [1],
+    isPartial: false,
+  })
   expect(start).toHaveBeenCalledOnce()
 })
 
@@ -70,3 +78,31 @@ test.each<[string, { data?: string; guest?: object; isSuspect?: boolean; actor?:
     expect(start).toHaveBeenCalledTimes(runs)
   },
 )
+
+test.each<[TileAction, string, Partial<GuestRow> | null, string | undefined]>([
+  ['restart', 'restarts too', {}, undefined],
+  ['restart', 'is refused', { lock: 'backup' }, 'failed'],
+  ['restart', 'cannot be read', { unknown: 'node-offline' }, 'failed'],
+  ['restart', 'is gone', null, 'failed'],
+  ['shutdown', 'is off already', { state: 'stopped' }, undefined],
+])('after a %s whose second guest %s, the tile reports: %j %s', async (action, _, second, state) => {
+  const rows = [guestRow(101), ...(second ? [guestRow(102, second)] : [])]
+  const presses = createTileActionService({
+    clock: { now: () => 100_000 },
+    log: { info() {} },
+    seen: () => ({ guests: new Map(rows.map((row) => [row.id, row])) }),
+    tokens: { actorOf: async () => ({}) },
+    live: () => ({ state: 'succeeded', endedAt: 0 }),
+    service: {
+      plan: async () => ({ impact: { data: 'none' } }),
+      async start(__: unknown, { input }: { input: { vmid: number } }) {
+        if (rows.some(({ vmid, lock }) => vmid === input.vmid && lock)) throw new Error('locked')
+        return { id: input.vmid }
+      },
+    },
+  } as never)
+  const watches = ['101', '102'].map((id) => ({ cluster: 'cluster', kind: 'guest' as const, id }))
+  const tile = testTile('1', 'Files', '101', { watches, actions: [action] })
+  const { isPartial } = await presses.press({ board: testBoardId, tile, action, key: '', address: '' })
+  expect([isPartial, (await presses.shown(tile.id))?.state]).toEqual([state === 'failed', state])
+})

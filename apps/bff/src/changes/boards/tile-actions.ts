@@ -20,11 +20,18 @@ const patienceSec = 120
 const stateLagSec = 20
 
 type RequestOptions = { board: string; tile: BoardTile; action: TileAction; key: string; address: string }
-type Press = Pick<RequestOptions, 'board' | 'action'> & { at: number; runs: { cluster: string; id: number }[] }
+type Press = Pick<RequestOptions, 'board' | 'action'> & {
+  at: number
+  runs: { cluster: string; id: number }[]
+  /** A guest of the tile was left out, so the action fails even if all its runs succeed. */
+  isPartial: boolean
+}
 
 export type TileActionService = {
   /** Starts a run for each affected guest, and returns their numbers. */
-  press(request: RequestOptions): Promise<{ result: 'started' | 'paused' | 'not-now'; runs: number[] }>
+  press(
+    request: RequestOptions,
+  ): Promise<{ result: 'started' | 'paused' | 'not-now'; runs: number[]; isPartial: boolean }>
   /** The last action on a tile, while it is worth showing. */
   shown(tile: string): Promise<TileView['pressed']>
   /** The actions that are possible with a tile's guests now. */
@@ -52,6 +59,9 @@ function powerFor(action: TileAction, guest: GuestRow): 'start' | 'reboot' | 'sh
   if (!isOn(guest) || (action === 'shutdown' && guest.runsSteward)) return null
   return action === 'start' ? null : action === 'restart' ? 'reboot' : 'shutdown'
 }
+
+const needsNothing = (action: TileAction, guest: GuestRow): boolean =>
+  guest.unknown === null && (action === 'start' ? isOn(guest) : action === 'shutdown' && guest.state === 'stopped')
 
 export function createTileActionService({ clock, log, tokens, service, runs, live, seen }: Deps): TileActionService {
   const presses = new Map<string, Press>()
@@ -92,7 +102,11 @@ export function createTileActionService({ clock, log, tokens, service, runs, liv
       const { board, tile, action } = request
       const started: Press['runs'] = []
       let result: 'started' | 'paused' | 'not-now' = 'not-now'
-      for (const { cluster, row } of guestsOf(tile)) {
+      const guests = guestsOf(tile)
+      const wanted =
+        tile.watches.filter(({ kind }) => kind === 'guest').length -
+        guests.filter(({ row }) => needsNothing(action, row)).length
+      for (const { cluster, row } of guests) {
         const power = powerFor(action, row)
         if (power === null) continue
         try {
@@ -103,9 +117,10 @@ export function createTileActionService({ clock, log, tokens, service, runs, liv
           if (errorCodeOf(error) === 'frozen') result = 'paused'
         }
       }
-      if (started.length === 0) return { result, runs: [] }
-      presses.set(tile.id, { board, action, at: unixSeconds(clock), runs: started })
-      return { result: 'started', runs: started.map(({ id }) => id) }
+      if (started.length === 0) return { result, runs: [], isPartial: false }
+      const isPartial = started.length < wanted
+      presses.set(tile.id, { board, action, at: unixSeconds(clock), runs: started, isPartial })
+      return { result: 'started', runs: started.map(({ id }) => id), isPartial }
     },
     async shown(tile) {
       const press = presses.get(tile)
@@ -121,7 +136,7 @@ export function createTileActionService({ clock, log, tokens, service, runs, liv
       const isActive = ({ state, endedAt }: RunRecord) =>
         state === 'running' || state === 'paused' || (state === 'succeeded' && now - (endedAt ?? 0) < stateLagSec)
       if (records.some(isActive)) return { action, at, state: 'running' }
-      const hasFailed = records.some((record) => record.state !== 'succeeded')
+      const hasFailed = press.isPartial || records.some((record) => record.state !== 'succeeded')
       if (hasFailed && now - at < reportedSec) return { action, at, state: 'failed' }
       presses.delete(tile)
       return null

@@ -1,8 +1,9 @@
+import { notInBackup } from '@steward/pve-format'
 import type { JobVerdict } from '@steward/verdicts'
 import { backupResultsOf } from '../../pve/backup-results/backup-results.ts'
 import type { ReadingsSource } from '../../pve/readers/cluster-poller.ts'
 
-/** `okAt`: the time of the last successful backup. */
+/** `okAt`: the time of the last successful backup, if that holds all of the data. */
 type TileBackupStatus = { okAt: number | null }
 type BackupJobStatus = TileBackupStatus & { state: 'works' | 'broken' | 'off' | 'unknown' }
 export type ClusterBackupStatus = {
@@ -21,12 +22,18 @@ const lateSec = 12 * 3600
 export function backupStatusOf(poller: ReadingsSource | null, now: number): ClusterBackupStatus | null {
   if (!poller || Math.abs(now - (poller.readAt() ?? 0)) > freshSec) return null
   const state = poller.clusterState()
+  // For a household, a safety copy is one of its photos, and those are often in a folder that backups leave out.
+  function isWhole(vmid: string): boolean {
+    const config = poller?.gathered().inputs.guestConfigs.read.get(vmid)
+    return config !== undefined && notInBackup(config.value.values).length === 0
+  }
   return {
-    guests: { get: (vmid) => ({ okAt: state.guests.get(vmid)?.lastBackup?.at ?? null }) },
+    guests: { get: (vmid) => ({ okAt: isWhole(vmid) ? (state.guests.get(vmid)?.lastBackup?.at ?? null) : null }) },
     jobs: {
       get(id) {
         const verdict = backupResultsOf(poller.gathered(), state).jobs.get(id)
-        return verdict && toJobStatus(verdict, now)
+        const status = verdict && toJobStatus(verdict, now)
+        return status && ([...verdict.targets.keys()].every(isWhole) ? status : { ...status, okAt: null })
       },
     },
   }

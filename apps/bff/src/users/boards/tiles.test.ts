@@ -12,7 +12,13 @@ const url = (id: string): TileSubject => ({ cluster: '', kind: 'url', id, isOpen
 
 function tileAndQuestion(
   watches: TileSubject[],
-  more: { readAt?: number | null; work?: RunImpact['downtime']; isCaredFor?: boolean; isRebooted?: boolean } = {},
+  more: {
+    readAt?: number | null
+    work?: RunImpact['downtime']
+    isCaredFor?: boolean
+    isRebooted?: boolean
+    isUnreadable?: boolean
+  } = {},
 ): Parameters<typeof tileStateOf> {
   const { readAt = now - 5, work = null, isCaredFor = false } = more
   const guests = [
@@ -36,6 +42,7 @@ function tileAndQuestion(
       ['ash/pool', { state: 'available', unknown: null, fault: { reason: 'hangs' } } as StorageRow],
     ]),
     readAt,
+    isUnreadable: more.isUnreadable ?? false,
     downSince: (vmid: string) => (vmid === '19' ? now - 300 : undefined),
   }
   return [
@@ -51,6 +58,10 @@ function tileAndQuestion(
   ]
 }
 const state = (...args: Parameters<typeof tileAndQuestion>) => tileStateOf(...tileAndQuestion(...args))
+
+test('a tile cannot tell as soon as its cluster cannot be read, however new the last reading is', () => {
+  expect([false, true].map((isUnreadable) => state([of('guest', '1')], { isUnreadable }))).toEqual(['works', 'unknown'])
+})
 
 test('the web page of a guest is only requested while it is confirmed', () => {
   const pageOf = (vmid: string, id: string) =>

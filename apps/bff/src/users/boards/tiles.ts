@@ -26,6 +26,9 @@ type Question = {
 /** Older readings say nothing about the present, and a board must not promise a service that does not work. */
 const freshSec = 90
 
+const isCurrent = ({ isUnreadable, readAt }: BoardClusterState, now: number): boolean =>
+  !isUnreadable && readAt !== null && now - readAt <= freshSec
+
 const worst = ['broken', 'unknown', 'cared-for', 'off', 'works'] as const
 
 type Reason = Omit<TileCause, 'subject'>
@@ -167,8 +170,7 @@ function stateOfOne(subject: TileSubject, question: Question): TileState {
   const { seen, workOn, stopsNode = () => false, backups, now } = question
   if (subject.kind === 'backup') return backups(subject.cluster)?.jobs.get(subject.id)?.state ?? 'unknown'
   const cluster = seen(subject.cluster)
-  if (!cluster || isReplacedGuest(subject) || cluster.readAt === null || now - cluster.readAt > freshSec)
-    return 'unknown'
+  if (!cluster || isReplacedGuest(subject) || !isCurrent(cluster, now)) return 'unknown'
   const state = stateInCluster(subject, cluster)
   const work = workOn(subject)
   // An object that failed with its node is down, not under maintenance, unless a run switched that node off.

@@ -80,6 +80,7 @@ export const boards = {
   'access-missing': 'API token missing',
   'access-partly': 'API token does not fit the guests of this board',
   'access-unknown': 'Could not be checked',
+  savedWithoutToken: 'Saved, but the buttons need a fitting API token. See “Permission for actions” below.',
   accessMake: 'Create API token',
   accessLines: 'API calls, and commands for the shell of a node',
   embeds: 'In other pages',

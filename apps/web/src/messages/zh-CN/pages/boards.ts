@@ -79,6 +79,7 @@ export const boards = translationOf<typeof en>()({
   'access-missing': '缺少 API 令牌',
   'access-partly': 'API 令牌与此看板的客户机不符',
   'access-unknown': '无法检查',
+  savedWithoutToken: '已保存，但按钮需要相符的 API 令牌。请见下方的“操作权限”。',
   accessMake: '创建 API 令牌',
   accessLines: 'API 调用，以及在节点 Shell 中使用的命令',
   embeds: '在其他页面中',

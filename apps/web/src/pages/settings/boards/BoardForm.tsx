@@ -24,11 +24,28 @@ export function NewBoard() {
   )
 }
 
+const readUnready = async (board: string) =>
+  (await api.listBoardAccess({ params: { board } })).filter(({ state }) => state !== 'ready')
+
 /** Creates the board's tokens. A failure is ignored here: the board's page reports it and offers alternatives. */
 async function makeTokens(board: string): Promise<void> {
-  const missing = (await api.listBoardAccess({ params: { board } })).filter(({ state }) => state !== 'ready')
+  const missing = await readUnready(board)
   await Promise.allSettled(missing.map(({ cluster }) => api.makeBoardAccess({ params: { board, cluster } })))
 }
+
+/** A board's tokens cover exactly these guests. */
+const guestsWithButtons = ({ tiles }: Board): string =>
+  JSON.stringify(
+    [
+      ...new Set(
+        tiles.flatMap(({ actions, watches }) =>
+          watches.flatMap(({ kind, cluster, id }) =>
+            kind === 'guest' && actions.length > 0 ? `${cluster} ${id}` : [],
+          ),
+        ),
+      ),
+    ].toSorted(),
+  )
 
 type Props = { saved: Board | null; /** The tiles of a new one. */ first?: () => BoardTile[] }
 
@@ -52,12 +69,13 @@ export function BoardForm({ saved, first = () => [] }: Props) {
   const pairing = usePairing(useSearch({ strict: false }).code)
   const [makesToken, setMakesToken] = useState(true)
   const pairs = saved === null && pairing.code.trim() !== ''
-  const [isSaved, setSaved] = useState(false)
+  const [result, setResult] = useState<'saved' | 'boards:savedWithoutToken' | null>(null)
   const change = (patch: Partial<Board>) => {
     setBoard({ ...board, ...patch })
-    setSaved(false)
+    setResult(null)
   }
   const allowsActions = board.tiles.some(({ actions }) => actions.length > 0)
+  const needsToken = allowsActions && (saved === null || guestsWithButtons(board) !== guestsWithButtons(saved))
   const isWhole =
     board.name.trim() !== '' && board.tiles.every(({ name, watches }) => name.trim() && watches.length > 0)
 
@@ -71,8 +89,8 @@ export function BoardForm({ saved, first = () => [] }: Props) {
     // If the code is wrong, the next press saves this version again.
     setBoard({ ...board, version: version + 1, hasPin: board.hasPin || pin !== '' })
     setPin('')
-    setSaved(true)
-    if (saved === null && allowsActions && makesToken) await makeTokens(id)
+    if (needsToken && makesToken) await makeTokens(id)
+    setResult(allowsActions && (await readUnready(id)).length > 0 ? 'boards:savedWithoutToken' : 'saved')
     if (pairs) await pairing.pair(id)
     await invalidate('listBoards', 'listBoardAccess')
     if (saved === null) await navigate(paths.board(id))
@@ -106,7 +124,7 @@ export function BoardForm({ saved, first = () => [] }: Props) {
           </div>
         </Section>
       )}
-      {saved === null && allowsActions && (
+      {needsToken && (
         <Section label={t('boards:access')}>
           <p className="py-1.5 text-sm text-ink-2">{t('boards:accessLead')}</p>
           <CheckField
@@ -124,9 +142,9 @@ export function BoardForm({ saved, first = () => [] }: Props) {
             <Button type="submit" variant="primary" busy={submit.busy}>
               {t(saved ? 'save' : pairs ? 'boards:createAndPair' : 'boards:create')}
             </Button>
-            {saved && submit.error === null && isSaved && (
+            {saved && submit.error === null && result && (
               <span className="text-sm text-ink-3" role="status">
-                {t('saved')}
+                {t(result)}
               </span>
             )}
             {submit.error?.code === 'board-changed' && (
