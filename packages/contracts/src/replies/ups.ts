@@ -1,5 +1,10 @@
 import { z } from 'zod'
 
+export const UpsGap = z
+  .enum(['off', 'bypass', 'overload'])
+  .describe('Why a UPS would not bridge a power cut: its outlets are off, it is bypassed, or its load is too high.')
+export type UpsGap = z.infer<typeof UpsGap>
+
 export const UpsReading = z
   .object({
     source: z
@@ -9,6 +14,7 @@ export const UpsReading = z
     isForced: z.boolean().describe('NUT has begun its own shutdown (`FSD`), and will cut the power.'),
     isWorn: z.boolean().describe('The UPS asks for a new battery (`RB`).'),
     isDischarging: z.boolean(),
+    gap: UpsGap.exactOptional(),
     model: z.string().nullable().describe('Untrusted input.'),
     chargePercent: z.number().nullable(),
     loadPercent: z.number().nullable(),
@@ -64,7 +70,8 @@ export const UpsStatus = z
       .describe('Set while the UPS is on battery, or was when it last answered.'),
     automatic: ShutdownEstimate.extend({
       waitSec: z.number().describe('The time on battery after which the shutdown begins.'),
-      isReady: z.boolean().describe('The last check has found the token and the plan working.'),
+      isReady: z.boolean().describe('It `canRun`, and the UPS would keep the nodes on meanwhile.'),
+      canRun: z.boolean().describe('The last check has found the token and the plan working.'),
       run: z.int().nullable().describe('The automatic shutdown that has not ended yet.'),
     })
       .nullable()

@@ -1,5 +1,5 @@
 import type { Knowledge } from '@steward/causes'
-import type { GuestCause, UpsStatus } from '@steward/contracts'
+import type { GuestCause, UpsGap, UpsStatus } from '@steward/contracts'
 import type { ConfigValues, PendingRow, ZfsDamage, ZfsPool } from '@steward/pve-format'
 import type { DiskHistory } from '@steward/verdicts/disks'
 import type { FirewallConfig } from '@steward/verdicts/firewall'
@@ -196,6 +196,7 @@ export type UpsFacts = {
   host: string
   failure: UpsStatus['failure']
   wornSince: number | null
+  gap: { reason: UpsGap; since: number } | null
   isAutomatic: boolean
   /** Why the automatic shutdown would not work. */
   obstacle: { reason: 'token' | 'permission' | 'plan'; detail: string } | null

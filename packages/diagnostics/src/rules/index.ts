@@ -223,6 +223,7 @@ import { thinPoolMetadataFilling } from './storage/thin-pool-metadata-filling.ts
 import { twoNodesWithoutQdevice } from './quorum/two-nodes-without-qdevice.ts'
 import { upsBatteryWorn } from './power/ups-battery-worn.ts'
 import { upsNotAnswering } from './power/ups-not-answering.ts'
+import { upsNotProtecting } from './power/ups-not-protecting.ts'
 import { upsOnBattery } from './power/ups-on-battery.ts'
 import { upsRuntimeShort } from './power/ups-runtime-short.ts'
 import { upsShutdownNotReady } from './power/ups-shutdown-not-ready.ts'
@@ -465,6 +466,7 @@ export const rules: readonly AnyRule[] = [
   twoNodesWithoutQdevice,
   upsBatteryWorn,
   upsNotAnswering,
+  upsNotProtecting,
   upsOnBattery,
   upsRuntimeShort,
   upsShutdownNotReady,

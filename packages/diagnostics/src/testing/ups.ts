@@ -8,6 +8,7 @@ export const upsInputs = (values: Partial<UpsFacts> = {}) => ({
     host: 'nas',
     failure: null,
     wornSince: null,
+    gap: null,
     isAutomatic: true,
     obstacle: null,
     outage: null,

@@ -20,7 +20,8 @@ function powerOf({ ups, shutdown }: ClusterPower): BoardPower[] {
       },
     ]
   if (outage) return [{ ...battery, state: 'battery', isPowerCut: true, at: outage.shutdownAt }]
-  return ups?.reading ? [{ ...battery, state: 'mains', isPowerCut: false, at: null }] : []
+  // A full battery promises nothing while the UPS would not bridge a power cut.
+  return ups?.reading && !ups.reading.gap ? [{ ...battery, state: 'mains', isPowerCut: false, at: null }] : []
 }
 
 /** The most urgent state among the clusters of a board's tiles. */

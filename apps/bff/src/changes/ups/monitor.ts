@@ -45,6 +45,7 @@ const newWatch = (stored: StoredUps): Watch => ({
   stored,
   reading: null,
   failure: null,
+  gap: null,
   readAt: 0,
   charges: [],
   busy: new Set(),

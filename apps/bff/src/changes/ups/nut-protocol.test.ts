@@ -39,7 +39,18 @@ test.each([
   ['FSD OB LB', 'battery'],
 ])('the status %s means %s', (status, source) => expect(read({ 'ups.status': status }).source).toBe(source))
 
-test.each(['', 'OFF', 'OL OB', 'WAIT', 'ob'])('the status "%s" names no power source', (status) =>
+test.each([
+  ['OL BYPASS', 'bypass'],
+  ['OL OFF', 'off'],
+  ['ALARM OL OVER', 'overload'],
+  ['OL CHRG', undefined],
+])('the status %s has the gap %s', (status, gap) => expect(read({ 'ups.status': status }).gap).toBe(gap))
+
+test('a UPS that only says that it is off has that gap, but no power source', () => {
+  expect(() => read({ 'ups.status': 'OFF' })).toThrow(expect.objectContaining({ reason: 'no-status', gap: 'off' }))
+})
+
+test.each(['', 'OL OB', 'WAIT', 'ob'])('the status "%s" names no power source', (status) =>
   expect(() => read({ 'ups.status': status })).toThrow('no-status'),
 )
 

@@ -1,12 +1,15 @@
-import type { UpsFailure, UpsReading } from '@steward/contracts'
+import type { UpsFailure, UpsGap, UpsReading } from '@steward/contracts'
 
 // NUT's network protocol (docs/net-protocol.txt in its source): lines of words, with quotes and backslash escapes.
 
 export class NutError extends Error {
   readonly reason: UpsFailure
-  constructor(reason: UpsFailure) {
+  /** A UPS that is off or bypassed may name no power source. */
+  readonly gap: UpsGap | undefined
+  constructor(reason: UpsFailure, gap?: UpsGap) {
     super(`the NUT server could not be read: ${reason}`)
     this.reason = reason
+    this.gap = gap
   }
 }
 
@@ -38,6 +41,13 @@ export function parseList(text: string): string[][] | null {
   return end < 0 ? null : others.slice(0, end)
 }
 
+/** NUT: docs/new-drivers.txt, "Status data" */
+const gaps = [
+  ['OFF', 'off'],
+  ['BYPASS', 'bypass'],
+  ['OVER', 'overload'],
+] as const
+
 const weekSec = 7 * 86_400
 
 /**
@@ -53,7 +63,8 @@ export function toReading(entries: readonly string[][]): UpsReading {
   }
   const status = new Set(values.get('ups.status')?.split(/\s+/))
   const isForced = status.has('FSD')
-  if (status.has('OL') === status.has('OB') && !status.has('CAL') && !isForced) throw new NutError('no-status')
+  const gap = gaps.find(([word]) => status.has(word))?.[1]
+  if (status.has('OL') === status.has('OB') && !status.has('CAL') && !isForced) throw new NutError('no-status', gap)
   const [chargePercent, runtimeSec] = [numberOf('battery.charge', 100), numberOf('battery.runtime', weekSec)]
   // The battery is low at whichever limit it reaches first.
   const byCharge = chargePercent ? ((runtimeSec ?? 0) * (numberOf('battery.charge.low', 100) ?? 0)) / chargePercent : 0
@@ -68,6 +79,7 @@ export function toReading(entries: readonly string[][]): UpsReading {
     isForced,
     isWorn: status.has('RB'),
     isDischarging: status.has('DISCHRG'),
+    ...(gap && { gap }),
     model: (model.startsWith(maker) ? model : `${maker} ${model}`).trim().slice(0, 80) || null,
     chargePercent,
     loadPercent: numberOf('ups.load', 500),

@@ -9,6 +9,7 @@ export type WatchedUps = {
   stored: StoredUps
   reading: UpsReading | null
   failure: UpsFailure | null
+  gap: UpsFacts['gap']
   /** When `reading` was asked for (Unix seconds). */
   readAt: number
   charges: { at: number; percent: number }[]
@@ -23,7 +24,7 @@ export const factsOf = ({
 
 /** `run`: the automatic shutdown that has not ended yet. */
 export function statusOf(ups: WatchedUps, run: number | null): UpsStatus {
-  const { stored, reading, failure, readAt, charges } = ups
+  const { stored, reading, failure, gap, readAt, charges } = ups
   const { automatic, history, rehearsal } = stored
   const facts = factsOf(ups)
   const untilLowSec = reading?.untilLowSec ?? null
@@ -42,7 +43,8 @@ export function statusOf(ups: WatchedUps, run: number | null): UpsStatus {
     automatic: automatic && {
       ...automatic.estimate,
       waitSec: automatic.waitSec,
-      isReady: automatic.obstacle === null,
+      isReady: automatic.obstacle === null && gap === null,
+      canRun: automatic.obstacle === null,
       run,
     },
     rehearsal,
@@ -66,6 +68,7 @@ export function ruleFactsOf(ups: WatchedUps, shuttingDownBy: number | null): Ups
     host: stored.host,
     failure: status.failure,
     wornSince,
+    gap: ups.gap,
     isAutomatic: stored.automatic !== null,
     obstacle: stored.automatic?.obstacle ?? null,
     outage: outage && {

@@ -56,6 +56,9 @@ export async function read(watch: Watch, { clock }: WorkDeps): Promise<void> {
   if (history.outage && !watch.stored.history.outage) watch.checkAgainAt = -Infinity
   edit(watch, { history, ...(!(answer instanceof NutError) && { ip: answer.ip }) })
   Object.assign(watch, { reading, readAt: now, failure: answer instanceof NutError ? answer.reason : null })
+  const reason = answer instanceof NutError ? answer.gap : answer.reading.gap
+  // Silence does not show that the UPS protects again.
+  if (reading || reason) watch.gap = reason ? { reason, since: watch.gap?.since ?? now } : null
   const percent = reading?.chargePercent ?? null
   if (!history.outage) watch.charges = []
   else if (percent !== null && percent !== watch.charges.at(-1)?.percent)

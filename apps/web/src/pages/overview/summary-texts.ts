@@ -162,13 +162,13 @@ export function summarizeUps(t: T, { reading, automatic }: UpsStatus): SummaryTe
     !automatic ? 'overview:upsManual' : automatic.isReady ? 'overview:upsAutomatic' : 'overview:upsNotReady',
   )
   if (!reading) return unknownSummary(t, note)
-  const { source, isWorn, chargePercent, runtimeSec } = reading
+  const { source, isWorn, gap, chargePercent, runtimeSec } = reading
   const values = [
     ...(source === 'mains' ? [] : [t(`overview:ups-${source}`)]),
     ...(chargePercent === null ? [] : [t('overview:upsCharge', { percent: chargePercent })]),
     ...(runtimeSec === null ? [] : [t('overview:upsRuntime', { minutes: Math.round(runtimeSec / 60) })]),
   ]
-  const tone = source === 'battery' ? 'critical' : isWorn || automatic?.isReady === false ? 'warn' : undefined
+  const tone = source === 'battery' ? 'critical' : isWorn || gap || automatic?.isReady === false ? 'warn' : undefined
   return {
     value: values.join(' · ') || t('overview:ups-mains'),
     note: source === 'mains' ? `${t('overview:ups-mains')} · ${note}` : note,

@@ -26,6 +26,12 @@ export const ups = {
   'ups-not-answering.detail_denied': 'Access to the NUT server at {{host}} is denied',
   'ups-not-answering.detail_no-status': 'The UPS reports neither mains power nor battery',
   'ups-not-answering.cost': 'Steward would not notice a power cut',
+  'ups-not-protecting.title': 'UPS not protecting',
+  'ups-not-protecting.says': 'UPS would not bridge a power cut',
+  'ups-not-protecting.detail': 'Its outlets are switched off',
+  'ups-not-protecting.detail_bypass': 'It is bypassed, and passes on mains power without its battery',
+  'ups-not-protecting.detail_overload': 'Its load is higher than it can carry',
+  'ups-not-protecting.cost': 'In a power cut, the nodes may lose power before any shutdown has ended',
   'ups-runtime-short.title': 'Shutdown would outlast the battery',
   'ups-runtime-short.says': 'UPS lasts {{batteryMin}} min, but a shutdown can take {{shutdownMin}} min',
   'ups-runtime-short.detail':

@@ -11,7 +11,9 @@ export const upsNotAnswering = defineRule({
   severity: 'warning',
   check({ ups }, { passed }) {
     if (!ups.value?.failure) return []
-    const { name, host, failure, shuttingDownBy } = ups.value
+    const { name, host, failure, gap, shuttingDownBy } = ups.value
+    // It has answered that it is off or bypassed, which has its own problem.
+    if (gap && failure.reason === 'no-status') return []
     return [
       {
         subject: upsSubject('connection'),

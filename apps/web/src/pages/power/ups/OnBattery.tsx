@@ -33,7 +33,7 @@ function leadOf(t: T, { reading, automatic }: UpsStatus, { shutdownAt }: Outage)
       : t('ups:outageRuntime', { time: formatMinutes(t, runtimeSec) })
   const plan = !automatic
     ? t('ups:leadManual')
-    : !automatic.isReady
+    : !automatic.canRun
       ? t('ups:leadNotReady')
       : shutdownAt === null
         ? t('ups:outageWhenLow')
@@ -101,7 +101,7 @@ function Actions({ status, outage }: { status: UpsStatus; outage: Outage }) {
   const act = useUpsAction(() => setAsking(false))
   const mayChange = useUps().settings?.mayChange
   const isOffered = useOfferedRunbooks().has('cluster-shutdown')
-  if (!status.automatic?.isReady || !mayChange)
+  if (!status.automatic?.canRun || !mayChange)
     return (
       isOffered && (
         <ButtonLink

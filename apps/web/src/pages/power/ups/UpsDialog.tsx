@@ -32,7 +32,7 @@ export function UpsDialog({ initial, status, settings, onClose }: Props) {
   const [isAutomatic, setAutomatic] = useState(status === null || status.automatic !== null)
   const [minutes, setMinutes] = useState(String(status?.automatic ? status.automatic.waitSec / 60 : defaultWaitMin))
   const result = useUpsProbe(device)
-  const needsToken = isAutomatic && !status?.automatic?.isReady
+  const needsToken = isAutomatic && !status?.automatic?.canRun
   const plan = useQuery({ ...apiQuery('planUpsShutdown', { params }), enabled: isAutomatic, staleTime: 0, gcTime: 0 })
   const waitSec = Math.round(Number(minutes.replace(',', '.')) * 60)
   const isWaitValid = waitSec >= 30 && waitSec <= maxWaitMin * 60

@@ -38,7 +38,13 @@ export function UpsColumn({ status, settings }: { status: UpsStatus; settings: U
     </button>
   )
   const device: ResultLine = {
-    mark: !reading ? 'unknown' : reading.source === 'battery' ? 'critical' : reading.isWorn ? 'warn' : 'run',
+    mark: !reading
+      ? 'unknown'
+      : reading.source === 'battery'
+        ? 'critical'
+        : reading.isWorn || reading.gap
+          ? 'warn'
+          : 'run',
     text: reading ? describeReading(t, reading) : failure ? t(`ups:failure-${failure.reason}`) : t('ups:probing'),
     small: address === null ? undefined : t('ups:readFrom', { address: sanitizeInlineName(address, 80) }),
     action,

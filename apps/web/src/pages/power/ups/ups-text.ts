@@ -7,10 +7,14 @@ export const formatMinutes = (t: T, seconds: number): string =>
   formatDuration(Math.max(60, Math.round(seconds / 60) * 60), localeOf(t))
 
 /** "Eaton 3S 850 · on mains power · 100 % · 24 min" */
-export const describeReading = (t: T, { model, source, chargePercent, runtimeSec, loadPercent }: UpsReading): string =>
+export const describeReading = (
+  t: T,
+  { model, source, gap, chargePercent, runtimeSec, loadPercent }: UpsReading,
+): string =>
   [
     ...(model === null ? [] : [sanitizeInlineName(model, 60)]),
     t(`ups:source-${source}`),
+    ...(gap ? [t(`ups:gap-${gap}`)] : []),
     ...(chargePercent === null ? [] : [t('ups:charge', { percent: chargePercent })]),
     runtimeSec === null ? t('ups:runtimeUnknown') : formatMinutes(t, runtimeSec),
     ...(loadPercent === null ? [] : [t('ups:load', { percent: loadPercent })]),
@@ -29,7 +33,7 @@ export function upsHeadOf(
     ? t('ups:leadManual')
     : automatic.isReady
       ? t('ups:leadAutomatic', { time: formatMinutes(t, automatic.waitSec) })
-      : t('ups:leadNotReady')
+      : t(automatic.canRun ? 'ups:leadUnprotected' : 'ups:leadNotReady')
   return {
     head:
       runtimeSec === null || seconds === null
