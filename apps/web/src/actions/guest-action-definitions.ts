@@ -98,12 +98,7 @@ export const guestActionDefinitions: readonly GuestActionDefinition[] = [
     icon: 'stop',
     group: 'power',
     runbook: 'guest-rescue',
-    // Once PVE has given up waiting, no task is left to end.
-    target: (guest, { isShutdownOverdue }) => ({
-      confirm: isShutdownOverdue(guest.id)
-        ? { runbook: 'guest-rescue', input: { vmid: guest.vmid, after: 'off' } }
-        : { runbook: 'guest-power', input: { vmid: guest.vmid, action: 'stop' } },
-    }),
+    target: ({ vmid }) => ({ confirm: { runbook: 'guest-rescue', input: { vmid, after: 'off' } } }),
     bulk: many('rescue'),
     fits: hangs,
     head: () => 'fix',

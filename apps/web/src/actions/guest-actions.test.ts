@@ -35,9 +35,9 @@ test('a hanging shutdown offers Force stop instead of another shutdown', () => {
   expect(head({}, { findingsOf: () => [{ rule: 'shutdown-stuck' } as FindingRow] })).toEqual(['rescue', 'console'])
 })
 
-test('Force stop is a plain stop once PVE has given up the shutdown', () => {
+test('Force stop stays the same change once PVE has given up the shutdown', () => {
   const [first] = headerActionsOf(list({}, { findingsOf: () => [{ rule: 'shutdown-stuck' } as FindingRow] }))
-  expect(first?.target).toEqual({ confirm: { runbook: 'guest-power', input: { vmid: 101, action: 'stop' } } })
+  expect(first?.target).toEqual({ confirm: { runbook: 'guest-rescue', input: { vmid: 101, after: 'off' } } })
 })
 
 test('a forced stop is due after ten seconds of a shutdown, not while most guests still obey', () => {

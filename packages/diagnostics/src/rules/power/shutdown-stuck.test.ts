@@ -45,6 +45,13 @@ test('ignores a request that never reached the guest because of its lock file', 
   expect(subjectsOf(shutdownStuck, facts(waiting(70, { state: 'failed', exit, endedAt: now - 10 })))).toEqual([])
 })
 
+test('is not ended by a second request that fails at the lock file of the first', () => {
+  const second = waiting(60, { state: 'failed', exit: "can't lock file 'x' - got timeout", endedAt: now - 50 })
+  expect(paramsOf(shutdownStuck, facts([waiting(300), second]))).toMatchObject({ minutes: 5 })
+  const first = waiting(300, { ...givenUp, endedAt: now - 5 })
+  expect(paramsOf(shutdownStuck, facts([first, second]))).toMatchObject({ context: 'ended' })
+})
+
 test('ends when the guest is off, was started again, or was stopped by another task', () => {
   const ended = waiting(600, { ...givenUp, endedAt: now - 540 })
   expect(subjectsOf(shutdownStuck, facts(ended, 'stopped'))).toEqual([])

@@ -1,3 +1,4 @@
+import { expect, test } from 'vitest'
 import {
   frozen,
   guestLeft,
@@ -13,7 +14,7 @@ import {
 import { managed, now, stopped, task } from '../../testing/samples.ts'
 import type { Situation } from '../../testing/situation.ts'
 import { testWarnings } from '../../testing/step-tables.ts'
-import { testChecks, testGuard, type Row } from '../../testing/tables.ts'
+import { testChecks, testGuard, type Row, planIn } from '../../testing/tables.ts'
 
 const power = (action: string): Situation => ({ input: { vmid: 101, action } })
 
@@ -86,7 +87,11 @@ testGuard('guest-power', 'stop', power('stop'), guestLeft)
 
 const shutdown = task('qmshutdown')
 
-const hung: Situation = { input: { vmid: 101, after: 'off' }, tasks: [shutdown] }
+const hung: Situation = { input: { vmid: 101, after: 'off' }, tasks: [shutdown], 'GET /nodes/{node}/tasks': [] }
+const failedAt = (starttime: number): Situation => ({
+  tasks: [],
+  'GET /nodes/{node}/tasks': [{ ...shutdown, starttime, endtime: starttime + 60 }],
+})
 const otherTask: Row = ['another task works on the guest', { tasks: [shutdown, task('qmmove')] }, 'rescue.other-task']
 const restarted: Row[] = [
   ...guestLeft,
@@ -100,8 +105,19 @@ testChecks('guest-rescue', hung, [
   lockFileHeld,
   otherTask,
   ['nothing hangs', { tasks: [] }, 'rescue.no-task'],
+  ['PVE has just given up', failedAt(now - 61), null],
+  ['it gave up before the guest was last started', failedAt(now - 86_400), 'rescue.no-task'],
   ['another guest hangs', { tasks: [{ ...shutdown, id: '102' }] }, 'rescue.no-task'],
 ])
+
+test.each([
+  ['in one call', {}],
+  ['in two', { alder: { version: '8.1.4' } }],
+])('a force stop %s that was planned while the shutdown hung is the same once PVE has given up', async (_, change) => {
+  const identityIn = async (more: Situation) =>
+    (await planIn('guest-rescue', { ...hung, ...change, ...more })).plan.identity
+  expect(await identityIn(failedAt(now - 61))).toBe(await identityIn({}))
+})
 
 testGuard('guest-rescue', 'overrule', hung, [...restarted, otherTask])
 

@@ -1,31 +1,27 @@
 import type { RunCheck, TranslatableMessage } from '@steward/contracts'
-import { isAgentEnabled, isVersionAtLeast } from '@steward/pve-format'
+import { isAgentEnabled } from '@steward/pve-format'
 import { hasCrashed } from '@steward/verdicts'
 import * as z from 'zod'
-import { pveAct } from '../../acts.ts'
 import { block, defineRunbook, listChecks, inform, ok, warn } from '../../define-runbook.ts'
 import { guestAclPath } from '../../permissions.ts'
 import type { GuestNow, LiveTask, PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
-import { stopTaskAct } from '../../shared/stop-task.ts'
 import type { Step } from '../../step.ts'
 import { guestExistsCheck, lockFileChecks } from '../../shared/guest/checks.ts'
 import { requireGuest, readGuest, guestTitleParams, Vmid, type GuestReadings } from '../../shared/guest/read-guest.ts'
 import { stopRequestFor } from './checks.ts'
 import { powerStep, guestMovedReason } from './step.ts'
+import { canOverrule, endTaskStep, isOwnTask, isWaitingTask, stopAct } from './waiting-tasks.ts'
 
 const Input = z.object({ vmid: Vmid, after: z.enum(['off', 'start']) })
-
-/** Tasks that wait for the guest to shut down, and hold its lock file meanwhile. */
-const waitingTypes = new Set(['qmshutdown', 'vzshutdown', 'qmreboot', 'vzreboot'])
-/** A stop can make PVE end these shutdowns, but not restarts (docs/dev/pve-behaviour.md §4.16). */
-const overruled = new Set(['qmshutdown', 'vzshutdown'])
 
 /** A container's uptime depends on the system clock, which may be set back a little. */
 const clockSlackSec = 5
 
 type Readings = GuestReadings & {
   waiting: LiveTask | null
+  /** That task has ended, and the guest still runs. The steps are the same, so that a plan from before stays valid. */
+  hasGivenUp?: true
   /** Other running tasks of this guest: they hold the lock file too, and a stop would wait for them. */
   others: readonly LiveTask[]
   /** Whether the user started the waiting task, and may therefore end it without other permissions. */
@@ -56,7 +52,7 @@ export const guestForceStop = defineRunbook<z.infer<typeof Input>, Readings>({
       ...(waiting ? [lookAgain(guest, waiting)] : []),
       ...(waiting && readings.overrule
         ? [overrule(guest, waiting)]
-        : [...(waiting ? [endTask(guest, waiting)] : []), forceOff(guest)]),
+        : [...(waiting ? [endTaskStep(guest.node, waiting)] : []), forceOff(guest)]),
       staysOff(guest, after),
       // The guest hangs already, and must be stopped even if it cannot start again.
       ...(after === 'start' ? [powerStep('start', guest, { config: 'present', optional: true })] : []),
@@ -71,8 +67,8 @@ export const guestForceStop = defineRunbook<z.infer<typeof Input>, Readings>({
   permissions: [
     { privilege: 'VM.PowerMgmt', on: guestAclPath },
 
-    (_, { guest, own, waiting }) =>
-      own || !guest || !waiting ? [] : [{ path: `/nodes/${guest.node}`, privilege: 'Sys.Modify' }],
+    (_, { guest, own, waiting, hasGivenUp }) =>
+      own || hasGivenUp || !guest || !waiting ? [] : [{ path: `/nodes/${guest.node}`, privilege: 'Sys.Modify' }],
   ],
   next: ({ vmid, after }, { guest, agentOn }) => [
     ...(after === 'off'
@@ -101,34 +97,46 @@ async function readForceStop({ vmid }: z.infer<typeof Input>, pve: PveReader): P
   const { guest } = readings
   if (!guest) return { ...readings, waiting: null, others: [], own: false, overrule: false, agentOn: false }
   const tasks = (await pve.node.activeTasks(guest.node)).filter((task) => task.id === String(vmid))
-  const waiting = tasks.find((task) => waitingTypes.has(task.type)) ?? null
+  const [running] = tasks.filter(isWaitingTask).toSorted((a, b) => a.startedAt - b.startedAt)
+  const waiting = running ?? (await findAbandonedTask(guest, pve))
   return {
     ...readings,
     waiting,
-    others: tasks.filter((task) => !waitingTypes.has(task.type) && !/proxy|shell/.test(task.type)),
-    // A task that was started with an API token also belongs to the token's user (docs/dev/pve-behaviour.md §4.4).
-    own: waiting?.user.split('!')[0] === pve.user,
-    overrule:
-      waiting !== null &&
-      overruled.has(waiting.type) &&
-      !guest.ha.managed &&
-      isVersionAtLeast((await pve.node.version(guest.node)) ?? '', '8.2'),
+    ...(waiting && !running && { hasGivenUp: true }),
+    others: tasks.filter((task) => !isWaitingTask(task) && !/proxy|shell/.test(task.type)),
+    own: waiting !== null && isOwnTask(waiting, pve),
+    overrule: waiting !== null && (await canOverrule([waiting], { node: guest.node, isHa: guest.ha.managed }, pve)),
     agentOn: guest.kind === 'qemu' && isAgentEnabled((await pve.guest.config(guest)).values['agent']),
   }
 }
 
+/** The last shutdown or reboot that has failed since the guest was started. */
+async function findAbandonedTask({ node, vmid, status, uptime }: GuestNow, pve: PveReader): Promise<LiveTask | null> {
+  const ended =
+    status === 'running' ? await pve.get('/nodes/{node}/tasks', { node, vmid, errors: true, limit: 20 }) : []
+  const [last] = ended
+    .filter((task) => isWaitingTask(task) && task.starttime + clockSlackSec >= pve.now() - uptime)
+    .toSorted((a, b) => (b.endtime ?? 0) - (a.endtime ?? 0))
+  return last
+    ? { upid: last.upid, type: last.type, id: String(vmid), user: last.user, startedAt: last.starttime }
+    : null
+}
+
 function checksFor(readings: Readings, guest: GuestNow): RunCheck[] {
-  const { waiting, others, own, overrule: oneCall } = readings
+  const { waiting, hasGivenUp, others, own, overrule: oneCall } = readings
   if (!waiting && !isBeyondShutdown(guest))
     return [{ ...block('task', say('rescue.no-task')), instead: stopRequestFor(guest.vmid) }]
   return listChecks(
-    waiting && inform('task', say('rescue.waits', { type: waiting.type, user: waiting.user })),
+    waiting &&
+      inform('task', say(hasGivenUp ? 'rescue.gave-up' : 'rescue.waits', { type: waiting.type, user: waiting.user })),
     others.map((task) => block(`task-${task.type}`, say('rescue.other-task', { type: task.type, user: task.user }))),
     guest.lock && block('lock', say('check.lock', { lock: guest.lock })),
     lockFileChecks(readings),
     guest.qemuAnswers ? ok('answers', say('rescue.qemu-answers')) : warn('answers', say('rescue.qemu-frozen')),
-    waiting && ok('way', say(oneCall ? 'rescue.one-call' : guest.ha.managed ? 'rescue.by-ha' : 'rescue.two-calls')),
-    own && ok('own', say('rescue.own')),
+    waiting &&
+      !hasGivenUp &&
+      ok('way', say(oneCall ? 'rescue.one-call' : guest.ha.managed ? 'rescue.by-ha' : 'rescue.two-calls')),
+    own && !hasGivenUp && ok('own', say('rescue.own')),
   )
 }
 
@@ -166,7 +174,7 @@ const forceOff = (guest: GuestNow): Step => ({
 })
 
 function overrule(guest: GuestNow, waiting: LiveTask): Step {
-  const { node, kind, vmid } = guest
+  const { vmid } = guest
   const stop = powerStep('stop', guest)
   return {
     ...stop,
@@ -174,26 +182,9 @@ function overrule(guest: GuestNow, waiting: LiveTask): Step {
     title: say('rescue.step-overrule', guestTitleParams(vmid, guest)),
     // Checked again right before, because the run may have been paused since the last check.
     guard: (pve) => changedSince(pve, guest, waiting),
-    act: pveAct('POST /nodes/{node}/{kind}/{vmid}/status/stop', {
-      path: { node, kind, vmid },
-      parameters: { 'overrule-shutdown': true },
-      shell: [kind === 'qemu' ? 'qm' : 'pct', 'stop', String(vmid), '--overrule-shutdown', '1'],
-      task: { types: ['qmstop', 'vzstop'], id: String(vmid) },
-    }),
+    act: stopAct(guest, true),
   }
 }
-
-const endTask = ({ node }: GuestNow, waiting: LiveTask): Step => ({
-  id: 'end-task',
-  title: say('rescue.step-end-task'),
-  act: stopTaskAct(node, waiting.upid),
-  isAlreadyDone: async (pve) => !(await isAlive(pve, node, waiting)),
-  verify: async (pve) => ((await isAlive(pve, node, waiting)) ? say('rescue.still-waits') : null),
-  undo: { notPossible: say('rescue.undo') },
-})
-
-const isAlive = async (pve: PveReader, node: string, { upid }: LiveTask): Promise<boolean> =>
-  (await pve.node.activeTasks(node)).some((task) => task.upid === upid)
 
 /**
  * Checks twice that the guest is off, because HA or an active reboot may start it again at once. That is fine if it is
