@@ -232,6 +232,7 @@ const traits: Readonly<Record<string, RunbookTraits>> = {
   'save-point-remove': { section: 'guests', result: 'each-guest' },
   'save-point-return': { section: 'guests', result: 'each-guest' },
   'settings-put-back': { section: 'cluster', result: 'former-values' },
+  'start-at-boot-restore': { section: 'cluster', tab: 'power' },
   'storage-add': { section: 'storage' },
   'storage-add-existing': { section: 'storage' },
   'storage-content': { section: 'storage' },

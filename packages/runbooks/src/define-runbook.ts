@@ -5,7 +5,6 @@ import {
   type InputOf,
   type RunbookId,
   type RunCheck,
-  type RunState,
   type RunLock,
   type RunImpact,
   type RunSubject,
@@ -14,6 +13,7 @@ import {
 } from '@steward/contracts'
 import type * as z from 'zod'
 import type { Effect } from './effect.ts'
+import type { RunRecord } from './engine/record.ts'
 import type { SourceGuest, FieldValue } from './form/field-types.ts'
 import type { Assumptions, PveReader } from './pve-reader.ts'
 import type { Message, RunMessageKey } from './say.ts'
@@ -145,10 +145,12 @@ type FollowUps<Input, Readings> = {
   /** A run that restores the former state where no undo can. Suggested as soon as something was written. */
   revertRun?(input: Input, readings: Readings): NextRun | null
   /** A run that Steward schedules for `at` (Unix seconds) to remove what this one has created. */
-  cleanUp?(input: Input, readings: Readings, state?: RunState): (DeferredRunRequest & { at: number }) | null
+  cleanUp?(input: Input, readings: Readings, run: EndedRun): (DeferredRunRequest & { at: number }) | null
   /** For a clean-up runbook: true if nothing is left to remove. */
   isNeedless?(input: Input, readings: Readings): boolean
 }
+
+type EndedRun = Pick<RunRecord, 'state' | 'steps' | 'endedAt'>
 
 /** Converts the readings that an earlier release stored with a run. Called once, when the run is loaded. */
 export type ReadingsUpgrade<Input, Readings> = {

@@ -175,7 +175,7 @@ export const definePreparedChange = (bookOf: (id: PreparedId) => Runbook): Runbo
         : moveBack && say('prepared.leaves-rule', { name: guest?.name ?? '', haRule: moveBack.rule }),
     }),
     permissions: [],
-    cleanUp: (request, { at }, state) =>
+    cleanUp: (request, { at }, { state }) =>
       armsLater(request) && state === 'succeeded' ? { runbook: 'ha-arm', input: {}, at: at + armAfterSec } : null,
     alternatives({ first }, { guest }) {
       if (first === 'disarm-ha') return [{ runbook: 'ha-arm', input: {}, title: say('ha.arm') }]

@@ -47,11 +47,12 @@ test('a save point without claims gets no clean-up, and its snapshots are upgrad
   const input = { label: 'before', vmids: [101], keepDays: 3 }
   const old = { name: 'point', able: [{ vmid: 101, facts: { guest, snapshots: [] }, notes: [] }], leftOut: [] }
   const { book, readings } = load('save-point', input, old)
-  expect(book.cleanUp?.(input, readings)).toBeNull()
+  const ended = { state: 'succeeded', steps: [], endedAt: 0 } as const
+  expect(book.cleanUp?.(input, readings, ended)).toBeNull()
   expect(book.batch?.(input, readings).runs[0]?.forecast).toMatchObject({ guest, able: null, gone: [] })
 
   const later = load('save-point', input, { ...old, claims: [{ storage: 'local', place: 'pve1', bytes: 1 }] }).readings
-  expect(book.cleanUp?.(input, later)).toMatchObject({ runbook: 'save-point-remove' })
+  expect(book.cleanUp?.(input, later, ended)).toMatchObject({ runbook: 'save-point-remove' })
   expect(book.effects?.(input, later)).toEqual([])
 })
 

@@ -198,8 +198,10 @@ testWarnings('guest-share', office({ vmid: 101, user: mia }), [
 test('a share that has not succeeded does not end a permission that was there before', async () => {
   const had = withAcl(`${mia} /storage PVEAuditor`, `${mia} /vms/101 StewardGuestUser`)
   const { book, input, plan } = await planIn('guest-share', { ...withOthers, ...had })
-  expect(book.cleanUp?.(input, plan.readings, 'succeeded')).toMatchObject({ runbook: 'permission-remove' })
-  expect(book.cleanUp?.(input, plan.readings, 'cancelled')).toBeNull()
+  expect(book.cleanUp?.(input, plan.readings, { state: 'succeeded', steps: [], endedAt: 0 })).toMatchObject({
+    runbook: 'permission-remove',
+  })
+  expect(book.cleanUp?.(input, plan.readings, { state: 'cancelled', steps: [], endedAt: 0 })).toBeNull()
 })
 
 const hiddenPool = {

@@ -142,7 +142,7 @@ export const guestShare = defineAccessRunbook<Input, Own>({
     if (kind === 'role') return { undo: removeUnusedRole(id) }
     return kind === 'user' && !from && password ? { parameters: { password: [password] } } : {}
   },
-  cleanUp(input, { endsBySchedule, changes }, state) {
+  cleanUp(input, { endsBySchedule, changes }, { state }) {
     const id = permissionId(entryOf(input))
     // An interrupted run may have granted the permission. It only expires if the user did not have it before.
     const mayEnd = state === 'succeeded' || changes.some((change) => change.id === id && !change.from)

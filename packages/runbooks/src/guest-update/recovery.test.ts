@@ -161,7 +161,10 @@ test.each([
 
 test('the clean-up follows two days later', async () => {
   const { book, input, plan } = await planIn('guest-update', planned)
-  expect(book.cleanUp?.(input, plan.readings)).toMatchObject({ input: { vmid: 101, label }, at: now + 2 * 86_400 })
+  expect(book.cleanUp?.(input, plan.readings, { state: 'succeeded', steps: [], endedAt: 0 })).toMatchObject({
+    input: { vmid: 101, label },
+    at: now + 2 * 86_400,
+  })
 })
 
 const content = `/nodes/alder/storage/nas/content/${archive}`

@@ -16,7 +16,7 @@ const bypasses = [
 
 const allowed: Partial<Record<RunbookId, readonly string[]>> = {
   // For `startall` it only includes guests without start at boot.
-  'cluster-shutdown': ['force'],
+  'cluster-shutdown': ['force', 'overrule-shutdown'],
   'guest-clear-lock': ['skiplock'],
   'guest-delete': ['skiplock'],
   // A VM that may not have booted gets a shutdown before its stop.

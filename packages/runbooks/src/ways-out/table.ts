@@ -1,5 +1,5 @@
 import { anyField, field, form, instead, page, type Offers } from './builders.ts'
-import { backUp, bringBackAnyway, checkForUpdates, leaveHaRule, otherNode } from './offers.ts'
+import { backUp, bringBackAnyway, checkForUpdates, endLock, leaveHaRule, otherNode } from './offers.ts'
 import { access } from './tables/access.ts'
 import { attachments } from './tables/attachments.ts'
 import { backups } from './tables/backups.ts'
@@ -26,6 +26,7 @@ const byGroup = {
   ],
   'guest-backups': [page('guest-backups')],
   firewall: [instead('way.add-rule'), page('firewall')],
+  'left-over-lock': [endLock],
   'ha-rule': [leaveHaRule],
   'disable-user': [instead('way.disable-user')],
   'network-changed': [instead('way.put-back')],

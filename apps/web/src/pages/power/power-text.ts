@@ -16,8 +16,10 @@ export function powerTextOf(run: Run, t: T, locale: Locale): Text | null {
   if (!power || !shutdown) return null
   const name = sanitizeInlineName(shutdown.name)
   const reason = run.problem ? [translateRunMessage(t, run.problem)] : []
-  if (state === 'succeeded') return { head: t('power:back', scopeOf(shutdown, t)), leads: offFor(power, t, locale) }
-  if (state === 'needs-attention') return { head: t('power:notAllBack', { name }), leads: failuresOf(run, t) }
+  if (state === 'succeeded')
+    return { head: t('power:back', scopeOf(shutdown, t)), leads: [...offFor(power, t, locale), ...forcedOf(run, t)] }
+  if (state === 'needs-attention')
+    return { head: t('power:notAllBack', { name }), leads: [...failuresOf(run, t), ...forcedOf(run, t)] }
   if (state === 'cancelled' || state === 'failed')
     return run.steps.some((step) => step.always && step.state === 'done')
       ? { head: t(`power:ended-${state}`), leads: [...reason, t('power:endedLead')] }
@@ -55,6 +57,14 @@ const offFor = ({ offSince, backAt }: ShutdownProgress, t: T, locale: Locale): s
 function currentOf({ steps }: Run, t: T): string[] {
   const step = steps.findLast(({ state, endedAt }) => state === 'doing' && endedAt === null)
   return step ? [translateRunMessage(t, step.problem ?? step.title)] : []
+}
+
+/** The guests that went off without a shutdown, as the steps that waited for them have noted. */
+function forcedOf({ shutdown, steps }: Run, t: T): string[] {
+  const ids = shutdown?.stops.flatMap((stage) => (stage.kind === 'guests' ? stage.steps : [])) ?? []
+  return steps.flatMap(({ id, state, problem }) =>
+    problem && state === 'done' && ids.includes(id) ? translateRunMessage(t, problem) : [],
+  )
 }
 
 /** A later check repeats the names of an earlier failure, so each sentence is only said once. */

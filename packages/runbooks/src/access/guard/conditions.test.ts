@@ -278,7 +278,7 @@ test('a share that fails halfway still ends, unless the permission was there bef
   const endOf = async (...acl: string[]) => {
     const timed = combine(sharing, withAcl(`${mia} /vms/102 PVEAuditor`, ...acl), { input: { expire: now + 3600 } })
     const { book, input, plan } = await planIn('guest-share', timed)
-    return book.cleanUp?.(input, plan.readings, 'failed')
+    return book.cleanUp?.(input, plan.readings, { state: 'failed', steps: [], endedAt: 0 })
   }
   const id = `${mia} /vms/101 StewardGuestViewer`
   expect(await endOf()).toMatchObject({ runbook: 'permission-remove', input: { id }, at: now + 3600 })

@@ -13,15 +13,28 @@ export const clusterShutdown = {
   'cluster-shutdown.no-gateway': 'No network for devices that use {{names}} as their router',
   'cluster-shutdown.no-dns': 'No DNS for devices that use {{names}}',
   'cluster-shutdown.locked': 'Locked, so the node’s shutdown interrupts what is running on them: {{names}}',
+  'cluster-shutdown.hangs':
+    'Task {{type}} of {{user}} already waits for {{name}}. After the shutdown timeout, it is aborted and the guest is stopped.',
+  'cluster-shutdown.hangs-on':
+    'Task {{type}} of {{user}} already waits for {{name}}, and only Sys.Modify can abort it. After the shutdown timeout, the guest goes off with its node.',
+  'cluster-shutdown.lock-left':
+    '{{name}} has a leftover lock ({{lock}}), so it goes off without a shutdown. Unlock it first.',
+  'cluster-shutdown.lock-stays':
+    '{{name}} has a leftover lock ({{lock}}), so it goes off without a shutdown and does not start again. Unlock it first.',
+  'cluster-shutdown.resumed': 'Hibernated now, and resumed by the next boot: {{names}}',
+  'cluster-shutdown.all-back': 'All guests that run now start again afterwards',
+  'cluster-shutdown.forced': '{{name}} did not shut down, and was stopped',
+  'cluster-shutdown.left-to-node': 'Did not shut down, and goes off with its node: {{names}}',
+  'cluster-shutdown.not-running-locked': 'Not running: {{names}}. Unlock {{locked}}, then retry.',
+  'cluster-shutdown.restore': 'Enable start at boot of {{vmids}} again',
   'cluster-shutdown.offline': 'Offline, and left out: {{names}}',
   'cluster-shutdown.ceph-unknown': 'Could not read Ceph, so its flag noout is not set',
   'cluster-shutdown.outside': 'The host of {{names}} stays on. Power it off last, and on first.',
   'cluster-shutdown.held': 'Stopped now, and kept from starting at the next boot: {{names}}',
   'cluster-shutdown.ha-stays-disarmed': 'HA is disarmed already, and stays so afterwards',
   'cluster-shutdown.ha-stops': 'HA shuts down its guests, and stops them after 60 s: {{names}}',
-  'cluster-shutdown.back-by-wake':
-    'To come back, choose Start everything on the overview, or power on a node. All guests that ran then start again.',
-  'cluster-shutdown.back-by-hand': 'To come back, power on {{names}}. All guests that ran then start again.',
+  'cluster-shutdown.back-by-wake': 'To come back, choose Start everything on the overview, or power on a node.',
+  'cluster-shutdown.back-by-hand': 'To come back, power on {{names}}.',
   'cluster-shutdown.late-node': 'Once there is quorum, a node that stays off is waited for {{minutes}} min',
   'cluster-shutdown.sign-in':
     'After more than two hours off, power on the nodes by hand and sign in again. Until then, only guests with start at boot run, and HA does not resume.',
@@ -62,5 +75,6 @@ export const clusterShutdown = {
   'cluster-shutdown.pages-down': 'No answer from the web page of {{names}}',
   'cluster-shutdown.no-export':
     'A script would not wait for guests and nodes between its calls, so this plan cannot be exported',
+  'done.cluster-shutdown.restore': 'Start at boot of {{vmids}} is enabled again',
   'done.cluster-shutdown.title': 'Everything is back',
 } as const

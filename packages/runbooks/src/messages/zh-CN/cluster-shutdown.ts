@@ -13,15 +13,26 @@ export const clusterShutdown = translationOf<typeof english>()({
   'cluster-shutdown.no-gateway': '以 {{names}} 为路由器的设备将无法联网',
   'cluster-shutdown.no-dns': '使用 {{names}} 的设备将没有 DNS',
   'cluster-shutdown.locked': '以下客户机已锁定，节点关闭时会中断其任务：{{names}}',
+  'cluster-shutdown.hangs': '{{user}} 的任务 {{type}} 已在等待 {{name}}。关机超时后，该任务会被中止，客户机会被停止。',
+  'cluster-shutdown.hangs-on':
+    '{{user}} 的任务 {{type}} 已在等待 {{name}}，需要 Sys.Modify 才能中止。关机超时后，客户机随其节点一起关闭。',
+  'cluster-shutdown.lock-left': '{{name}} 有遗留的锁（{{lock}}），因此会不经关机直接断电。请先解锁。',
+  'cluster-shutdown.lock-stays':
+    '{{name}} 有遗留的锁（{{lock}}），因此会不经关机直接断电，之后也不会再启动。请先解锁。',
+  'cluster-shutdown.resumed': '当前已休眠，下次开机时会恢复运行：{{names}}',
+  'cluster-shutdown.all-back': '当前运行的所有客户机之后都会重新启动',
+  'cluster-shutdown.forced': '{{name}} 未能关机，已被停止',
+  'cluster-shutdown.left-to-node': '未能关机，随其节点一起关闭：{{names}}',
+  'cluster-shutdown.not-running-locked': '未运行：{{names}}。请解锁 {{locked}}，然后重试。',
+  'cluster-shutdown.restore': '重新启用 {{vmids}} 的开机自启',
   'cluster-shutdown.offline': '已离线，不在此操作之内：{{names}}',
   'cluster-shutdown.ceph-unknown': '无法读取 Ceph，因此不会设置 noout 标志',
   'cluster-shutdown.outside': '{{names}} 所在的主机保持开机。请最后关闭它，最先启动它。',
   'cluster-shutdown.held': '目前已停止，下次开机时也不会启动：{{names}}',
   'cluster-shutdown.ha-stays-disarmed': 'HA 已经停用，之后仍保持停用',
   'cluster-shutdown.ha-stops': 'HA 会关闭其客户机，60 秒后强制停止：{{names}}',
-  'cluster-shutdown.back-by-wake':
-    '要恢复，请在总览中选择“全部启动”，或为任一节点开机。之前运行的客户机随后会重新启动。',
-  'cluster-shutdown.back-by-hand': '要恢复，请为 {{names}} 开机。之前运行的客户机随后会重新启动。',
+  'cluster-shutdown.back-by-wake': '要恢复，请在总览中选择“全部启动”，或为任一节点开机。',
+  'cluster-shutdown.back-by-hand': '要恢复，请为 {{names}} 开机。',
   'cluster-shutdown.late-node': '达到仲裁后，最多等待未开机的节点 {{minutes}} 分钟',
   'cluster-shutdown.sign-in':
     '关闭超过两小时后，请手动为节点开机并重新登录。在此之前，只有开机自启的客户机会运行，HA 也不会恢复。',
@@ -60,5 +71,6 @@ export const clusterShutdown = translationOf<typeof english>()({
   'cluster-shutdown.web-pages': '检查之前能响应的网页是否恢复响应',
   'cluster-shutdown.pages-down': '{{names}} 的网页没有响应',
   'cluster-shutdown.no-export': '脚本不会在调用之间等待客户机和节点，因此无法导出该执行计划',
+  'done.cluster-shutdown.restore': '已重新启用 {{vmids}} 的开机自启',
   'done.cluster-shutdown.title': '一切已恢复',
 })

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { combine, type Situation } from '../../testing/situation.ts'
 import { planIn, testChecks, testGuard } from '../../testing/tables.ts'
-import { clusterWith, membersOnline, type TestGuest } from './testing/situation.ts'
+import { active, clusterWith, membersOnline, type TestGuest } from './testing/situation.ts'
 
 const id = 'cluster-shutdown'
 const web: TestGuest = { vmid: 101, node: 'beech', isHa: true }
@@ -37,11 +37,39 @@ testGuard(id, 'noout-end', { ...clusterWith([]), 'safety.cephDaemons': daemons('
   ['the node that has Ceph has stayed off', membersOnline('alder', 'cedar'), 'cluster-shutdown.node-missing'],
 ])
 
+test('offers to remove a leftover lock first, and does not promise that its guest comes back', async () => {
+  const { plan } = await planIn(id, clusterWith([{ ...web, lock: 'snapshot-delete' }]))
+  expect(plan.checks.flatMap(({ waysOut = [] }) => waysOut)).toMatchObject([
+    { runbook: 'guest-clear-lock', input: { vmid: 101 } },
+  ])
+  expect(plan.checks.map((check) => check.id)).not.toContain('all-back')
+})
+
+const restore: Situation = { ...clusterWith([]), input: { vmids: [101] }, guest: {} }
+testChecks('start-at-boot-restore', restore, [
+  ['its node is still off', { alder: { online: false } }, 'node-power.away'],
+])
+testGuard('start-at-boot-restore', 'release-101', restore, [
+  ['its node is off again', membersOnline('beech', 'cedar'), 'cluster-shutdown.node-missing'],
+])
+
 test.each<[string, Situation, string[]]>([
   ['nothing is unusual', {}, []],
   ['Steward does not start at boot', { self }, ['self', 'no-start-at-boot']],
   ['Steward starts at boot', { ...clusterWith([{ ...web, config: { onboot: '1' } }]), self }, ['self']],
-  ['a backup runs', clusterWith([{ ...web, lock: 'backup' }]), ['locked']],
+  [
+    'a backup runs',
+    { ...clusterWith([{ ...web, lock: 'backup' }]), ...active({ type: 'vzdump', id: '' }) },
+    ['locked'],
+  ],
+  ['a backup has left its lock', clusterWith([{ ...web, lock: 'backup' }]), ['lock-left']],
+  ['a snapshot has left its lock', clusterWith([{ ...web, lock: 'snapshot' }]), ['lock-stays']],
+  ['a shutdown hangs', active({ type: 'vzshutdown' }), ['hangs']],
+  [
+    'it may not be aborted',
+    { ...active({ type: 'vzshutdown' }), may: (_, what) => what !== 'Sys.Modify' },
+    ['hangs-on'],
+  ],
   ['a guest serves DNS', clusterWith([{ ...web, serves: { dns: [] } }]), ['no-dns']],
   ['Ceph cannot be read', { 'safety.cephDaemons': null }, ['ceph-unknown']],
   ['HA is disarmed', clusterWith([web], { state: 'ignore' }), ['ha-stays-disarmed']],

@@ -1,20 +1,21 @@
 import type { RunCheck } from '@steward/contracts'
-import { advise, block, inform, listChecks } from '../../define-runbook.ts'
+import { advise, block, inform, listChecks, offering } from '../../define-runbook.ts'
 import { say } from '../../say.ts'
 import { joinGuestNames } from '../../shared/guest/read-guest.ts'
 import { listNames } from '../../shared/list-names.ts'
 import { quorateCheck } from '../../shared/quorum.ts'
 import { haHandlingOf, keptGuestsOf, waitsForManager } from './order.ts'
-import type { Readings } from './readings.ts'
+import type { Readings, RunningGuest } from './readings.ts'
 import { lateNodeSec } from './start-steps.ts'
 
 /** The power goes at its time whatever a plan says, so these warnings hold back no scheduled shutdown. */
 
 export function shutdownChecks(readings: Readings): RunCheck[] {
-  const { running, offline, held, ceph, outsideStorages } = readings
-  const locked = running.filter(({ lock }) => lock !== null)
+  const { running, offline, held, resumed = [], ceph, outsideStorages } = readings
+  const locked = running.filter(({ lock, isLockLeftOver }) => lock !== null && !isLockLeftOver)
   return listChecks(
     quorateCheck(readings),
+    running.flatMap(obstacleChecks),
     haChecks(readings),
     ownChecks(readings),
     (['gateway', 'dns'] as const).flatMap((service) => {
@@ -28,9 +29,36 @@ export function shutdownChecks(readings: Readings): RunCheck[] {
     outsideStorages.length > 0 &&
       inform('storages', say('cluster-shutdown.outside', { names: listNames(outsideStorages) })),
     held.length > 0 && inform('held', say('cluster-shutdown.held', { names: joinGuestNames(held) })),
+    resumed.length > 0 && inform('resumed', say('cluster-shutdown.resumed', { names: joinGuestNames(resumed) })),
     wayBackChecks(readings),
   )
 }
+
+function obstacleChecks({ vmid, name, lock, isLockLeftOver, hang }: RunningGuest): RunCheck[] {
+  const [task] = hang?.tasks ?? []
+  return listChecks(
+    lock &&
+      isLockLeftOver && {
+        ...advise(
+          `${vmid}/lock`,
+          say(`cluster-shutdown.${survivesBoot(lock) ? 'lock-stays' : 'lock-left'}`, { name, lock }),
+        ),
+        ...offering('left-over-lock'),
+      },
+    task &&
+      advise(
+        `${vmid}/hang`,
+        say(`cluster-shutdown.${hang?.endedBy ? 'hangs' : 'hangs-on'}`, { name, type: task.type, user: task.user }),
+      ),
+  )
+}
+
+/** A node that boots removes backup locks, and no others (docs/dev/pve-behaviour.md §5.1). */
+const survivesBoot = (lock: string | null): boolean => lock !== 'backup'
+
+/** The guests that PVE will refuse to start again. */
+const lockedOutOf = ({ running }: Readings): RunningGuest[] =>
+  running.filter(({ lock, isLockLeftOver }) => isLockLeftOver && survivesBoot(lock))
 
 /** HA that is disarmed already cannot stop its guests, and PVE does not change the mode (pve-behaviour.md §14.7). */
 function haChecks(readings: Readings): RunCheck[] {
@@ -85,6 +113,7 @@ function wayBackChecks(readings: Readings): RunCheck[] {
         ? say('cluster-shutdown.back-by-wake')
         : say('cluster-shutdown.back-by-hand', { names: listNames(byHand) }),
     ),
+    lockedOutOf(readings).length === 0 && inform('all-back', say('cluster-shutdown.all-back')),
     readings.nodes.length > 1 && inform('late', say('cluster-shutdown.late-node', { minutes: lateNodeSec / 60 })),
     inform('sign-in', say('cluster-shutdown.sign-in')),
   )

@@ -23,8 +23,13 @@ export async function missingGuests(guests: readonly GuestRef[], pve: PveReader)
   return missing.length === 0 ? null : notRunningText(missing)
 }
 
-const notRunningText = (guests: readonly GuestRef[]): TranslatableMessage =>
-  say('cluster-shutdown.not-running', { names: joinGuestNames(guests) })
+function notRunningText(guests: readonly (GuestRef & { lock: string | null })[]): TranslatableMessage {
+  const names = joinGuestNames(guests)
+  const locked = listNames(guests.flatMap(({ name, lock }) => (lock === null ? [] : `${name} (${lock})`)))
+  return locked
+    ? say('cluster-shutdown.not-running-locked', { names, locked })
+    : say('cluster-shutdown.not-running', { names })
+}
 
 /** Long enough for HA to recover the guests of a node that has stayed off. */
 const checkSec = 300

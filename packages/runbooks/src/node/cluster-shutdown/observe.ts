@@ -1,7 +1,7 @@
 import type { PveReader } from '../../pve-reader.ts'
 import { nullIfUnreadable, PveUnreachable, ReadFailed } from '../../reader/errors.ts'
 import { hasBootedSince } from '../boot.ts'
-import type { GuestRef, OnlineNode } from './readings.ts'
+import type { GuestRef, OnlineNode, Readings } from './readings.ts'
 
 // What the steps read while nodes come and go. The last poll may be from before the shutdown, so all of it is asked of
 // PVE. None of it throws an error that names a node, for which the engine would stop the run halfway.
@@ -40,6 +40,11 @@ export async function isStillUp(node: OnlineNode, pve: PveReader): Promise<boole
   return condition === 'silent' ? (await readMembers(pve)).online.includes(node.name) : condition === 'same-boot'
 }
 
+export async function isOnNodeThatIsUp(name: string, { nodes }: Readings, pve: PveReader): Promise<boolean> {
+  const node = nodes.find((candidate) => candidate.name === name)
+  return node !== undefined && isStillUp(node, pve)
+}
+
 export type ListedGuest = GuestRef & { isRunning: boolean; lock: string | null }
 
 /** The guests of a node, without templates. */
@@ -64,15 +69,18 @@ export async function listGuests(node: string, pve: PveReader): Promise<ListedGu
     }))
 }
 
-/** Those of these guests that are not seen running on any of the nodes. */
+/** Those of these guests that are not seen running on any of the nodes, with their present locks. */
 export async function notRunning<Guest extends GuestRef>(
   guests: readonly Guest[],
   nodes: readonly string[],
   pve: PveReader,
-): Promise<Guest[]> {
+): Promise<(Guest & { lock: string | null })[]> {
   const lists = await Promise.all(nodes.map((node) => listGuests(node, pve).catch(nullIfUnreadable)))
-  const running = new Set(lists.flatMap((list) => list ?? []).flatMap(({ vmid, isRunning }) => (isRunning ? vmid : [])))
-  return guests.filter(({ vmid }) => !running.has(vmid))
+  const listed = new Map(lists.flatMap((list) => list ?? []).map((guest) => [guest.vmid, guest]))
+  return guests.flatMap((guest) => {
+    const now = listed.get(guest.vmid)
+    return now?.isRunning ? [] : { ...guest, lock: now?.lock ?? null }
+  })
 }
 
 export const haIdOf = ({ kind, vmid }: GuestRef): string => `${kind === 'qemu' ? 'vm' : 'ct'}:${vmid}`

@@ -1,6 +1,7 @@
 import { isDataDisk, isSettingEnabled, normalizeAddress, parseDisks, parseStartup } from '@steward/pve-format'
 import type { GuestService } from '@steward/verdicts/dependencies'
-import type { PveReader } from '../../pve-reader.ts'
+import { canOverrule, isOwnTask, isWaitingTask } from '../../guest/power/waiting-tasks.ts'
+import type { LiveTask, PveReader } from '../../pve-reader.ts'
 import { nullIfUnreadable, PveUnreachable } from '../../reader/errors.ts'
 import { readShutdownPolicy } from '../../shared/node/shutdown-policy.ts'
 import { listGuests, nullIfFailed, type ListedGuest } from './observe.ts'
@@ -42,6 +43,8 @@ export async function readBeforeShutdown(pve: PveReader, { skipsSilentNodes = fa
     running,
     // Armed HA starts nothing at boot that is requested to be stopped, and may move it before the flag is set again.
     held: await readHeld(ha?.state === 'fixed' ? guests.filter(({ vmid }) => !managed.has(vmid)) : guests, pve),
+    restoresHeld: true,
+    resumed: readResumed(guests, pve),
     ha,
     ceph,
     self: { ...pve.self, needs: await readOwnNeeds(names, pve) },
@@ -101,6 +104,8 @@ async function readRunning(guests: readonly ListedGuest[], { managed, shared, pv
   const running = guests.filter(({ isRunning }) => isRunning)
   const durations = await readShutdownDurations(running, pve)
   const polled = new Map(pve.safety.knownConfigs().map(({ vmid, values }) => [vmid, values]))
+  const nodes = [...new Set(running.map(({ node }) => node))]
+  const tasks = await Promise.all(nodes.map((node) => pve.node.activeTasks(node).catch(nullIfFailed)))
   const found: RunningGuest[] = []
   for (const guest of running) {
     const { vmid } = guest
@@ -112,6 +117,7 @@ async function readRunning(guests: readonly ListedGuest[], { managed, shared, pv
     found.push({
       ...refOf(guest),
       lock: guest.lock,
+      ...(await readObstacle({ ...guest, isHa: managed.has(vmid) }, tasks[nodes.indexOf(guest.node)], pve)),
       isHa: managed.has(vmid),
       startsAtBoot: isSettingEnabled(values, 'onboot'),
       order: order === undefined ? null : Number(order),
@@ -123,6 +129,32 @@ async function readRunning(guests: readonly ListedGuest[], { managed, shared, pv
     })
   }
   return found
+}
+
+/** What keeps `stopall` from shutting the guest down. `active`: the tasks of its node, if they could be read. */
+async function readObstacle(
+  guest: ListedGuest & { isHa: boolean },
+  active: readonly LiveTask[] | null | undefined,
+  pve: PveReader,
+): Promise<Pick<RunningGuest, 'hang' | 'isLockLeftOver'>> {
+  const own = active?.filter(({ id, type }) => id === String(guest.vmid) && !/proxy|shell/.test(type)) ?? []
+  if (guest.lock !== null) {
+    const isBackedUp = guest.lock === 'backup' && active?.some(({ type }) => type === 'vzdump')
+    return active && own.length === 0 && !isBackedUp ? { isLockLeftOver: true } : {}
+  }
+  const tasks = own.filter(isWaitingTask).toSorted((a, b) => a.startedAt - b.startedAt)
+  if (tasks.length === 0) return {}
+  const mayEnd = pve.may(`/nodes/${guest.node}`, 'Sys.Modify') || tasks.every((task) => isOwnTask(task, pve))
+  return {
+    hang: { tasks, endedBy: !mayEnd ? null : (await canOverrule(tasks, guest, pve)) ? 'overrule' : 'stop-task' },
+  }
+}
+
+function readResumed(guests: readonly ListedGuest[], pve: PveReader): GuestRef[] {
+  const atBoot = pve.safety
+    .knownConfigs()
+    .flatMap(({ vmid, values }) => (isSettingEnabled(values, 'onboot') ? vmid : []))
+  return guests.filter(({ vmid, lock }) => lock === 'suspended' && atBoot.includes(vmid)).map(refOf)
 }
 
 async function readShutdownDurations(guests: readonly GuestRef[], pve: PveReader): Promise<Map<number, number>> {

@@ -1,13 +1,23 @@
 import type { GuestService } from '@steward/verdicts/dependencies'
-import type { GuestNow } from '../../pve-reader.ts'
+import type { GuestNow, LiveTask } from '../../pve-reader.ts'
 import type { ShutdownPolicy } from '../../shared/node/shutdown-policy.ts'
 import type { Boot } from '../boot.ts'
 
 export type GuestRef = Pick<GuestNow, 'vmid' | 'kind' | 'node' | 'name'>
 
+/** Tasks that already wait for a guest to shut down. They hold its lock file, so that no other request reaches it. */
+export type Hang = {
+  tasks: readonly LiveTask[]
+  /** How they are ended; null if the actor may not, which leaves the guest to its node's shutdown. */
+  endedBy: 'overrule' | 'stop-task' | null
+}
+
 /** A guest that ran when the change began. */
 export type RunningGuest = GuestRef & {
   lock: string | null
+  /** No task is running that could own its lock. */
+  isLockLeftOver?: true
+  hang?: Hang
   /** HA keeps it running. */
   isHa: boolean
   startsAtBoot: boolean
@@ -53,6 +63,10 @@ export type Readings = {
   running: readonly RunningGuest[]
   /** Stopped guests that the next boot would start. */
   held: readonly GuestRef[]
+  /** Their setting is restored by a later change if this one ends before it could. */
+  restoresHeld?: true
+  /** Hibernated VMs that the next boot resumes, because a locked guest cannot be edited. */
+  resumed?: readonly GuestRef[]
   /** null if HA is not in use. */
   ha: HaBefore | null
   /** `via` has Ceph installed. `isPinned`: other nodes have not, so calls must go to it. */

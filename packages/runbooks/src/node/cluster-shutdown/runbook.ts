@@ -1,5 +1,6 @@
 import * as z from 'zod'
 import { defineRunbook, type Permission } from '../../define-runbook.ts'
+import { isStepFinished } from '../../engine/record.ts'
 import { say } from '../../say.ts'
 import { shutdownChecks } from './checks.ts'
 import { haHandlingOf } from './order.ts'
@@ -7,6 +8,7 @@ import { inheritFrom } from './power-cut.ts'
 import { readBeforeShutdown } from './read.ts'
 import type { Readings } from './readings.ts'
 import { startStagesOf } from './start-steps.ts'
+import { stepIds } from './step-ids.ts'
 import { stopStagesOf } from './stop-steps.ts'
 
 /** Shuts down all guests and nodes, waits while they are off, and brings back what ran. */
@@ -47,6 +49,16 @@ export const clusterShutdown = defineRunbook<object, Readings>({
     { privilege: 'VM.PowerMgmt', on: '/vms', beforeReading: true },
     (_, readings) => furtherPermissions(readings),
   ],
+  cleanUp(_, { held, restoresHeld }, { steps, endedAt }) {
+    const recordOf = (id: string) => steps.find((step) => step.id === id)
+    const vmids = held.flatMap(({ vmid }) => {
+      const release = recordOf(stepIds.release(vmid))
+      return release && !isStepFinished(release) && recordOf(stepIds.hold(vmid))?.state !== 'waiting' ? vmid : []
+    })
+    return restoresHeld && vmids.length > 0
+      ? { runbook: 'start-at-boot-restore', input: { vmids }, at: endedAt ?? 0 }
+      : null
+  },
 })
 
 function furtherPermissions(readings: Readings): Permission[] {

@@ -139,8 +139,8 @@ async function unavailableReason(node: string | null, pve: PveReader): Promise<T
   return node === null || online.includes(node) ? null : say('cluster-shutdown.node-missing', { node })
 }
 
-const releaseStep = (guest: GuestRef): StartStep => ({
-  id: `release-${guest.vmid}`,
+export const releaseStep = (guest: GuestRef): StartStep => ({
+  id: stepIds.release(guest.vmid),
   title: say('cluster-shutdown.release', { name: guest.name }),
   act: startAtBootAct(guest, true),
   isAlreadyDone: async (pve) => (await startsAtBoot(guest, pve)) === true,

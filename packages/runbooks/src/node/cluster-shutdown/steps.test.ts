@@ -4,7 +4,7 @@ import { PveUnreachable } from '../../reader/errors.ts'
 import { now } from '../../testing/samples.ts'
 import { combine, readerFor, type Situation } from '../../testing/situation.ts'
 import { plannedCalls, plannedStep, plannedSteps, planIn } from '../../testing/tables.ts'
-import { clusterWith, membersOnline, type TestGuest } from './testing/situation.ts'
+import { active, clusterWith, membersOnline, type TestGuest } from './testing/situation.ts'
 
 const id = 'cluster-shutdown'
 const on = (vmid: number, more: Partial<TestGuest> = {}): TestGuest => ({ vmid, node: 'alder', ...more })
@@ -58,6 +58,37 @@ describe('guests', () => {
     expect(await seen(clusterWith([on(101)]))).toBe('cluster-shutdown.still-running')
     expect(await seen(clusterWith([on(101, { lock: 'backup' })]))).toBeNull()
     expect(await seen({ ...clusterWith([on(101)]), 'node.uptime': 40 })).toBeNull()
+  })
+
+  test.each<[string, Situation, string[]]>([
+    ['a shutdown', active({ type: 'vzshutdown' }), ['POST /nodes/alder/lxc/101/status/stop overrule-shutdown=1']],
+    [
+      'a reboot',
+      active({ type: 'vzreboot' }),
+      ['DELETE /nodes/alder/tasks/UPID:1', 'POST /nodes/alder/lxc/101/status/stop'],
+    ],
+    [
+      'a task that may not be aborted',
+      { ...active({ type: 'vzshutdown' }), may: (_, what) => what !== 'Sys.Modify' },
+      [],
+    ],
+  ])('for which %s already waits get these calls at their timeout', async (_, change, expected) => {
+    const calls = await plannedCalls(id, { ...clusterWith([on(101)]), ...change })
+    expect(calls.filter((line) => /\/stop\b|^DELETE/.test(line))).toEqual(expected)
+  })
+
+  test('that outlast their timeout are waited for only while PVE still works on them, and then named', async () => {
+    const situation = clusterWith([on(101), on(102)])
+    const step = await plannedStep(id, 'stopped-0', situation)
+    const seenAfter = (elapsedSec: number, more: Situation = {}) =>
+      readerFor({ ...clusterWith([on(101)]), 'node.uptime': 9000 + elapsedSec, elapsedSec, ...more })
+    expect(await step.verify(seenAfter(0), null)).toMatchObject({ params: { names: 'ct101' } })
+    expect(await step.verify(seenAfter(181, active({ type: 'stopall', id: '' })), null)).not.toBeNull()
+    expect(await step.verify(seenAfter(181), null)).toBeNull()
+    expect(await step.remark?.(seenAfter(181), null)).toEqual({
+      key: 'cluster-shutdown.left-to-node',
+      params: { names: 'ct101' },
+    })
   })
 
   test('are not started before a node that has booted has started its own', async () => {

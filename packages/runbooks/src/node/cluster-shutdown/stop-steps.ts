@@ -1,18 +1,16 @@
 import { pveAct } from '../../acts.ts'
 import { haSwitchStep } from '../../ha/arming.ts'
-import type { PveReader } from '../../pve-reader.ts'
-import { nullIfUnreadable } from '../../reader/errors.ts'
 import { say } from '../../say.ts'
-import { joinGuestNames } from '../../shared/guest/read-guest.ts'
 import { listNames } from '../../shared/list-names.ts'
 import type { Step } from '../../step.ts'
 import { nooutAct, readNoout } from '../ceph.ts'
-import { haRequestAct, startAtBootAct, startsAtBoot, stopAllAct } from './acts.ts'
-import { conditionOf, haIdOf, isStillUp, listGuests, readHaStates } from './observe.ts'
+import { haRequestAct, startAtBootAct, startsAtBoot } from './acts.ts'
+import { conditionOf, haIdOf, isOnNodeThatIsUp, isStillUp, readHaStates } from './observe.ts'
 import { guestStagesOf, haHandlingOf, keptGuestsOf, nodeStagesOf } from './order.ts'
 import type { GuestRef, OnlineNode, Readings, RunningGuest } from './readings.ts'
 import { powerCheckStep, withoutStopping } from './power-cut.ts'
 import { stepIds } from './step-ids.ts'
+import { stopGuestsSteps } from './stop-guests.ts'
 
 /** The steps of one row in the order of the shutdown. */
 export type StopStage = { steps: readonly Step[] } & (
@@ -58,13 +56,8 @@ function onBattery(stages: readonly StopStage[], { quorate }: Readings): StopSta
   }))
 }
 
-const isOnNodeThatIsUp = async (name: string, { nodes }: Readings, pve: PveReader): Promise<boolean> => {
-  const node = nodes.find((candidate) => candidate.name === name)
-  return node !== undefined && isStillUp(node, pve)
-}
-
 const holdStep = (guest: GuestRef): Step => ({
-  id: `hold-${guest.vmid}`,
+  id: stepIds.hold(guest.vmid),
   title: say('cluster-shutdown.hold', { name: guest.name }),
   act: startAtBootAct(guest, false),
   verify: async (pve) =>
@@ -72,6 +65,12 @@ const holdStep = (guest: GuestRef): Step => ({
   optional: true,
   undo,
 })
+
+function guestSteps(guests: readonly RunningGuest[], stage: number, readings: Readings): Step[] {
+  const byHa = haHandlingOf(readings).byRequest ? guests.filter(({ isHa }) => isHa) : []
+  const requests = byHa.map((guest) => requestStep(guest, 'stopped', readings))
+  return [...requests, ...stopGuestsSteps(guests, { stage, byHa, readings })]
+}
 
 const requestStep = (guest: GuestRef, state: 'stopped' | 'ignored', readings: Readings): Step => ({
   id: `ha-${state}-${guest.vmid}`,
@@ -81,55 +80,6 @@ const requestStep = (guest: GuestRef, state: 'stopped' | 'ignored', readings: Re
   verify: async (pve) => ((await readHaStates(pve)).get(haIdOf(guest))?.wanted === state ? null : say('ha.not-yet')),
   undo,
 })
-
-/** Allows for tasks that wait for a free worker, and for the stop after a timeout. */
-const stopMarginSec = 120
-/** PVE shuts down at least this many guests of a node at a time, on all but the smallest nodes. */
-const workersPerNode = 3
-
-/** How long a stage lasts if each guest takes this long. Nodes work side by side. */
-export function stageSec(guests: readonly RunningGuest[], secOf: (guest: RunningGuest) => number): number {
-  const perNode = [...Map.groupBy(guests, ({ node }) => node).values()].map((own) => own.map(secOf))
-  const sumOf = (times: number[]) => times.reduce((sum, time) => sum + time, 0)
-  return Math.ceil(Math.max(0, ...perNode.flatMap((times) => [...times, sumOf(times) / workersPerNode])))
-}
-
-function guestSteps(guests: readonly RunningGuest[], stage: number, readings: Readings): Step[] {
-  const byHa = haHandlingOf(readings).byRequest ? guests.filter(({ isHa }) => isHa) : []
-  const others = guests.filter((guest) => !byHa.includes(guest))
-  const allOff = async (some: readonly GuestRef[], pve: PveReader) => {
-    const left = await stillRunning(some, readings, pve)
-    return left.length === 0 ? null : say('cluster-shutdown.still-running', { names: joinGuestNames(left) })
-  }
-  const stops = [...Map.groupBy(others, ({ node }) => node)].map(([node, own]): Step => ({
-    id: `stop-${stage}-${node}`,
-    title: say('cluster-shutdown.stop', { node, names: joinGuestNames(own) }),
-    act: stopAllAct(node, own),
-    isNeeded: (pve) => isOnNodeThatIsUp(node, readings, pve),
-    verify: (pve) => allOff(own, pve),
-    undo,
-  }))
-  const wait: Step = {
-    id: `stopped-${stage}`,
-    title: say('cluster-shutdown.stopped', { names: joinGuestNames(guests) }),
-    act: null,
-    verify: (pve) => allOff(guests, pve),
-    waitSec: stageSec(guests, ({ timeoutSec }) => timeoutSec) + stopMarginSec,
-    undo,
-  }
-  return [...byHa.map((guest) => requestStep(guest, 'stopped', readings)), ...stops, wait]
-}
-
-/** PVE refuses to shut down a locked guest. Its node ends the backup that usually holds the lock. */
-async function stillRunning(guests: readonly GuestRef[], readings: Readings, pve: PveReader): Promise<GuestRef[]> {
-  const perNode = [...Map.groupBy(guests, ({ node }) => node)].map(async ([node, own]) => {
-    if (!(await isOnNodeThatIsUp(node, readings, pve))) return []
-    const listed = await listGuests(node, pve).catch(nullIfUnreadable)
-    const busy = listed?.flatMap(({ vmid, isRunning, lock }) => (isRunning && lock === null ? vmid : []))
-    return own.filter(({ vmid }) => busy?.includes(vmid) ?? true)
-  })
-  return (await Promise.all(perNode)).flat()
-}
 
 /** An agent that loses quorum only closes its watchdog if the manager has no started resource on its node. */
 const haIdleStep = (readings: Readings): Step => ({

@@ -5,7 +5,8 @@ import { keptGuestsOf } from './order.ts'
 import type { Readings, RunningGuest } from './readings.ts'
 import { startStagesOf } from './start-steps.ts'
 import { stepIds } from './step-ids.ts'
-import { stageSec, stopStagesOf, type StopStage } from './stop-steps.ts'
+import { stageSec } from './stop-guests.ts'
+import { stopStagesOf, type StopStage } from './stop-steps.ts'
 
 type Stored = Pick<RunRecord, 'facts'> & { runbook: string }
 
@@ -17,7 +18,8 @@ const readingsOf = ({ runbook, facts }: Stored): Readings | null =>
 export const isPowerCutShutdown = (run: Stored): boolean => readingsOf(run)?.isPowerCut === true
 
 const estimatedSec = { qemu: 30, lxc: 10, ha: 30, write: 2, node: 60 }
-const usualSec = ({ lastShutdownSec, kind }: RunningGuest): number => Math.max(1, lastShutdownSec ?? estimatedSec[kind])
+const usualSec = ({ lastShutdownSec, kind, hang, timeoutSec }: RunningGuest): number =>
+  hang ? timeoutSec : Math.max(1, lastShutdownSec ?? estimatedSec[kind])
 
 function rowOf(stage: StopStage, readings: Readings): ShutdownSummary['stops'][number] {
   const row = { kind: stage.kind, steps: stage.steps.map(({ id }) => id) }

@@ -58,7 +58,7 @@ const until = (id: number, what: string, isReached: (run: RunReply) => boolean):
 const untilOff = (id: number) => until(id, 'all to be off', ({ power }) => power?.phase === 'off')
 const untilSettled = (id: number) =>
   until(id, 'the end', ({ endedAt, state }) => endedAt !== null || state === 'needs-attention')
-const decide = (id: number, what: 'start-now' | 'cancel' | 'retry') =>
+const decide = (id: number, what: 'start-now' | 'cancel' | 'retry' | 'give-up') =>
   world.root.call('decideRun', { params: { cluster, run: String(id) }, body: { what } })
 
 const dump = () => world.simulator.ask<WorldDump>('/world')
@@ -162,6 +162,35 @@ test('a node that stays off holds up only its own guests, which a retry starts',
   expect(await boardOf('102')).toEqual(['starting', 'works'])
   expect(await untilSettled(id)).toMatchObject({ state: 'succeeded' })
   expect(await guestStates()).toEqual(asBefore)
+})
+
+test('a guest whose shutdown already hangs is stopped at its timeout, and the nodes go off', async () => {
+  const deaf = { vmid: 105, name: 'deaf', node: 'pve2', behaviour: 'ignores-acpi', config: { startup: 'down=40' } }
+  await open({ ...lab, guests: [...lab.guests, deaf] })
+  await callAsRoot(world.simulator, {
+    method: 'POST',
+    path: '/nodes/pve2/qemu/105/status/shutdown',
+    args: { timeout: 7200 },
+  })
+  const { id } = await world.start('cluster-shutdown', {}, { confirm: 'lab' })
+  const { steps } = await untilOff(id)
+  expect(steps.find((step) => step.id === 'force-105')).toMatchObject({ problem: { key: 'cluster-shutdown.forced' } })
+})
+
+test('start at boot is restored when a node returns after the run was aborted', async () => {
+  const id = await begin({ ...lab, nodes: names.map((name) => ({ name })) })
+  await untilOff(id)
+  await powerOn('pve1', 'pve3')
+  await untilSettled(id)
+  await decide(id, 'give-up')
+  const onboot = async () => Number((await dump()).guests[3]?.config['onboot'])
+  await advanceClocks(world, 120)
+  expect(await onboot()).toBe(0)
+  await powerOn('pve2')
+  await eventually(async () => {
+    await advanceClocks(world, 10)
+    return (await onboot()) === 1
+  }, 'start at boot')
 })
 
 test('a cancel halfway starts the guests again and arms HA', async () => {

@@ -62,7 +62,7 @@ export function createCleanUps({ clock, log, store, service, scheduler, makePlan
   const doneByHand: RunRecord[] = []
 
   async function scheduleAfter(record: RunRecord) {
-    const cleanUp = findRunbook(record.runbook)?.cleanUp?.(record.input, record.facts, record.state)
+    const cleanUp = findRunbook(record.runbook)?.cleanUp?.(record.input, record.facts, record)
     if (cleanUp && cleanUp.at + lateSec > unixSeconds(clock))
       await service.scheduleCleanUp(await credentials.currentActorOf(record), { ...cleanUp, follows: record.id })
     handled.add(record.id)

@@ -1,4 +1,6 @@
 import type { GuestService } from '@steward/verdicts/dependencies'
+import type { LiveTask } from '../../../pve-reader.ts'
+import { now } from '../../../testing/samples.ts'
 import type { Situation } from '../../../testing/situation.ts'
 
 export type TestGuest = {
@@ -60,4 +62,16 @@ export const membersOnline = (...names: string[]): Situation => ({
     { type: 'cluster', name: 'home', quorate: names.length > 1 ? 1 : 0 },
     ...names.map((name, at) => ({ type: 'node', name, online: 1, local: at === 0 ? 1 : 0 })),
   ],
+})
+
+/** Tasks of another user that have just begun, by default for guest 101. */
+export const active = (...tasks: Partial<LiveTask>[]): Situation => ({
+  'node.activeTasks': tasks.map((task) => ({
+    upid: 'UPID:1',
+    type: '',
+    id: '101',
+    user: 'max@pve',
+    startedAt: now,
+    ...task,
+  })),
 })

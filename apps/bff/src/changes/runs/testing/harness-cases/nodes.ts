@@ -92,6 +92,16 @@ export const nodeCases: readonly HarnessCase[] = [
   },
   { runbook: 'node-power', scenario: 'healthy', input: { node: 'chestnut', command: 'reboot' } },
   {
+    runbook: 'start-at-boot-restore',
+    scenario: 'single-guest',
+    world: {
+      nodes: [{ name: 'pve1' }],
+      storages: [{ id: 'local-lvm', type: 'lvmthin', content: 'rootdir', total: 2 ** 37 }],
+      guests: [{ vmid: 101, type: 'lxc', name: 'web', node: 'pve1', config: { onboot: 0 } }],
+    },
+    input: { vmids: [101] },
+  },
+  {
     runbook: 'cluster-shutdown',
     scenario: 'pair-with-ha',
     world: {

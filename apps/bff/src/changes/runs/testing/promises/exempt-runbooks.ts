@@ -31,7 +31,7 @@ export const exemptRunbooks: Readonly<Record<string, readonly RunbookId[]>> = {
     'node-start-elsewhere',
     'node-wake',
   ],
-  'only ends once a user has powered the nodes on again': ['cluster-shutdown'],
+  'only ends once a user has powered the nodes on again': ['cluster-shutdown', 'start-at-boot-restore'],
   'repairs a fault that random worlds do not start with': [
     'guest-clear-lock',
     'guest-discard-hibernation',
