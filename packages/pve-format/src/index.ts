@@ -136,6 +136,15 @@ export { enrollsCertificates, enrollsCertificatesSince, lacksSecureBootCertifica
 export { canonicalNetwork, parseAddressRange, rangeContains } from './address-ranges.ts'
 export { hasMaskedCloudInit, maskGuestSecrets, stringifyGuestSecrets } from './guest-secrets.ts'
 export { maskPasswords } from './node/mask-passwords.ts'
+export {
+  fillRedacted,
+  isRedacted,
+  missingSecretsOf,
+  redacted,
+  settingNamesOf,
+  withoutRedacted,
+  type MissingSecret,
+} from './node/redacted.ts'
 export { parseNodeReport, reportOutput, type NodeReport } from './node/report.ts'
 export {
   guestConfigPath,

@@ -101,3 +101,8 @@ test.each([
   ['http_proxy: http://me:a@b@proxy:3128/', 'http_proxy: http://me:********@proxy:3128/'],
   ['cipassword: $5$abc\nkeyboard: de', 'cipassword: ********\nkeyboard: de'],
 ])('the password in %j is masked', (text, masked) => expect(maskPasswords(text)).toBe(masked))
+
+test('the programs of PVE 9.3 do not become a part of the file before them', () => {
+  const report = parseNodeReport('\n# cat /etc/nvme/hostid\n1234\n\n# nvme list-subsys\nnvme-subsys0\n')
+  expect(report.files).toEqual({ '/etc/nvme/hostid': '1234\n' })
+})

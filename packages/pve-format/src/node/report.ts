@@ -10,7 +10,7 @@ export type NodeReport = {
 // Configuration files have comments that look like headings, so only the report's own programs count
 // (pve-manager: PVE/Report.pm).
 const programs =
-  'hostname$|date -R|cat /(?:etc|proc)/\\S+(?: 2>/dev/null)?$|pveversion|pvesubscription|apt-cache|apt-mark|lscpu$|pvesh get|top -|head /|pvesm status|' +
+  'hostname$|date -R|cat /(?:etc|proc)/\\S+(?: 2>/dev/null)?$|pveversion|pvesubscription|pvenode apt history|nvme list-subsys$|apt-cache|apt-mark|lscpu$|pvesh get|top -|head /|pvesm status|' +
   'findmnt --ascii|df --human|proxmox-boot-tool status|qm list$|pct list$|ip -details|ethtool \\S+$|iptables-save|pvecm |ha-manager |dmidecode|' +
   "lspci|lsblk --ascii|ls -l /dev/disk/by-\\*|iscsiadm|[plv][vg]s$|zpool (?:status|list -v)$|zfs list|z?arcstat$|pveceph |ceph |multipath -|output '/"
 const heading = new RegExp(`^# (?=${programs})(.+)$`)

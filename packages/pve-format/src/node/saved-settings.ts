@@ -12,6 +12,8 @@ export type SavedSettings = {
   clusterName: string | null
   /** Files from the node's report, and with SSH access some more. */
   files: NodeReport['files']
+  /** PVE's digests of the guests' files that still have redacted lines, by path. They tell a true value from an old one. */
+  digests?: Readonly<Record<string, string>>
   outputs: NodeReport['outputs']
   /** PVE's replies by `savedReplyKey`, so that the readers of a live node also work on them. */
   replies: Readonly<Record<string, unknown>>

@@ -1,14 +1,17 @@
 import { unescape } from 'node:querystring'
 import type { Config, Guest } from '../world/guest.ts'
 
-/** Notes are comments, with colons and everything but ASCII encoded. Raw `lxc.*` lines come last. */
-export const configLines = ({ description, lxc, ...settings }: Config): string[] => [
+const environmentKey = 'lxc.environment.runtime: '
+
+/** Notes are comments, with colons and everything but ASCII encoded. The environment and raw `lxc.*` lines come last. */
+export const configLines = ({ description, lxc, env, ...settings }: Config): string[] => [
   ...(description ? String(description).trimEnd().split('\n') : []).map(
     (line) => `#${line.replaceAll(/[^ -$&-9;-~]+/g, (text) => encodeURIComponent(text.toWellFormed()))}`,
   ),
   ...Object.entries(settings)
     .map(([key, value]) => `${key}: ${value}`)
     .toSorted(),
+  ...(env === undefined ? [] : String(env).split('\0')).map((variable) => `${environmentKey}${variable}`),
   ...(lxc === undefined ? [] : String(lxc).split('\n')),
 ]
 
@@ -33,9 +36,11 @@ const textKeys = { qemu: /^(?:name|tags|memory|agent|cipassword)$/, lxc: /^(?:ho
 
 function parseSection(type: Guest['type'], lines: readonly string[]): Config {
   const notes = lines.flatMap((line) => (line.startsWith('#') ? `${unescape(line.slice(1))}\n` : []))
-  const raw = lines.filter((line) => line.startsWith('lxc.'))
+  const raw = lines.filter((line) => line.startsWith('lxc.') && !line.startsWith(environmentKey))
+  const env = lines.flatMap((line) => (line.startsWith(environmentKey) ? line.slice(environmentKey.length) : []))
   const config: Config = {
     ...(notes.length > 0 && { description: notes.join('') }),
+    ...(env.length > 0 && { env: env.join('\0') }),
     ...(raw.length > 0 && { lxc: raw.join('\n') }),
   }
   for (const [, key = '', value = ''] of lines.join('\n').matchAll(/^([a-z][\w-]*): *(.*)$/gm))

@@ -3,18 +3,10 @@ import { createHash } from 'node:crypto'
 import type { ApiCall } from '../protocol/context.ts'
 import { serverError } from '../protocol/errors.ts'
 import type { Guest } from '../world/guest.ts'
+import { renderGuestConfigFile } from './config-file.ts'
 
 export const configDigestOf = (guest: Guest): string =>
-  createHash('sha1')
-    .update(
-      JSON.stringify([
-        guest.config,
-        guest.pending,
-        [...guest.pendingDelete],
-        guest.snapshots.map((snapshot) => snapshot.name),
-      ]),
-    )
-    .digest('hex')
+  createHash('sha1').update(renderGuestConfigFile(guest)).digest('hex')
 
 export const sha1OfJson = (value: unknown): string => createHash('sha1').update(JSON.stringify(value)).digest('hex')
 

@@ -1,5 +1,6 @@
 import { runBackupTask, type BackupOptions } from '../guests/backup.ts'
 import { configInBackup, whyUnopenable } from '../guests/backup-config.ts'
+import { configLines } from '../guests/config-file.ts'
 import { sha1OfJson } from '../guests/digest.ts'
 import { backupLimitOf, parseRetentionRules } from '../guests/retention.ts'
 import { notifyAllTargets } from '../notifications/send.ts'
@@ -130,9 +131,7 @@ function extractConfig(call: ApiCall): string {
   if (refusal) throw serverError(`proxmox-backup-client failed: Error: ${refusal}`)
   const config = volume && configInBackup(call.world, volume)
   if (!config) throw serverError(`unable to extract configuration from '${volid}'`)
-  return Object.entries(config)
-    .map(([key, value]) => (key === 'lxc' ? `${value}\n` : `${key}: ${value}\n`))
-    .join('')
+  return `${configLines(config).join('\n')}\n`
 }
 
 function stopAll(call: ApiCall): null {

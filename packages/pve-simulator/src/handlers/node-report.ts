@@ -12,6 +12,7 @@ import type { Node } from '../world/node.ts'
 import { isSince } from '../world/pve-versions.ts'
 import { isOnNode } from '../world/storage.ts'
 import type { World } from '../world/world.ts'
+import { redactReport } from './report-redaction.ts'
 
 const output = (command: string, text = ''): string => `\n# ${command}\n${text}`
 const file = (path: string, text: string | undefined): string =>
@@ -158,7 +159,7 @@ async function report(call: ApiCall): Promise<string> {
     .map(([title, parts]) => `\n==== ${title} ====\n${parts.join('')}`)
     .join('')
   // PVE does not decode what it has read.
-  return Buffer.from(text).toString('latin1')
+  return Buffer.from(isSince('9.3', world) ? redactReport(text) : text).toString('latin1')
 }
 
 export const nodeReportHandlers: Handlers = { 'GET /nodes/{node}/report': report }

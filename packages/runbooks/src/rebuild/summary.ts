@@ -3,7 +3,7 @@ import type { LostDisks, SavedSettings } from '@steward/pve-format'
 import type { StepRecord } from '../engine/record.ts'
 import type { Json } from '../text.ts'
 import { hasName } from './guests/backups.ts'
-import { withSavedConfigs } from './guests/config-file.ts'
+import { withSavedConfigs, savedConfigsIn } from './guests/config-file.ts'
 import { isReleased, type GuestPlan } from './guests/read.ts'
 import { linesOfDifference } from './leftovers.ts'
 import type { Readings, Work } from './read.ts'
@@ -53,12 +53,13 @@ export const lostDisksAfter = (run: Pick<Described, 'runbook' | 'facts'>): LostD
  */
 export async function describeRebuild(
   { runbook, facts, steps, manual }: Described,
-  readSaved: (installation: string) => Promise<SavedSettings | null>,
+  readSaved: (installation: string, writtenVmids: readonly number[]) => Promise<SavedSettings | null>,
 ): Promise<{ rebuild?: RebuildSummary; manual?: ManualStep }> {
   const readings = readingsOf({ runbook, facts })
   if (!readings?.saved) return {}
   const { work, joinAt } = readings
-  const saved = await readSaved(readings.saved.installation)
+  const written = manual?.commands.flatMap((command) => (command.kind === 'node' ? savedConfigsIn(command.line) : []))
+  const saved = await readSaved(readings.saved.installation, written ?? [])
   const rebuild: RebuildSummary = {
     ...readings.saved,
     joinAt,

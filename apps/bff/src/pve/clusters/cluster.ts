@@ -81,6 +81,8 @@ export type Cluster = {
   guestCount(): number
   /** PVE's API with the account that reads now: the token or a signed-in user. */
   reader(): PveApi | null
+  /** PVE's API with the session of a user who has one of these privileges, which the reading token lacks. */
+  signedInWith(path: string, privileges: readonly string[]): PveApi | null
   /** Starts polling for a user in sign-in mode. Polling ends with that user's last session. */
   attend(user: string): void
   dismiss(user: string): Promise<void>

@@ -6,6 +6,7 @@ export const pollerDelegates = (pollers: ReturnType<typeof createPollers>) =>
   ({
     guest: (vmid) => pollers.all().flatMap((poller) => poller.clusterState().guests.get(vmid) ?? [])[0],
     reader: () => pollers.reader(),
+    signedInWith: (path, privileges) => pollers.signedInWith(path, privileges),
     attend: (user) => pollers.attend(user),
     dismiss: (user) => pollers.dismiss(user),
     sharedPoller: () => pollers.shared(),

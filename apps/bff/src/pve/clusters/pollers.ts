@@ -121,6 +121,7 @@ export function createPollers(deps: Deps) {
   return {
     sharedPrefix,
     personalPrefix,
+    signedInWith,
     shared: () => shared,
     of: (user: string) => personal.get(user),
     users: () => [...personal.keys()],

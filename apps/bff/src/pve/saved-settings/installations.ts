@@ -5,6 +5,7 @@ import type { SavedSettings } from '@steward/pve-format'
 import type { InstallationMarks, NodeInstallation, SavedSettingsStore } from '../../data/store/tables/saved-settings.ts'
 import { daySec, unixSeconds, type Clock } from '../../runtime/clock.ts'
 import { hashToken, isAnotherInstallation } from './marks.ts'
+import { readCompletedCopy } from './secrets.ts'
 
 /** Which installation of PVE each node of a cluster runs, and the settings that were saved of it. */
 export type Installations = {
@@ -102,7 +103,7 @@ export async function createInstallations({ clock, store, onChange }: Deps): Pro
     async toRebuild(node, isOnline) {
       const known = of(node)
       const installation = known && (isOnline && known.sightedAt === null ? known.former : worthRebuilding(known))
-      return installation ? store.newest(node, { installation }) : null
+      return installation ? readCompletedCopy(store, node, installation) : null
     },
   }
 }

@@ -28,8 +28,9 @@ export async function maskedSettings(
 ): Promise<SavedNodeSettings> {
   const settings = await installations.copies.newest(node, filter)
   if (!settings) throw new AppError('not-found', `There are no such saved settings of ${node}.`)
+  const { digests: _digests, ...shown } = settings
   return JSON.parse(
-    JSON.stringify(maskGuestSecrets(settings), (_key, value: unknown) =>
+    JSON.stringify(maskGuestSecrets(shown), (_key, value: unknown) =>
       typeof value === 'string' ? maskPasswords(value) : value,
     ),
   )

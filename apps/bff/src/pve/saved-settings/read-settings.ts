@@ -7,13 +7,16 @@ import {
   type NodeReport,
   type SavedGuest,
   type SavedSettings,
+  missingSecretsOf,
 } from '@steward/pve-format'
 import { isNodeFile, parseNodeFiles, type PveReader } from '@steward/runbooks'
 import { backupVerdict } from '@steward/verdicts'
+import type { NodeInstallation } from '../../data/store/tables/saved-settings.ts'
 import { findOwnLocation } from '../clusters/own-location.ts'
 import { hasPrivilegeAt } from '../permissions/visibility.ts'
 import type { ClusterPoller } from '../readers/cluster-poller.ts'
 import { guestReads, nodeReads, recordReplies, type Reads } from './record-replies.ts'
+import { completeGuestFiles, type SecretSources } from './secrets.ts'
 import { isReportTooHeavy, readWithoutReport } from './without-report.ts'
 
 type Reader = Pick<PveReader, 'get'>
@@ -109,13 +112,16 @@ function refuseWhileHanging(poller: Poller, node: string): void {
   if (hanging !== null) throw new SaveRefused('storage-hangs', hanging)
 }
 
-type Sources = { nodeFiles: () => Promise<string | null>; pve: Reader; poller: Poller; earlier: SavedSettings | null }
+type Sources = SecretSources & {
+  nodeFiles: () => Promise<string | null>
+  poller: Poller
+  earlier: SavedSettings | null
+}
+type Read = Omit<SavedSettings, 'installation' | 'savedAt'> & Pick<NodeInstallation, 'unreadSecrets'>
 
 /** @throws SaveRefused rather than return settings that would displace better ones */
-export async function readSettings(
-  node: string,
-  { pve, poller, earlier, nodeFiles }: Sources,
-): Promise<Omit<SavedSettings, 'installation' | 'savedAt'>> {
+export async function readSettings(node: string, sources: Sources): Promise<Read> {
+  const { pve, poller, earlier, nodeFiles, secretsReaderOf } = sources
   const permissions = await pve.get('/access/permissions')
   const may = (path: string, privilege: string) => hasPrivilegeAt(permissions, path, privilege)
   if (!may('/vms', 'VM.Audit')) throw new SaveRefused('forbidden', 'VM.Audit')
@@ -131,7 +137,11 @@ export async function readSettings(
   const guests = guestsOf(poller, node)
   const gaps = whole ? gapsIn(whole, guests) : []
   if (gaps.length > 0) throw new SaveRefused('incomplete', gaps.slice(0, 3).join(', '))
-  const report = whole ?? (await readWithoutReport(pve, { node, guests, earlier }))
+  const report = whole ?? (await readWithoutReport(pve, { node, guests, earlier, secretsReaderOf }))
+  const completed = await completeGuestFiles({ node, guests, files: report.files, isReport: whole !== null }, sources)
+  const missing = guests.flatMap((guest) =>
+    missingSecretsOf(completed.files[guestConfigPath(guest)] ?? '').map(({ name }) => `${guest.vmid}: ${name}`),
+  )
   const guestsWithFirewall = guests.filter(({ vmid }) => !whole || `/etc/pve/firewall/${vmid}.fw` in whole.files)
   const ofGuests = await record(guestReads(node, guestsWithFirewall))
   const carried = Object.entries(earlier?.outputs ?? {}).filter(([command]) => report.failed.includes(command))
@@ -141,10 +151,12 @@ export async function readSettings(
     node,
     version: (await pve.get('/nodes/{node}/version', { node })).version,
     clusterName: poller.readings().status?.find(({ type }) => type === 'cluster')?.name ?? null,
-    files: whole ? { ...bySsh.files, ...whole.files } : { ...report.files, ...bySsh.files },
+    files: whole ? { ...bySsh.files, ...completed.files } : { ...completed.files, ...bySsh.files },
+    digests: completed.digests,
+    unreadSecrets: completed.unread,
     outputs: { ...Object.fromEntries(carried), ...report.outputs },
     replies: { ...ofNode.replies, ...ofGuests.replies },
-    unread: [...report.failed, ...ofNode.unread, ...ofGuests.unread, ...bySsh.unread],
+    unread: [...missing, ...report.failed, ...ofNode.unread, ...ofGuests.unread, ...bySsh.unread],
     ...(!whole && { withoutReport: earlier?.withoutReport ?? { lastAt: earlier?.savedAt ?? null } }),
     guests,
     ownVmid: own.node === node ? own.vmid : null,

@@ -1,8 +1,9 @@
 import { guestConfigPath, type NodeReport } from '@steward/pve-format'
 import type { PveReader } from '@steward/runbooks'
 import { hourMs, type Clock } from '../../runtime/clock.ts'
+import { readGuestFile } from './guest-file.ts'
 import { readReport } from './read-settings.ts'
-import { isReportTooHeavy, readGuestFile, withoutGuestFiles } from './without-report.ts'
+import { isReportTooHeavy, withoutGuestFiles } from './without-report.ts'
 
 type Reader = Pick<PveReader, 'get'>
 type Remembered = { report: NodeReport; readAtMs: number; timedOutAtMs: number | null }
@@ -15,7 +16,7 @@ async function withPresentGuests(pve: Reader, node: string, earlier: NodeReport)
   for (const { vmid, type: kind, node: at } of await pve.get('/cluster/resources', { type: 'vm' })) {
     if (at !== node || vmid === undefined || (kind !== 'qemu' && kind !== 'lxc')) continue
     const path = guestConfigPath({ kind, vmid })
-    files[path] = (await readGuestFile(pve, { node, kind, vmid }, earlier.files[path])).file
+    files[path] = await readGuestFile(pve, { node, kind, vmid }, { earlier: earlier.files[path], seesSecrets: true })
   }
   return { ...earlier, files }
 }

@@ -11,6 +11,8 @@ import type { Cluster } from '../clusters/cluster.ts'
 import type { ClusterPoller } from '../readers/cluster-poller.ts'
 import { readMarks } from './marks.ts'
 import { readSettings, SaveRefused } from './read-settings.ts'
+import { readCopiedFiles, secretsPrivilege, type SecretsReaderOf } from './secrets.ts'
+import { signedInReader } from './signed-in-reader.ts'
 
 export type SettingsSaver = {
   /** Begins the work that is due, for one node of each cluster. */
@@ -84,6 +86,11 @@ export function createSettingsSaver({ clock, log, clusters, nodeFiles }: Deps): 
     },
   })
 
+  const secretsReaderOf =
+    (cluster: Cluster): SecretsReaderOf =>
+    ({ kind, vmid }) =>
+      signedInReader(cluster, { path: `/vms/${vmid}`, privilege: secretsPrivilege[kind] }, { signal })
+
   const identify = async (cluster: Cluster, node: string) =>
     cluster.installations.identify(
       node,
@@ -105,17 +112,25 @@ export function createSettingsSaver({ clock, log, clusters, nodeFiles }: Deps): 
       if (work.requested.size > 0) await poller.readNow([{ round: 'newestBackups', withinMs: 3_600_000 }])
       // Without a first copy, a node has no recovery plan. It is read at full speed, like the initial scan.
       const pve = readerOf(cluster, () => earlier !== null && work.requested.size === 0)
-      const settings = await readSettings(node, {
+      const { unreadSecrets, ...settings } = await readSettings(node, {
         pve,
         poller,
         earlier,
+        secretsReaderOf: secretsReaderOf(cluster),
+        copiedFiles: () => readCopiedFiles(installations.copies, node, installation),
         nodeFiles: () => nodeFiles(cluster.record.id, node),
       })
       const savedAt = unixSeconds(clock)
       if (!clusters().includes(cluster)) return
       await installations.copies.add({ ...settings, installation, savedAt })
       const guests = settings.guests.map(({ vmid }) => vmid)
-      await installations.update(node, { savedAt, guests, withoutReport: settings.withoutReport, failure: null })
+      await installations.update(node, {
+        savedAt,
+        guests,
+        unreadSecrets,
+        withoutReport: settings.withoutReport,
+        failure: null,
+      })
     } catch (error) {
       if (signal.aborted || !clusters().includes(cluster)) return
       work.retryAtMs.set(`save ${node}`, clock.monotonic() + hourMs)
@@ -126,11 +141,12 @@ export function createSettingsSaver({ clock, log, clusters, nodeFiles }: Deps): 
     }
   }
 
-  function isSaveDue(known: NodeInstallation | null, poller: ClusterPoller): boolean {
+  function isSaveDue(cluster: Cluster, known: NodeInstallation | null, poller: ClusterPoller): boolean {
     const age = ageMs(clock, (known?.savedAt ?? 0) * 1000)
     if (!known || age >= (known.withoutReport ? reportRetryMs : dayMs)) return true
     // The report would hold up the user's next step, such as moving a disk to the new storage.
     if (known.outdatedAt !== undefined) return ageMs(clock, known.outdatedAt * 1000) >= settleMs
+    if (age >= settleMs && known.unreadSecrets?.some(secretsReaderOf(cluster))) return true
     if (age < hourMs) return false
     const present = [...poller.clusterState().guests.values()].filter(({ node }) => node === known.node)
     const saved = new Set(known.guests)
@@ -156,7 +172,7 @@ export function createSettingsSaver({ clock, log, clusters, nodeFiles }: Deps): 
     const work = workOf(cluster)
     const isSettled =
       clock.monotonic() - work.sinceMs >= startDelayMs && unixSeconds(clock) - (startedAt ?? 0) >= settleMs / 1000
-    return isSettled && mayTry(work, `save ${name}`) && isSaveDue(cluster.installations.of(name), poller)
+    return isSettled && mayTry(work, `save ${name}`) && isSaveDue(cluster, cluster.installations.of(name), poller)
   }
 
   return {

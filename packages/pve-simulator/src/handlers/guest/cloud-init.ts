@@ -41,9 +41,7 @@ function userData(call: ApiCall, guest: Guest): string {
   const { ciuser, cipassword, sshkeys, ciupgrade, searchdomain } = guest.config
   const name = String(guest.config.name ?? `VM${guest.vmid}`)
   const fqdn = name.includes('.') || searchdomain === undefined ? name : `${name}.${searchdomain}`
-  const shown = call.may(`/vms/${guest.vmid}`, 'VM.Config.Cloudinit')
-    ? `$5$${seededHex(guest.seed, 8)}$${seededHex(guest.seed + 3, 43)}`
-    : '**********'
+  const shown = call.may(`/vms/${guest.vmid}`, 'VM.Config.Cloudinit') ? cipassword : '**********'
   const keys =
     sshkeys === undefined
       ? []

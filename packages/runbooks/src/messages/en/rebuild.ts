@@ -149,6 +149,10 @@ export const rebuild = {
   'rebuild.hold-device': '{{path}} may be another disk now. Use its name in /dev/disk/by-id.',
   'rebuild.hold-cloudinit':
     'The cloud-init drive was on {{storage}}, which is missing. Add that storage, or create the drive on another.',
+  'rebuild.hold-secrets':
+    'PVE had hidden these secrets, and no copy has them: {{names}}. Set them again, then start the guest.',
+  'rebuild.note-secrets':
+    'PVE had hidden these secrets, so they come from the newest backup: {{names}}. Without them, the guest stays off.',
   'rebuild.hold-snippet': 'The snippet {{file}} is gone',
   'rebuild.hold-bridge': 'The node lacks the bridge {{bridge}}',
   'rebuild.hold-firewall': 'The guest would run without its former firewall',

@@ -134,6 +134,8 @@ export const rebuild = {
   'rebuild.hold-device': '{{path}} 现在可能是另一块磁盘。请使用 /dev/disk/by-id 中的名称。',
   'rebuild.hold-cloudinit':
     '其 cloud-init 驱动器原在 {{storage}} 上，但该存储已不存在。请添加该存储，或在其他存储上创建该驱动器。',
+  'rebuild.hold-secrets': 'PVE 隐藏了这些机密，且没有副本包含它们：{{names}}。请重新设置，然后启动客户机。',
+  'rebuild.note-secrets': 'PVE 隐藏了这些机密，因此将从最新的备份中获取：{{names}}。如果获取不到，客户机将保持关机。',
   'rebuild.hold-snippet': '片段 {{file}} 已不存在',
   'rebuild.hold-bridge': '节点缺少网桥 {{bridge}}',
   'rebuild.hold-firewall': '客户机将在没有原先防火墙的情况下运行',

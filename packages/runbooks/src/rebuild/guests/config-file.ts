@@ -4,6 +4,7 @@ import {
   parseGuestConfigFile,
   type ConfigValues,
   type SavedSettings,
+  withoutRedacted,
 } from '@steward/pve-format'
 import { printBytesCommand } from '../../shell-words.ts'
 
@@ -30,11 +31,17 @@ function configToWrite(file: string): string {
  */
 export const printSavedConfig = (vmid: number): string => `printf %b "\${SAVED_CONFIG_${vmid}:?}"`
 
+const reference = /printf %b "\$\{SAVED_CONFIG_(\d+):\?\}"/g
+
+/** The VMIDs whose saved configurations a command writes. */
+export const savedConfigsIn = (line: string): number[] =>
+  Array.from(line.matchAll(reference), ([, vmid]) => Number(vmid))
+
 export const withSavedConfigs = (line: string, { guests, files }: SavedSettings): string =>
-  line.replaceAll(/printf %b "\$\{SAVED_CONFIG_(\d+):\?\}"/g, (reference, vmid: string) => {
+  line.replaceAll(reference, (unfilled, vmid: string) => {
     const guest = guests.find((candidate) => candidate.vmid === Number(vmid))
     const file = guest && files[guestConfigPath(guest)]
-    return file === undefined ? reference : printBytesCommand(configToWrite(file))
+    return file === undefined ? unfilled : printBytesCommand(configToWrite(withoutRedacted(file)))
   })
 
 /** Root may only map the IDs that /etc/subuid and /etc/subgid give it, by default 100000 to 165535. */

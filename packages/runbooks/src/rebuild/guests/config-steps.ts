@@ -26,7 +26,7 @@ const isMoved = (guest: GuestPlan): boolean => isSetAside(guest) || guest.replac
 function commandsOf(node: string, guest: GuestPlan, savedAt: number): string[] {
   const file = guestConfigPath(guest).replace('/etc/pve/', `/etc/pve/nodes/${node}/`)
   const copy = `/var/backups/steward-${savedAt}-${guest.vmid}.conf`
-  const hasSettings = ['grep', '-qvE', '^(memory:|$)', file]
+  const hasSettings = ['grep', '-qvE', '^(memory:|meta:|.PENDING.$|$)', file]
   const clearing = guest.replacesRemnant
     ? [unless(['test', '!', '-e', file], unless(hasSettings, `mv ${file} ${copy}.empty`))]
     : []

@@ -9,6 +9,7 @@ import {
   parseStartup,
   type ConfigValues,
   type Disk,
+  type MissingSecret,
 } from '@steward/pve-format'
 import { say } from '../../say.ts'
 import { diskName, isExcludedFromBackup } from '../../shared/guest/drive-line.ts'
@@ -20,6 +21,7 @@ import { readCandidates, type Candidate } from './candidates.ts'
 import { idRangesOf } from './config-file.ts'
 import { cloudInitObstacles, isFileGone, needsOf, type Needs, type Surroundings } from './needs.ts'
 import { placeRestore, type Placement } from './placement.ts'
+import { planSecrets } from './secrets.ts'
 import { areAllSeen, dataVolumesOf, sortVolumes, type Volumes } from './volumes.ts'
 
 type Outcome = Pick<RebuildGuest, 'way'> & {
@@ -43,6 +45,8 @@ export type GuestPlan = Outcome &
     /** No backup is known that would bring its lost disks back. */
     lacksBackup: boolean
     configLength: number
+    /** Settings whose values were not saved. It is only started if its backup has supplied them. */
+    missingSecrets?: MissingSecret[]
     volumes: Record<keyof Volumes, string[]>
     /** Some of its kept volumes are only expected. */
     hasUnseenDisks?: boolean
@@ -174,7 +178,9 @@ async function planGuest(context: Context, guest: Candidate, around: Surrounding
   const needs = needsOf(context, returns(decided) ? values : {}, around)
   const twin = guest.copy ?? guest.namesake
   const isSteward = guest.vmid === saved.ownVmid
+  const secrets = decided.way === 'disks' || decided.way === 'present' ? planSecrets(context, guest) : {}
   const obstacles = [
+    ...(secrets.obstacle ? [secrets.obstacle] : []),
     ...dataObstacles(guest, decided, around.storages),
     isSteward
       ? say('rebuild.hold-steward')
@@ -194,6 +200,7 @@ async function planGuest(context: Context, guest: Candidate, around: Surrounding
     ...needs,
     notes: [
       ...decided.notes,
+      ...(secrets.note ? [secrets.note] : []),
       ...(decided.way === 'disks' && !own && 'vmstate' in former ? [say('rebuild.note-hibernated')] : []),
       ...ejected.map(({ volume }) => say('rebuild.note-image', { file: volume })),
     ],
@@ -209,6 +216,7 @@ async function planGuest(context: Context, guest: Candidate, around: Surrounding
     replacesRemnant: guest.hasRemnant && !own && returns(decided),
     lacksBackup: decided.way === 'lost' || (decided.way === 'disks' && !volumes.lost.every(isExcludedFromBackup(kind))),
     configLength: saved.files[guestConfigPath(guest)]?.length ?? 0,
+    ...(secrets.fromBackup && { missingSecrets: secrets.fromBackup }),
     volumes: { kept: volidsOf(volumes.kept), lost: volidsOf(volumes.lost), missing: volidsOf(volumes.missing) },
     hasUnseenDisks: returns(decided) && !areAllSeen(volumes.kept, around.storages),
     ejects: ejected.map(({ key }) => key),

@@ -12,6 +12,7 @@ import { editStep, ofGuest, readOwnConfig, stoppedGuest } from './guest-step.ts'
 import type { Needs } from './needs.ts'
 import { whyFull } from './room.ts'
 import { isReleased, returns, type GuestPlan } from './read.ts'
+import { whySecretsLack } from './secrets.ts'
 
 /** A bind mount whose disk is not mounted would put the guest's files on the boot disk. */
 export async function whyNeedsUnmet(
@@ -29,6 +30,8 @@ export async function whyNeedsUnmet(
 async function findObstacle(pve: PveReader, node: string, guest: GuestPlan): Promise<TranslatableMessage | null> {
   const own = await readOwnConfig(pve, node, guest)
   if (!own) return say('rebuild.guest-changed', { name: guest.name })
+  const lack = whySecretsLack(guest.missingSecrets ?? [], own)
+  if (lack) return lack
   for (const { vmid, values } of await readListedGuests(pve, [guest.name])) {
     // The list lags behind a start.
     const copy = vmid !== guest.vmid && values && isSameGuest(values, guest.identity) && (await pve.guest.find(vmid))

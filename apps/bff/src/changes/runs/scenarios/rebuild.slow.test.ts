@@ -1,6 +1,6 @@
 import { globSync, readFileSync } from 'node:fs'
 import type { RunReply } from '@steward/contracts'
-import { assert, expect, onTestFinished, test } from 'vitest'
+import { assert, expect, onTestFinished, test, vi } from 'vitest'
 import { callAsRoot, clusterStatusOf, eventually, passTime } from '../../../testing/steward.ts'
 import type { WorldDump } from '../testing/harness-rig.ts'
 import { guestPassword, nodeWithGuests, nodeWithNetwork } from '../testing/rebuild-worlds.ts'
@@ -92,6 +92,92 @@ test('a configuration comes back as it was, while its password stays out of all 
   await lena.signIn(cluster, 'lena@pve')
   expect((await lena.refusal('readRun', { params: { cluster, run: String(run.id) } })).code).toBe('run-unknown')
   expect(JSON.stringify(await lena.call('listRuns', { params }))).not.toContain('node-rebuild')
+})
+
+const cipassword = '$5$salt$hash'
+const env = 'TZ=UTC\0DB_PASSWORD=one, two\0CACHE=redis://app:three@db'
+const withSecrets = {
+  ...nodeWithGuests,
+  guests: [
+    {
+      vmid: 100,
+      node,
+      name: 'web',
+      config: { scsi0: 'data:100/vm-100-disk-0.raw,size=8G', cipassword },
+      snapshots: [{ name: 'before' }],
+    },
+    {
+      vmid: 101,
+      node,
+      name: 'db',
+      type: 'lxc',
+      config: { rootfs: 'data:101/vm-101-disk-0.raw,size=8G', env, description: 'token=four\n' },
+    },
+  ],
+}
+
+/** Keeps the saves from using root's session, until the result is called. */
+function hideSessions({ steward }: RunWorld): () => void {
+  const spy = vi.spyOn(steward.registry.get(cluster), 'signedInWith').mockReturnValue(null)
+  return () => spy.mockRestore()
+}
+
+async function expectSecretsAfterRebuild(world: RunWorld): Promise<void> {
+  const readFiles = () =>
+    shell(world, 'cat /etc/pve/nodes/attic/qemu-server/100.conf /etc/pve/nodes/attic/lxc/101.conf')
+  const before = await readFiles()
+  expect(before).toMatch(/cipassword: \$5\$salt[^]*token=four[^]*DB_PASSWORD=one, two/)
+  await reinstall(world)
+  expect((await rebuild(world)).state).toBe('succeeded')
+  expect(await readFiles()).toBe(before)
+  expect(await statesIn(world)).toEqual({ 100: 'running', 101: 'running' })
+}
+
+test('secrets that the report redacts are read when an administrator signs in, and kept while nobody is', async () => {
+  const world = await open(withSecrets)
+  const unread = async () =>
+    (await world.root.call('readSavedSettings', { params: { cluster, node }, query: {} })).unread
+  const showSessions = hideSessions(world)
+  await world.root.call('saveNodeSettings', { params: { cluster, node } })
+  expect(await unread()).toEqual(['100: cipassword', '101: DB_PASSWORD', '101: CACHE'])
+  showSessions()
+  await eventually(async () => (await passTime(world, 30).then(unread)).length === 0, 'the next save')
+  hideSessions(world)
+  await world.simulator.event('guest-set', { vmid: 101, config: { memory: 256 } })
+  await expectSecretsAfterRebuild(world)
+})
+
+test('a secret that was never saved comes from the newest backup, or its guest stays off', async () => {
+  const world = await open(withSecrets)
+  const showSessions = hideSessions(world)
+  await reinstall(world)
+  showSessions()
+  const run = await rebuild(world)
+  const [vm, container] = await guestsIn(world)
+  expect(vm).toMatchObject({ state: 'running', config: { cipassword } })
+  expect(container).toMatchObject({ state: 'stopped', config: { env: 'TZ=UTC', description: 'token=four\n' } })
+  const held = [{ key: 'rebuild.hold-secrets', params: { names: 'DB_PASSWORD, CACHE' } }]
+  expect(run.rebuild?.guests[1]?.obstacles).toEqual(held)
+  expect((await world.plan('node-rebuild', { node })).rebuild?.guests[1]?.obstacles).toEqual(held)
+})
+
+test('a password that has changed since the newest backup is not set back', async () => {
+  const world = await open({ ...withSecrets, guests: [{ ...withSecrets.guests[0], snapshots: [] }] })
+  const showSessions = hideSessions(world)
+  await callAsRoot(world.simulator, {
+    method: 'POST',
+    path: '/nodes/{node}/vzdump',
+    args: { node, vmid: '100', storage: 'data' },
+  })
+  await passTime(world, 600)
+  await world.simulator.event('guest-set', { vmid: 100, config: { cipassword: '$5$salt$newer' } })
+  await reinstall(world)
+  showSessions()
+  const run = await rebuild(world)
+  const [vm] = await guestsIn(world)
+  expect(vm?.state).toBe('stopped')
+  expect(vm?.config).not.toHaveProperty('cipassword')
+  expect(run.rebuild?.guests[0]?.obstacles).toEqual([{ key: 'rebuild.hold-secrets', params: { names: 'cipassword' } }])
 })
 
 async function applyNetwork() {

@@ -18,6 +18,7 @@ import {
   type Json,
   type Runbook,
   type ShellCommand,
+  type PveReader,
 } from '@steward/runbooks'
 import type { SimulatedNode, Simulator } from '@steward/testing/start-simulator'
 import type { SecretStore } from '../../../data/store/tables/secrets.ts'
@@ -140,8 +141,11 @@ const savedSettings = new Map<string, SavedSettings>()
 async function saveSettings(simulator: Simulator, world: string, node: string): Promise<SavedSettings> {
   const { transport, auth, clock } = await connectTo(simulator, world, (await simulator.ask<Simulator>('/state')).nodes)
   const api = createApi(transport, auth)
+  const pve: Pick<PveReader, 'get'> = { get: (path, ...[args]) => readPath(api, path, args) }
   const settings = await readSettings(node, {
-    pve: { get: (path, ...[args]) => readPath(api, path, args) },
+    pve,
+    secretsReaderOf: () => pve,
+    copiedFiles: async () => [],
     poller: await readClusterOnce({ api, transport, clock, guests: 50 }),
     earlier: null,
     nodeFiles: async () => null,

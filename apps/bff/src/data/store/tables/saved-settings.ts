@@ -1,6 +1,6 @@
 import { gunzipSync, gzipSync } from 'node:zlib'
 import type { SavedCopy, SaveFailure } from '@steward/contracts'
-import type { LostDisks, SavedSettings } from '@steward/pve-format'
+import type { LostDisks, SavedGuest, SavedSettings } from '@steward/pve-format'
 import { daySec } from '../../../runtime/clock.ts'
 import type { Database } from '../database.ts'
 import type { SecretCipher } from '../secret-cipher.ts'
@@ -37,6 +37,8 @@ export type NodeInstallation = {
   savedAt: number | null
   /** Of the last copy. */
   withoutReport?: SavedSettings['withoutReport'] | undefined
+  /** The guests whose secrets the last save could not read, because no user who may was signed in. */
+  unreadSecrets?: readonly Pick<SavedGuest, 'kind' | 'vmid'>[] | undefined
   /** The VMIDs in the last copy. */
   guests: readonly number[]
   failure: SaveFailure | null
