@@ -73,7 +73,13 @@ export {
 } from './node/zfs-status.ts'
 export { diskMaySpinDown } from './node-disks.ts'
 export type { BackupMarks } from './backup-marks.ts'
-export { guestIdentitySettings, isSameGuest, configuredGuestName } from './guest/identity.ts'
+export {
+  guestCreationTime,
+  guestIdentitySettings,
+  guestUid,
+  isSameGuest,
+  configuredGuestName,
+} from './guest/identity.ts'
 export {
   hasAddress,
   interfaceSettingKeys,

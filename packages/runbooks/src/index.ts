@@ -145,6 +145,7 @@ export {
   type WriteIntent,
   type ScheduledStart,
   type RunRecord,
+  type SeenGuest,
   type StepRecord,
 } from './engine/record.ts'
 export {
@@ -169,7 +170,7 @@ export {
 } from './text.ts'
 export { isAgentEnabled } from './guest/config/agent.ts'
 export { planDifference } from './engine/plan-difference.ts'
-export { outdatedBy } from './effects/calls/lookup.ts'
+export { guestNamedBy, outdatedBy } from './effects/calls/lookup.ts'
 export { block, ok, warn } from './define-runbook.ts'
 export { withGeneralWaysOut, withWaysOut } from './ways-out/resolve.ts'
 export { worstImpact } from './effects/impact.ts'

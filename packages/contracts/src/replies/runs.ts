@@ -72,6 +72,7 @@ export const RunRow = z.object({
   id: z.int(),
   runbook: RunbookName,
   subject: RunSubject,
+  isGuestReplaced: z.literal(true).exactOptional().describe('The VMID of its subject has passed to another guest.'),
   title: TranslatableMessage,
   state: RunState,
   pausedFor: PausedFor.nullable(),

@@ -1,4 +1,4 @@
-import type { PausedFor } from '@steward/contracts'
+import type { PausedFor, TranslatableMessage } from '@steward/contracts'
 import type { Act, CallTarget } from '../acts.ts'
 import type { PveReader, TaskEndNow } from '../pve-reader.ts'
 import { PveUnreachable, ReadRefused } from '../reader/errors.ts'
@@ -59,6 +59,13 @@ export type EnginePorts = {
   note(run: RunRecord, line: LogLine): Promise<void>
   /** Runs the work once no other run in this cluster is in its turn. */
   inTurn<Result>(work: () => Promise<Result>): Promise<Result>
+  /**
+   * Why the act must not be sent: the VMID that it names has passed to another guest since the run last saw it. The
+   * first call for a guest notes its identity.
+   */
+  replacedGuest(run: RunRecord, act: Act): Promise<TranslatableMessage | null>
+  /** Notes the identity again after a write that may have changed it, or has created the guest. */
+  noteWrittenGuest(run: RunRecord, act: Act): Promise<void>
   /** Called right before each write. Returns what the run has to wait for, or null if the write may be sent. */
   gate(run: RunRecord, act: Act): PausedFor | null
   /**

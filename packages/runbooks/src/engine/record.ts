@@ -176,8 +176,13 @@ export type RunRecord = Readonly<RunStatus> & {
   overrides?: readonly string[]
   /** Only for runs that come from a schedule. */
   planned?: ScheduledStart
+  /** The guests that it has written to, by VMID. Absent in runs that earlier releases have stored. */
+  guests?: Readonly<Record<string, SeenGuest>>
   steps: readonly StepRecord[]
 }
+
+/** What identifies a guest, and when it was read. `config` has the lines of `guestIdentitySettings`, as JSON. */
+export type SeenGuest = { kind: 'qemu' | 'lxc'; name: string | null; config: string; at: number }
 
 export type ScheduledStart = StartWindow & {
   /** When the user scheduled the change, and the hash of the plan that they confirmed. */

@@ -20,6 +20,7 @@ export type StepContext = { run: RunRecord; steps: readonly Step[]; step: Step; 
 export async function completeStep(context: StepContext, state: 'done' | 'skipped'): Promise<StepResult> {
   const { run, step, record, ports } = context
   transitionStep(record, { kind: 'outputs-read', outputs: await readOutputs(step, record, ports) })
+  if (state === 'done' && record.intent) await ports.noteWrittenGuest(run, record.intent.act)
   const over = state === 'done' ? undoDefinitionOf(step)?.overwrites : undefined
   if (over) transitionStep(record, { kind: 'settings-read', settings: await over.now(ports.proof) })
   // PVE counts the task as done, and its log has the warnings (docs/dev/pve-behaviour.md §4.3).

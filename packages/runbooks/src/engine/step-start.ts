@@ -17,6 +17,8 @@ export async function prepareWrite(context: StepContext, act: Act): Promise<Step
   const { run, step, record, ports } = context
   if (isCancelled(run)) return { kind: 'cancelled' }
   transitionStep(record, { kind: 'prepare', at: ports.now() })
+  const replaced = await ports.replacedGuest(run, act)
+  if (replaced) return failStep(context, { says: replaced, words: null, doubtful: false })
   if (step.provenByTask && (await hasRemains(context)))
     return failStep(context, { says: say('engine.remains'), words: null, doubtful: false })
   if (await isAlready(step, ports)) {

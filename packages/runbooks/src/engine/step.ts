@@ -248,7 +248,8 @@ async function settleDoubt(
     return failStep(context, { says: once ?? reason ?? say('engine.doubt'), words: record.words, doubtful: true })
   }
   const digest = await step.digest?.(ports.proof)
-  const refusal = (await targetChangedReason(context)) ?? (await step.guard?.(ports.pve))
+  const refusal =
+    (await ports.replacedGuest(run, act)) ?? (await targetChangedReason(context)) ?? (await step.guard?.(ports.pve))
   if (refusal) return failStep(context, { says: refusal, words: record.words, doubtful: true })
   const held = checkBeforeSending(context, act)
   if (held?.kind === 'cancelled')

@@ -49,6 +49,13 @@ type UndoResult = 'undone' | 'halted'
  */
 export async function undoStep(context: UndoContext, tries = 1): Promise<UndoResult> {
   const { run, record, ports } = context
+  const written = record.back ? null : (record.intent?.act ?? null)
+  // Another guest's settings would neither prove the undo needless nor be later edits.
+  const replaced = written && (await ports.replacedGuest(run, written))
+  if (replaced) {
+    transitionStep(record, { kind: 'undo-forbidden' })
+    return failUndo(context, replaced)
+  }
   if (await isNothingLeftToUndo(context)) return completeUndo(context)
   const attempt = await (record.back ? resumeUndo(context, record.back) : startUndo(context))
   switch (attempt.kind) {
@@ -183,6 +190,7 @@ async function verifyUndo(context: UndoContext, failure: TranslatableMessage | n
 
 async function completeUndo(context: UndoContext): Promise<'undone'> {
   const { run, record, ports } = context
+  if (record.back) await ports.noteWrittenGuest(run, record.back.intent.act)
   await commitStep(context, { kind: 'undone' })
   await ports.note(run, { step: record.id, kind: 'state', text: 'step-undone' })
   return 'undone'

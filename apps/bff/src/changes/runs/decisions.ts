@@ -14,6 +14,7 @@ import {
   type RunRecord,
 } from '@steward/runbooks'
 import { hasPrivilege, ownerOf, toRunActor, type Actor, type Viewer } from '../../users/access/actor.ts'
+import { hasFormerGuest } from './former-guests.ts'
 import { needsNewPlan } from './schedule/obstacles.ts'
 
 /** The field of `RunReply.may` that allows each decision. */
@@ -93,7 +94,7 @@ export function decisionsFor(record: RunRecord, viewer: Viewer): RunReply['may']
       own &&
       (stuck
         ? hasChangesToUndo(record) && canUndoAnyStep(record)
-        : record.state === 'succeeded' && canUndoCompletedStep(record)),
+        : record.state === 'succeeded' && canUndoCompletedStep(record) && !hasFormerGuest(record, viewer)),
     undoAnyway: own && stuck && Boolean(record.since),
     giveUp: stuck && able,
     takeOver:

@@ -102,7 +102,8 @@ export function createRunService(deps: Deps): RunService {
     record: executor.live(stored.record.id) ?? stored.record,
   })
 
-  const rowFor = async (viewer: Viewer, run: StoredRun) => maskRunRow(await toRunRow(run, store), run.record, viewer)
+  const rowFor = async (viewer: Viewer, run: StoredRun) =>
+    maskRunRow(await toRunRow(run, store, viewer), run.record, viewer)
 
   async function find(viewer: Viewer, id: number): Promise<StoredRun> {
     const cluster = viewer.cluster.record.id

@@ -101,5 +101,6 @@ function newRecord(
     address: actor.address,
     ...origin,
     startedAt: at,
+    guests: {},
   }
 }

@@ -28,6 +28,7 @@ import { canSeeChecks, canSeeRun, ownerOf, type Viewer } from '../../users/acces
 import { cancelledUpdateNotice } from './cancel-notice.ts'
 import { countBatchStepsDone, isStepDone } from './batch/steps-done.ts'
 import { decisionsFor } from './decisions.ts'
+import { hasFormerGuest, isFormerGuest } from './former-guests.ts'
 import { locateInterruptedGuests } from './interrupted-guests.ts'
 import { readRebuildDetails } from './rebuild-details.ts'
 import { waitingManualStep } from './manual-step.ts'
@@ -37,7 +38,7 @@ import { readRunResult } from './result/run-result.ts'
 import { hasSecrets } from './secrets.ts'
 
 /** A run as shown in a list. */
-export async function toRunRow({ record, plan }: StoredRun, store: RunStore): Promise<RunRow> {
+export async function toRunRow({ record, plan }: StoredRun, store: RunStore, viewer: Viewer): Promise<RunRow> {
   const againAt =
     record.state === 'running' ? record.steps.find((step) => step.againAt !== undefined)?.againAt : undefined
   const batch = findRunbook(record.runbook)?.batch?.(record.input, record.facts) ?? null
@@ -52,6 +53,7 @@ export async function toRunRow({ record, plan }: StoredRun, store: RunStore): Pr
     runbook: record.runbook,
     ...(changes.size > 0 && { changes: [...changes] }),
     subject: plan.subject,
+    ...(plan.subject.kind === 'guest' && isFormerGuest(record, plan.subject.id, viewer) && { isGuestReplaced: true }),
     title: plan.title,
     state: record.state,
     pausedFor: record.pausedFor,
@@ -142,9 +144,11 @@ export async function toRunReply(
     ...revert,
   ]
   // The suggestions of a reverted run are for a state that no longer exists.
-  const offers = revert[0] && (await store.isFollowedBy(record, revert[0])) ? [] : suggested
+  const isReverted = revert[0] && (await store.isFollowedBy(record, revert[0]))
+  const isOutlived = [stored, ...children].some((run) => hasFormerGuest(run.record, viewer))
+  const offers = isReverted || isOutlived ? [] : suggested
   return {
-    ...(await toRunRow(stored, store)),
+    ...(await toRunRow(stored, store, viewer)),
     ...(whereabouts && { guests: whereabouts.guests }),
     result,
     input: record.input,
@@ -170,7 +174,7 @@ export async function toRunReply(
     may: { ...may, cancel: may.cancel && hasMoreToCome(record) },
     ...(book && !book.batch && may.cancel && { cancels: effectOfCancelling(record, steps) }),
     log: await store.log(record.id),
-    runs: await Promise.all(children.map((child) => toRunRow(child, store))),
+    runs: await Promise.all(children.map((child) => toRunRow(child, store, viewer))),
     next: [...new Map(offers.map((offer) => [JSON.stringify([offer.runbook, offer.input]), offer])).values()].map(
       (next) => ({
         ...next,

@@ -11,7 +11,7 @@ import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import type { Log } from '../../runtime/log.ts'
 import type { ClusterPoller } from '../readers/cluster-poller.ts'
 import { isNodeReadable } from '../readers/sources/node-views.ts'
-import { isAnotherGuest, type Cause } from './compare-guests.ts'
+import { isAnotherGuest, type Cause, type Compared } from './compare-guests.ts'
 
 /** Data from before `since` (Unix seconds), and runs up to `lastRun`, belong to former guests with the same VMID. */
 export type GuestOrigin = { since: number; lastRun: number }
@@ -41,6 +41,11 @@ export type GuestIdentities<Source extends Poller = ClusterPoller> = {
   isSuspect(poller: Source, vmid: string): boolean
   /** Code that returns stored data by VMID must ask this; `reused-vmid.slow.attack.test.ts` checks all routes. */
   originOf(vmid: string): GuestOrigin
+  /**
+   * Whether the VMID has passed to another guest since it was seen. Without `now`, its present identity, a guest that
+   * is still in doubt after a removal counts as another one.
+   */
+  isReplaced(poller: Source, vmid: string, guests: { seen: Compared & { at: number }; now?: Compared }): boolean
   /** The VMIDs that have passed to another guest, with the time. The same object until that happens again. */
   reused(): ReadonlyMap<string, number>
   save(): Promise<void>
@@ -208,14 +213,30 @@ export async function createGuestIdentities<Source extends Poller>(
       const { since = 0, lastRun = 0 } = known.get(vmid) ?? {}
       return { since, lastRun: lastRun ?? Infinity }
     },
+    isReplaced(poller, vmid, { seen, now }) {
+      const last = known.get(vmid)
+      const isInDoubt = watches.get(poller)?.doubts.has(vmid) ?? false
+      const removedAt = removalsIn(poller.clusterState().tasks).get(vmid) ?? 0
+      if (Math.max(last?.since ?? 0, last?.removedAt ?? 0, removedAt) >= seen.at) {
+        const present = now ?? (isInDoubt ? undefined : last)
+        return !present || isAnotherGuest(seen, present, 'removed')
+      }
+      const wasFollowed = !isInDoubt && last?.config === now?.config
+      return now !== undefined && isAnotherGuest(seen, now, wasFollowed ? 'changed' : 'unobserved')
+    },
     reused: () => reused,
     save,
   }
 }
 
+const removalsByTasks = new WeakMap<object, ReadonlyMap<string, number>>()
+
 /** When a task last removed the guest with each VMID, by PVE's clock. */
-function removalsIn(tasks: ClusterState['tasks']): Map<string, number> {
+function removalsIn(tasks: ClusterState['tasks']): ReadonlyMap<string, number> {
+  const found = removalsByTasks.get(tasks)
+  if (found) return found
   const removals = new Map<string, number>()
+  removalsByTasks.set(tasks, removals)
   for (const { type, subject, state, endedAt } of tasks.values())
     if (/^(qm|vz)destroy$/.test(type) && endedAt !== null && state !== 'failed')
       removals.set(subject, Math.max(endedAt, removals.get(subject) ?? 0))

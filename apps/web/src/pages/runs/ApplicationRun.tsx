@@ -54,7 +54,13 @@ export function ApplicationRun({ run, fallback }: { run: RunReply; fallback: Rea
   const { kind, key } = badges[needsDecision ? 'open' : verdict]
   return (
     <>
-      <RunCrumbs subject={run.subject} application={story.name} id={run.id} parent={run.parent} />
+      <RunCrumbs
+        subject={run.subject}
+        isGuestReplaced={run.isGuestReplaced}
+        application={story.name}
+        id={run.id}
+        parent={run.parent}
+      />
       <RunHead
         run={run}
         guests={[]}

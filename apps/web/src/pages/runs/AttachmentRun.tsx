@@ -34,7 +34,7 @@ export function AttachmentRun({ run, test }: Props) {
       }
   return (
     <>
-      <RunCrumbs subject={run.subject} id={run.id} parent={run.parent} />
+      <RunCrumbs subject={run.subject} isGuestReplaced={run.isGuestReplaced} id={run.id} parent={run.parent} />
       <RunHead run={run} guests={[]} headline={headline} actions={<Actions run={run} test={test} />} />
       <div className="border-t-2 border-ink pt-4 pb-6">
         <ServerCheckPath checks={checks} />

@@ -100,7 +100,9 @@ export function RunDecisionPanel({ run }: { run: RunReply }) {
   if (run.changedSince.length > 0) return <UndoAnyway run={run} />
   if (!retry && !undo && !giveUp && !takeOver) return null
   // The object of the plan was replaced or edited, so another attempt would fail as well.
-  const isOther = run.problem?.key === 'engine.other-guest' || run.problem?.key === 'engine.edited-since'
+  const isOther = ['engine.other-guest', 'engine.guest-replaced', 'engine.edited-since'].includes(
+    run.problem?.key ?? '',
+  )
   const isScheduled = run.planned !== null && (run.planned.until ?? 0) > now
   // A retry completes the original change, which after a failed undo means keeping it.
   const hasFailedUndo = run.steps.some(({ state }) => state === 'undo-failed')

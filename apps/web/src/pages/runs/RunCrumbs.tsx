@@ -8,6 +8,8 @@ import { Crumbs, Icon, UntrustedText } from '../../ui/index.ts'
 
 type Props = {
   subject?: RunSubject
+  /** The subject's VMID belongs to another guest now, so it is not linked. */
+  isGuestReplaced?: true | undefined
   /** The application in that guest. */
   application?: string
   id?: number
@@ -15,7 +17,7 @@ type Props = {
 }
 
 /** A run's breadcrumbs: its navigation item › its subject › the run, or its parent run. */
-export function RunCrumbs({ subject, application, id, parent }: Props) {
+export function RunCrumbs({ subject, isGuestReplaced, application, id, parent }: Props) {
   const t = useT()
   const place = useRunNavItem()
   const cluster = useClusterId()
@@ -28,7 +30,7 @@ export function RunCrumbs({ subject, application, id, parent }: Props) {
           <Link {...paths.run(cluster, parent)}>{runLabel(parent)}</Link>
         </>
       )}
-      {subject && subject.kind !== 'bulk' && <SubjectCrumb subject={subject} />}
+      {subject && subject.kind !== 'bulk' && !isGuestReplaced && <SubjectCrumb subject={subject} />}
       {application !== undefined && (
         <>
           <Icon name="right" size={12} />

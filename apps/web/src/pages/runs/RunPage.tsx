@@ -124,7 +124,7 @@ function Shown({ run }: { run: RunReply }) {
   const hasBranches = run.steps.some(({ conditional }) => conditional)
   return (
     <>
-      <RunCrumbs subject={run.subject} id={run.id} parent={run.parent} />
+      <RunCrumbs subject={run.subject} isGuestReplaced={run.isGuestReplaced} id={run.id} parent={run.parent} />
       <RunHead
         run={run}
         guests={guests}

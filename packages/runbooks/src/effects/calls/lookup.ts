@@ -1,4 +1,4 @@
-import type { Act, PveAct } from '../../acts.ts'
+import { callTargetOf, type Act, type PveAct } from '../../acts.ts'
 import type { TouchedObject } from '../../pve-reader.ts'
 import { resolveTextRefs, type ActText } from '../../text.ts'
 import type { Effect, EffectGuest } from '../../effect.ts'
@@ -77,4 +77,15 @@ export function outdatedBy(act: Act): { readings: PolledReading[]; values: Write
   const freesSpace = consequencesOf(act).effects.some(({ kind }) => kind === 'deletes-disks')
   const pools: PolledReading[] = freesSpace ? ['nodeThinPools', 'nodeZfs'] : []
   return { readings: [...found.entry.outdated, ...pools], values: found.values }
+}
+
+/** The guest of the run's own cluster that an act is about, with its place if the act names that. */
+export function guestNamedBy(act: Act): { vmid: number; node?: string; kind?: 'qemu' | 'lxc' } | null {
+  const target = callTargetOf(act)
+  const values = target && !('node' in target) ? {} : (match(act)?.values ?? {})
+  const guest = namedGuest(values)
+  return (
+    guest &&
+    (values['kind'] && guest.node ? { vmid: guest.vmid, node: guest.node, kind: guest.kind } : { vmid: guest.vmid })
+  )
 }

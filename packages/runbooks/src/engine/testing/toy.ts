@@ -108,6 +108,8 @@ export function openToy(steps: readonly Step[], make: (known: OutputLookup) => r
     },
     ports: {
       inTurn: (work) => work(),
+      replacedGuest: async () => null,
+      noteWrittenGuest: async () => {},
       pve: noReader,
       proof: noReader,
       now: () => toy.now,

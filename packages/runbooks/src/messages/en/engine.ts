@@ -6,6 +6,7 @@ export const engine = {
   'engine.remains': 'The last attempt has left an incomplete guest. Remove its remains, then retry.',
   'engine.edited-since':
     'Not repeated, because it would overwrite a later edit. If this is still needed, abort and start a new change.',
+  'engine.guest-replaced': 'VMID {{vmid}} now belongs to another guest, {{name}}, which was left as it is',
   'engine.other-guest':
     '{{name}} was restored, started or changed in the meantime and is kept as it is. If this is still needed, abort and start a new change.',
   'engine.left-volumes_one': 'Failed, {{volumes}} is left on the storage',

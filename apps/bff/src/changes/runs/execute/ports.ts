@@ -50,6 +50,7 @@ import type { AccessChanges } from '../../../users/access/access-changes.ts'
 import type { Sessions } from '../../../users/sessions/sessions.ts'
 import { hasLostSecret } from '../../../data/store/sealed-json.ts'
 import { createVerifiedConfig } from './verified-config.ts'
+import { writtenGuests } from './written-guests.ts'
 
 export type PortDeps = {
   clock: Clock
@@ -113,6 +114,7 @@ export function createPorts(deps: PortDeps, taken: Taken): EnginePorts {
     },
     proof,
     pve,
+    ...writtenGuests(cluster, proof),
     forgetReads: endPhase,
     async save(run) {
       endPhase()

@@ -3,6 +3,7 @@ import { attachmentTestOf, containerKeysOf, outcomeOf, type RunRecord } from '@s
 import type { RunStore } from '../../../data/store/tables/runs.ts'
 import type { StoredRun } from '../../../data/store/tables/stored-run.ts'
 import { canSeeGuest, canSeeRun, ownerOf, type Viewer } from '../../../users/access/actor.ts'
+import { hasFormerGuest, isFormerGuest } from '../former-guests.ts'
 import { hasSecrets } from '../secrets.ts'
 import { subjectIdOf, type BatchItem, type BatchProgress } from './batch-items.ts'
 import { guestsCreatedBy, guestsOfItem, isInProgress } from './created-guests.ts'
@@ -53,7 +54,9 @@ function guestsOf(runs: readonly StoredRun[], viewer: Viewer): number[] {
     ({ record, plan: { subject } }) =>
       subject.kind === 'guest' &&
       canSeeGuest(viewer, subject.id) &&
-      record.id > viewer.clusterView.originOf(subject.id).lastRun,
+      (record.guests?.[subject.id]
+        ? !isFormerGuest(record, subject.id, viewer)
+        : record.id > viewer.clusterView.originOf(subject.id).lastRun),
   )
   return [...new Set(current.map(({ plan }) => Number(plan.subject.id)))]
 }
@@ -61,11 +64,16 @@ function guestsOf(runs: readonly StoredRun[], viewer: Viewer): number[] {
 async function remainderFor(
   record: RunRecord,
   batch: BatchProgress | null,
-  { viewer: { user, clusterView }, store }: Context,
+  { viewer, store }: Context,
 ): Promise<RunResult['remainder']> {
+  const { user, clusterView } = viewer
   const { runbook, input, state, parent, planned } = record
   // A schedule stores a time that it has missed as a failed run, which has no plan to repeat.
   const isRepeatable = state === 'failed' && parent === null && planned?.schedule === undefined && !hasSecrets(input)
+  const left = batch?.items.flatMap(({ attempt }) =>
+    attempt?.record.state === 'succeeded' ? [] : (attempt?.record ?? []),
+  )
+  if ((left ?? [record]).some((run) => hasFormerGuest(run, viewer))) return null
   if (!batch) return isRepeatable ? { runbook, input } : null
   const held = await store.heldGuests(record.cluster)
   const request = remainderOf(batch, (vmid) => held.has(String(vmid)) || isVmidTaken(vmid, clusterView))
@@ -94,16 +102,18 @@ function toUnfinished(item: BatchItem, batch: RunRecord, viewer: Viewer): RunRes
   }
 }
 
-function markRemoved(guests: CreatedGuest[], { endedAt }: RunRecord, { viewer, now }: Context): CreatedGuest[] {
+function markRemoved(guests: CreatedGuest[], record: RunRecord, { viewer, now }: Context): CreatedGuest[] {
+  const { endedAt } = record
   const { clusterView } = viewer
   const { guests: listed, nodes } = clusterView.poller.clusterState()
   // Before the first poll, no guest is listed.
   if (endedAt === null || nodes.size === 0) return guests
   return guests.map((guest) => {
     const row = listed.get(String(guest.vmid))
-    const isGone = row
-      ? row.name !== null && row.name !== guest.name && clusterView.originOf(row.id).since > endedAt
-      : now - endedAt > listedWithinSec
+    const isReplaced = record.guests?.[guest.vmid]
+      ? isFormerGuest(record, String(guest.vmid), viewer)
+      : row?.name && row.name !== guest.name && clusterView.originOf(row.id).since > endedAt
+    const isGone = isReplaced || (!row && now - endedAt > listedWithinSec)
     return isGone && guest.state === 'created' ? { ...guest, state: 'removed' } : guest
   })
 }

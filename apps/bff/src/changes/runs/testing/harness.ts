@@ -193,6 +193,8 @@ function portsFor({ rig, pve, reach, one, trial, disk, counts, secrets }: PortsF
     },
     note: () => Promise.resolve(),
     inTurn: (work) => work(),
+    replacedGuest: async () => null,
+    noteWrittenGuest: async () => {},
     gate: () => null,
     async send(_, act) {
       const api = await apiAt(callTargetOf(act))

@@ -21,6 +21,7 @@ import { StopTask } from '../../../runs/index.ts'
 import { type Column, DataTable, UntrustedText, Section, StatusLabel } from '../../../ui/index.ts'
 import { taskTypeLabel } from '../../activity/index.ts'
 import { formerNodesOf } from './former-nodes.ts'
+import { withoutFormerGuests } from './own-tasks.ts'
 import { pveTaskStateOf } from './use-events.ts'
 import { tasksQuery } from './use-guest.ts'
 
@@ -41,7 +42,9 @@ export function TasksSection({ guest }: { guest: GuestRow }) {
     <Section label={t('guest:tasks')}>
       <PveQueryBoundary query={tasks} right={guestAuditPermission(guest.id)}>
         {(own) => {
-          const data = [...own, ...before].toSorted((a, b) => b.starttime - a.starttime).slice(0, maxShown)
+          const data = withoutFormerGuests([...own, ...before])
+            .toSorted((a, b) => b.starttime - a.starttime)
+            .slice(0, maxShown)
           return data.length === 0 ? (
             <p className="text-sm text-ink-2">{t(none)}</p>
           ) : (

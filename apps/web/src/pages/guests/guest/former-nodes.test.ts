@@ -2,10 +2,10 @@ import { expect, test } from 'vitest'
 import { formerNodesOf } from './former-nodes.ts'
 
 const guest = { id: '107', node: 'pve2' }
-const online = (name: string) => ({ name, state: 'online' as const })
+const online = (name: string) => ({ name, state: 'online' as const, unknown: null })
 
 test('after a migration the other nodes are asked for what came before, those that are off are not', () => {
-  const nodes = [online('pve1'), online('pve2'), { name: 'pve3', state: 'offline' as const }]
+  const nodes = [online('pve1'), online('pve2'), { name: 'pve3', state: 'offline' as const, unknown: null }]
   expect(formerNodesOf(guest, { nodes, tasks: [] })).toEqual(['pve1'])
 })
 

@@ -9,6 +9,7 @@ import type { RunRequest } from '../../../runs/index.ts'
 import { sanitizeInlineName } from '../../../ui/index.ts'
 import { revertInput } from '../../../versions/index.ts'
 import { taskTypeLabel } from '../../activity/index.ts'
+import { withoutFormerGuests } from './own-tasks.ts'
 import { tasksQuery, useGuestRuns } from './use-guest.ts'
 import { useRecentBackups } from './use-recent-backups.ts'
 
@@ -86,11 +87,13 @@ export function useGuestEvents(guest: GuestRow): { events: GuestEvent[]; isLoadi
       run,
       undo: null,
     })),
-    ...(tasks.data?.data ?? []).filter(isNews).map((task): GuestEvent => {
-      const text = taskTypeLabel(task.type, t)
-      const isDrawn = /reboot|reset|start|stop|shutdown|migrate/.test(task.type) && pveTaskStateOf(task) === 'ok'
-      return { key: task.upid, time: task.starttime, text, user: task.user, task, ...(isDrawn && { label: text }) }
-    }),
+    ...withoutFormerGuests(tasks.data?.data ?? [])
+      .filter(isNews)
+      .map((task): GuestEvent => {
+        const text = taskTypeLabel(task.type, t)
+        const isDrawn = /reboot|reset|start|stop|shutdown|migrate/.test(task.type) && pveTaskStateOf(task) === 'ok'
+        return { key: task.upid, time: task.starttime, text, user: task.user, task, ...(isDrawn && { label: text }) }
+      }),
     ...(backups ?? []).map(({ time, storage }) => ({
       key: `backup ${storage} ${time}`,
       time,

@@ -73,4 +73,6 @@ export function prefetchGuestPage(cluster: string, vmid: string, tab: string | u
 }
 
 export const useGuestRuns = ({ id }: GuestRow) =>
-  useRuns().rows.filter(({ subject }) => subject.kind === 'guest' && subject.id === id)
+  useRuns().rows.filter(
+    ({ subject, isGuestReplaced }) => subject.kind === 'guest' && subject.id === id && !isGuestReplaced,
+  )
