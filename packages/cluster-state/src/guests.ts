@@ -185,8 +185,9 @@ function toGuest(
   const numbers = seen.state === 'unknown' || seen.state === 'stopped' ? noNumbers : numbersOf(raw, moved, before)
   const config = context.configs.get(identity.id)
   const addresses = mergeAddresses(config?.addresses, context.reportedAddresses.get(identity.id))
-  const written = config?.webPage?.written ?? null
-  const isConfirmed = written !== null && written === context.extras?.confirmedPage(identity.id)
+  const confirmed = (config?.webPage && context.extras?.confirmedPage(identity.id)) ?? null
+  // A restore replaces the notes, and must not end the checks of the page. Another link in them does.
+  const isConfirmed = confirmed !== null && (config?.webPage?.written ?? confirmed) === confirmed
   // Avoid spreads, so that V8 allocates one object of the exact size. Thousands of rows are built per poll.
   return {
     id: identity.id,
@@ -212,7 +213,7 @@ function toGuest(
           : null,
     address: addresses[0] ?? null,
     addresses,
-    webPage: isConfirmed ? written : null,
+    webPage: isConfirmed ? confirmed : null,
     proposedWebPage: isConfirmed ? null : suggestWebPage(config?.webPage, addresses[0], context.sharedLinks),
     lastBackup: context.extras?.lastBackup(identity.id) ?? null,
     // A restored copy may have the same MAC address, but cannot run at the same time as the original.

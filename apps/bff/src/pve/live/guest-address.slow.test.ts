@@ -64,3 +64,14 @@ test('a link that was changed in the notes is a proposal until it is confirmed a
   await untilPage('http://other.lan/', null)
   await expect(world.plan('guest-web-page', { vmid: 100, url: 'javascript:alert(1)' })).rejects.toThrow(/url/)
 })
+
+test('a confirmed link outlasts notes without it, as after a restore, until it is removed in Steward', async () => {
+  world = await openWorldOf(description)
+  await world.run('guest-web-page', { vmid: 100, url: 'http://films.lan' })
+  await world.run('guest-notes', { vmid: 100, before: `${notes}\n\nWeb page: <http://films.lan/>`, notes })
+  await world.restart()
+  await world.root.signIn(params.cluster)
+  await untilPage('http://films.lan/', null)
+  expect(await world.run('guest-web-page', { vmid: 100, url: null })).toMatchObject({ state: 'succeeded' })
+  await untilPage(null, 'http://192.168.1.5:8096/')
+})

@@ -1,8 +1,8 @@
 import type { ConfirmedPage, WebPageStore } from '../../data/store/tables/web-pages.ts'
 
 /**
- * Anyone who may edit a guest's notes in PVE can change the link there. It only counts while it equals the one that was
- * confirmed in Steward, for the same guest.
+ * Anyone who may edit a guest's notes in PVE can change the link there. Only the one that was confirmed in Steward counts,
+ * for the same guest, and only while the notes have no other.
  */
 export type ConfirmedWebPages = {
   find: (vmid: string) => ConfirmedPage | null
