@@ -15,6 +15,7 @@ test('updates are turned on for a VM, which is checked at once, and turned off a
   await expect(dialog).toContainText('VM.GuestAgent.Unrestricted')
   await dialog.getByRole('button', { name: 'Turn on and check' }).click()
   await expect(page.getByRole('row', { name: /^openssl security/ })).toBeVisible(soon)
+  await expect(page.getByLabel(/^Roll back automatically/)).not.toBeChecked()
 
   await navigate(page, '/c/home-lab/updates')
   await expect(page.getByRole('row', { name: /^Select nextcloud/ })).toContainText('12 packages')

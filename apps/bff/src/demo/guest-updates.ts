@@ -11,6 +11,9 @@ type Deps = {
   nodes: readonly { name: string; host: string; sshPort: number | null }[]
 }
 
+/** “Install a bad update” shows an automatic rollback, which a user chooses for each guest. */
+const guestWithBadUpdate = 104
+
 /** Turns on updates as root@pam would: SSH access for the containers, the settings, two schedules and a first check. */
 export async function seedDemoGuestUpdates(root: Actor, { runs, channel, nodes }: Deps): Promise<void> {
   const { cluster } = root
@@ -29,7 +32,7 @@ export async function seedDemoGuestUpdates(root: Actor, { runs, channel, nodes }
     .guests.filter(({ obstacle }) => obstacle === null)
     .map(({ vmid, looksCritical }) => ({
       vmid,
-      settings: { rollBack: false, reboot: true, isCritical: looksCritical, backupStorage: null },
+      settings: { rollBack: vmid === guestWithBadUpdate, reboot: true, isCritical: looksCritical, backupStorage: null },
     }))
   await runs.guestUpdates.saveSettings(root, guests)
   await seedDemoApplications(root, runs)
