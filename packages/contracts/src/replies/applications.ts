@@ -131,7 +131,12 @@ export const ApplicationUpdateRecord = ApplicationUpdateResult.extend({
   rollback: z.enum(['guest', 'images']).nullable().describe('`images`: the old images run with the data as it is.'),
   areTagsBack: z.boolean().describe('The tags were seen to name the old images again.'),
   checkedPage: z.string().nullable().describe('The web page that opened before the update, and so was checked.'),
-  hasWayBack: z.boolean().describe('It is the latest update or a failed one, and neither rolled back nor cleaned up.'),
+  hasOldImages: z
+    .boolean()
+    .describe('It is the latest update or a failed one, and neither rolled back nor cleaned up.'),
+  hasWayBack: z
+    .boolean()
+    .describe('It `hasOldImages`, its snapshot or backup is there, and the guest has not gone back since.'),
 })
 export type ApplicationUpdateRecord = z.infer<typeof ApplicationUpdateRecord>
 

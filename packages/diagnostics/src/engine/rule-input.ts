@@ -225,6 +225,13 @@ export type RuleInput = {
       causeNode?: string
       isAttended?: boolean
     }[]
+    /** Without those that an update has broken, or is changing. */
+    failingApplications?: readonly {
+      vmid: number
+      application: string
+      service: string
+      state: 'unhealthy' | 'restarting' | 'exited'
+    }[]
     leftBackups?: readonly { vmid: number; volid: string }[]
     /** One time for each guest whose automatic rollback an update of Steward has turned off. */
     rollbacksWithdrawnAt?: readonly number[]

@@ -11,6 +11,8 @@ import { execPermissions } from './access.ts'
 import { listApplications, reviewUpdates } from './applications/listing.ts'
 import { createCheckQueue } from './check-queue.ts'
 import { countUpdates, resolveIfRepaired } from './count.ts'
+import { lastInstalling } from './report.ts'
+import { isWaitingAgain } from './review.ts'
 
 export const GuestList = z.array(Vmid).min(1).max(1000)
 const Input = z.object({ vmids: GuestList, by: z.literal('schedule').optional() })
@@ -94,6 +96,9 @@ async function checkApplications(guest: GuestNow, pve: PveReader): Promise<Trans
 async function checkPackages(guest: GuestNow, pve: PveReader): Promise<TranslatableMessage | null> {
   const found = await countUpdates(guest, pve)
   if ('obstacle' in found) return found.obstacle
+  const last = lastInstalling(await pve.guestUpdate.reports(guest.vmid))
+  if (last && !last.wasReverted && isWaitingAgain(last, found.count.packages))
+    await pve.guestUpdate.saveReport(guest.vmid, { ...last, wasReverted: true })
   await resolveIfRepaired(guest, found.count.packages.length, pve)
   return null
 }

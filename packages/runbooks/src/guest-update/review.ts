@@ -11,6 +11,11 @@ export const wasReverted = ({ packages, install, rollback }: UpdateReport, waiti
   !install.remaining &&
   packages.every(({ name, to }) => waiting.some((other) => other.name === name && other.from !== to))
 
+/** The same some time later, when the guest may also have installed still newer versions by itself. */
+export const isWaitingAgain = (report: UpdateReport, waiting: readonly GuestPackage[]): boolean =>
+  wasReverted(report, waiting) &&
+  report.packages.every(({ name, from }) => waiting.some((other) => other.name === name && other.from === from))
+
 /**
  * An update only checks what worked before it, so it would call a guest fine that the previous update has broken.
  * Returns that damage if it is still there, with the baseline by which a repair is recognised.

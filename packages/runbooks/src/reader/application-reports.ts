@@ -44,6 +44,8 @@ export type DockerContainer = {
   exitCode: number
   /** The kernel has ended it for lack of memory. */
   isOutOfMemory?: true
+  /** SIGKILL has ended it, and no restart policy shows that a user did that. */
+  isKilled?: true
   /** null without a health check. */
   health: 'healthy' | 'unhealthy' | 'starting' | null
   /** How often Docker has restarted it by its policy. */

@@ -80,6 +80,8 @@ export type UpdateReport = {
   stillLost?: string[]
   /** Something else has taken the guest back to its old packages. */
   wasReverted?: true
+  /** When something else than this update has rolled the guest back or restored it. */
+  wentBackAt?: number
   interruption?: Interruption
   /** The installation was interrupted, and started a second time. */
   wasResumed?: true

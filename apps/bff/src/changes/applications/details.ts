@@ -4,17 +4,21 @@ import type { StoredReport } from '../../data/store/tables/guest-updates.ts'
 import type { Viewer } from '../../users/access/actor.ts'
 import { keptReports, type UpdateRecords } from '../guest-updates/records.ts'
 import { mayReadLog, maySeePackages, reportsOf } from '../guest-updates/rows.ts'
+import { mayGoBack } from '../guest-updates/ways-back.ts'
 import { toApplicationResult, toApplicationRows } from './rows.ts'
 
 function toRecord(
   stored: StoredReport,
-  records: UpdateRecords,
+  { records, viewer }: { records: UpdateRecords; viewer: Viewer },
   { isVisible, showsLog, isLatest }: Record<'isVisible' | 'showsLog' | 'isLatest', boolean>,
 ): ApplicationUpdateRecord {
   const { report } = stored
   const { application, rollback, verdicts, verdictTimes } = report
   const details = isVisible ? application : undefined
   const isGuestBack = rollback === 'done' && !application?.isImagesOnly
+  // The snapshot of a failed update stays, and may be the last with good data.
+  const hasOldImages =
+    (isLatest || mayHaveDamaged(report)) && !isGuestBack && !report.wasReverted && !application?.isCleaned
   return {
     ...toApplicationResult(stored, records),
     images: (details?.images ?? []).map(({ service, image, from, to }) => ({
@@ -38,8 +42,8 @@ function toRecord(
     rollback: rollback === 'done' ? (isGuestBack ? 'guest' : 'images') : null,
     areTagsBack: application?.areTagsBack === true,
     checkedPage: report.before?.webPage ?? null,
-    // The snapshot of a failed update stays, and may be the last with good data.
-    hasWayBack: (isLatest || mayHaveDamaged(report)) && !isGuestBack && !report.wasReverted && !application?.isCleaned,
+    hasOldImages,
+    hasWayBack: hasOldImages && mayGoBack(report, stored.vmid, viewer),
   }
 }
 
@@ -66,6 +70,8 @@ export function toApplicationDetails(
     services: isVisible ? services : [],
     history: reports
       .filter((stored, at) => at < keptReports || stored.report === latest)
-      .map((stored) => toRecord(stored, records, { isVisible, showsLog, isLatest: stored.report === latest })),
+      .map((stored) =>
+        toRecord(stored, { records, viewer }, { isVisible, showsLog, isLatest: stored.report === latest }),
+      ),
   }
 }

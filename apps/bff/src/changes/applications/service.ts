@@ -22,6 +22,8 @@ export type ApplicationService = {
   waiting(viewer: Viewer): number
   read(viewer: Viewer, vmid: number, name: string): ApplicationDetails
   refresh(actor: Actor, vmid: number): Promise<void>
+  /** The same for an actor whose access has been checked, such as a schedule. */
+  readAgain(actor: Actor, vmid: number): Promise<void>
   enable(actor: Actor, vmid: number, isEnabled: boolean): Promise<void>
   saveSettings(actor: Actor, application: Named, changes: Changes): Promise<void>
 }
@@ -79,6 +81,7 @@ export function createApplicationService({
   }
 
   return {
+    readAgain,
     list(viewer, vmid) {
       const guests = visibleGuests(viewer).filter(({ id }) => vmid === undefined || id === vmid)
       return {

@@ -9,7 +9,13 @@ test('a problem, and so its notification, has no line of the guest’s log', () 
     verdicts: { check: { kind: 'broken', lost: ['nginx'], error: 'redis-cli -a hunter2' } },
     rollback: null,
   }
-  const records = { guest: () => ({}), reports: () => [{ report }], isRunning: () => false, isFollowedUp: () => false }
+  const records = {
+    guest: () => ({}),
+    host: () => null,
+    reports: () => [{ report }],
+    isRunning: () => false,
+    isFollowedUp: () => false,
+  }
   const { failed } = updateProblemsOf({} as never, [{ vmid: 101 }], records as never, { now: 0, backupsOn: () => [] })
   expect(failed).toMatchObject([{ outcome: 'broken', broken: 'nginx' }])
   expect(JSON.stringify(failed)).not.toContain('hunter2')
@@ -69,7 +75,7 @@ test.each([
   }
   const records = {
     guest: () => null,
-    host: () => ({ listing: { projects: [{ name: 'notes', containers: [] }] } }),
+    host: () => ({ listing: { projects: [{ name: 'notes', containers: [] }], containers: [] } }),
     reports: () => [{ report }],
     isRunning: () => false,
     isFollowedUp: () => isUnderWay,

@@ -14,6 +14,7 @@ import {
   type UpdateReport,
 } from '@steward/runbooks'
 import { inEnglish } from '../runs/english-messages.ts'
+import { failingApplicationsIn } from './failing-applications.ts'
 import type { ClusterRef, UpdateRecords } from './records.ts'
 
 export type UpdateProblems = InternalRuleInput['guestUpdates']['value']
@@ -115,8 +116,18 @@ export function updateProblemsOf(
   { now, backupsOn }: { now: number; backupsOn: (storage: string) => readonly GuestBackup[] },
 ): UpdateProblems {
   const enabled = guests.flatMap(({ vmid }) => records.guest(cluster, vmid) ?? [])
+  const failed = guests.flatMap(({ vmid }) => failureOf(cluster, vmid, records, now) ?? [])
+  // An update reports what it breaks.
+  const isOfUpdate = ({ vmid, application }: { vmid: number; application: string }): boolean =>
+    failed.some((it) => it.vmid === vmid && it.application === application && it.outcome !== 'rolled-back') ||
+    records
+      .reports(cluster, vmid)
+      .some((it) => it.report.application?.name === application && (records.isRunning(it) || records.isFollowedUp(it)))
   return {
-    failed: guests.flatMap(({ vmid }) => failureOf(cluster, vmid, records, now) ?? []),
+    failed,
+    failingApplications: guests
+      .flatMap(({ vmid }) => failingApplicationsIn(records.host(cluster, vmid)))
+      .filter((failing) => !isOfUpdate(failing)),
     leftBackups: guests.flatMap(({ vmid }) => {
       if (!records.guest(cluster, vmid) && !records.host(cluster, vmid)) return []
       const reports = records.reports(cluster, vmid).map(({ report }) => report)

@@ -1,5 +1,6 @@
 import type { GuestRow } from '@steward/contracts'
 import { latestInstallations, needsUser } from '@steward/runbooks'
+import type { Actor } from '../../users/access/actor.ts'
 import type { RecurringSchedule } from '../../data/store/tables/schedules.ts'
 import type { Cluster } from '../../pve/clusters/cluster.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
@@ -8,7 +9,9 @@ import { canStart } from '../runs/batch/plan-batch.ts'
 import type { RunService } from '../runs/service.ts'
 import type { AccessCheck } from '../schedules/access.ts'
 import { mayEnterGuest } from '../schedules/guest-updates.ts'
+import { failingApplicationsIn } from './failing-applications.ts'
 import type { UpdateRecords } from './records.ts'
+import { isOutdated, noteRollbacksAndRestores } from './went-back.ts'
 
 type Deps = {
   clock: Clock
@@ -16,16 +19,19 @@ type Deps = {
   records: UpdateRecords
   checkAccess: AccessCheck
   runs: Pick<RunService, 'plan' | 'start'>
+  readApplications: (actor: Actor, vmid: number) => Promise<void>
   clusters: () => readonly Cluster[]
   schedules: () => readonly RecurringSchedule[]
 }
 
 /** The time that a guest's services get after its start. */
 const bootSec = 90
+/** A failure that has lasted for hours is read less often, because each reading runs Compose for every project. */
+const rereadSec = (failingSec: number): number => Math.min(Math.max(120, failingSec / 4), 900)
 
 /**
- * Checks a guest that an update has left broken once after each of its starts, with the token of its daily check. A
- * rollback or restore, in Steward or in PVE, then ends the problem without waiting for the next day.
+ * Reads guests again before their next daily check, with its token: one that an update has left broken after each of
+ * its starts, one that has been rolled back or restored, and one with a failing application until that works.
  */
 export function createRecheck({
   clock,
@@ -33,43 +39,71 @@ export function createRecheck({
   records,
   checkAccess,
   runs,
+  readApplications,
   clusters,
   schedules,
 }: Deps): () => Promise<void> {
   const checkedAt = new Map<string, number>()
+  const failing = new Map<string, { since: number; readAt: number }>()
+  const keyOf = (cluster: Cluster, { vmid }: GuestRow): string => `${cluster.record.id} ${vmid}`
 
-  function isDue(cluster: Cluster, { vmid, startedAt, state }: GuestRow): boolean {
+  function mayRead(cluster: Cluster, { vmid, startedAt, state }: GuestRow): boolean {
+    if (!(records.guest(cluster, vmid) ?? records.host(cluster, vmid))) return false
+    if (state !== 'running' || !startedAt || unixSeconds(clock) - startedAt < bootSec) return false
+    return !records.forRun(cluster, null).isUpdating(vmid)
+  }
+
+  function isCheckDue(cluster: Cluster, guest: GuestRow): boolean {
+    const { vmid, startedAt } = guest
     const [stored, host] = [records.guest(cluster, vmid), records.host(cluster, vmid)]
-    if (!(stored ?? host) || state !== 'running' || !startedAt || unixSeconds(clock) - startedAt < bootSec) return false
-    const reports = records.reports(cluster, vmid)
-    if (reports.some((report) => records.isRunning(report) || records.isFollowedUp(report))) return false
-    return latestInstallations(reports.map(({ report }) => report)).some((last) => {
+    if (!startedAt || startedAt <= (checkedAt.get(keyOf(cluster, guest)) ?? 0)) return false
+    if (isOutdated(stored) || isOutdated(host)) return true
+    return latestInstallations(records.reports(cluster, vmid).map(({ report }) => report)).some((last) => {
       const seenAt = last.application ? host && (host.listing?.checkedAt ?? 0) : stored && (stored.count?.at ?? 0)
-      const triedAt = checkedAt.get(`${cluster.record.id} ${vmid}`) ?? 0
-      return needsUser(last) && seenAt !== null && startedAt > Math.max(seenAt, triedAt)
+      return needsUser(last) && seenAt !== null && startedAt > seenAt
     })
   }
 
-  async function recheck(cluster: Cluster, guest: GuestRow) {
-    const now = unixSeconds(clock)
-    const key = `${cluster.record.id} ${guest.vmid}`
-    checkedAt.set(key, now)
+  async function actorFor(cluster: Cluster, guest: GuestRow): Promise<Actor | null> {
     const schedule = schedules().find((candidate) => mayEnterGuest(candidate, cluster, guest))
     const access = schedule && (await checkAccess(schedule, cluster))
-    if (!access || 'lost' in access) return
+    return access && 'actor' in access ? access.actor : null
+  }
+
+  async function recheck(cluster: Cluster, guest: GuestRow): Promise<void> {
+    const [now, key] = [unixSeconds(clock), keyOf(cluster, guest)]
+    checkedAt.set(key, now)
+    const actor = await actorFor(cluster, guest)
+    if (!actor) return
     const request = { runbook: 'guest-update-check', input: { vmids: [guest.vmid] } }
-    const plan = await runs.plan(access.actor, request)
+    const plan = await runs.plan(actor, request)
     if (canStart({ plan }))
-      await runs.start(access.actor, { ...request, hash: plan.hash, key: `recheck:${guest.vmid}-${now}` })
+      await runs.start(actor, { ...request, hash: plan.hash, key: `recheck:${guest.vmid}-${now}` })
     else if (plan.busyWith !== null) checkedAt.delete(key)
   }
 
+  /** Without a run, which would fill the list of changes, and without asking the registries. */
+  async function rereadIfFailing(cluster: Cluster, guest: GuestRow): Promise<void> {
+    const [now, key] = [unixSeconds(clock), keyOf(cluster, guest)]
+    const host = records.host(cluster, guest.vmid)
+    if (!host?.listing || failingApplicationsIn(host).length === 0) return void failing.delete(key)
+    const { since, readAt } = failing.get(key) ?? { since: now, readAt: 0 }
+    const isDue = Math.abs(now - Math.max(readAt, host.listing.listedAt)) >= rereadSec(now - since)
+    const isFree = !guest.beingChanged && guest.lock === null
+    failing.set(key, { since, readAt: isDue && isFree ? now : readAt })
+    const actor = isDue && isFree && (await actorFor(cluster, guest))
+    if (actor) await readApplications(actor, guest.vmid)
+  }
+
   return async () => {
-    for (const cluster of clusters().filter(({ freeze }) => !freeze))
+    for (const cluster of clusters()) {
+      await noteRollbacksAndRestores(cluster, records)
+      if (cluster.freeze) continue
       for (const guest of cluster.sharedPoller()?.clusterState().guests.values() ?? [])
-        if (isDue(cluster, guest))
-          await recheck(cluster, guest).catch((error: unknown) =>
+        if (mayRead(cluster, guest))
+          await (isCheckDue(cluster, guest) ? recheck : rereadIfFailing)(cluster, guest).catch((error: unknown) =>
             log.warn({ err: error }, 'a guest could not be checked again'),
           )
+    }
   }
 }

@@ -19,6 +19,7 @@ import type { Log } from '../../runtime/log.ts'
 import type { BoardTokens } from '../../users/boards/tokens.ts'
 import type { Sessions } from '../../users/sessions/sessions.ts'
 import type { SshAccessService } from '../channel/service.ts'
+import { isOfferOutdated } from '../guest-updates/ways-back.ts'
 import { createApplicationService } from '../applications/service.ts'
 import { createRecheck } from '../guest-updates/recheck.ts'
 import { createUpdateRecords } from '../guest-updates/records.ts'
@@ -193,7 +194,18 @@ export async function createRuns(deps: Deps) {
     },
   })
   const scheduled = createScheduledChanges({ clock, scheduler, sessions, tokens, roots })
-  const service = createRunService({ clock, executor, roots, sessions, tokens, scheduler, scheduled, makePlan, store })
+  const service = createRunService({
+    clock,
+    executor,
+    roots,
+    sessions,
+    tokens,
+    scheduler,
+    scheduled,
+    makePlan,
+    store,
+    isOfferOutdated: (offer, run, viewer) => isOfferOutdated(offer, { run, viewer, records: updateRecords }),
+  })
   const cleanUps = createCleanUps({ clock, log, store, service, scheduler, makePlan, credentials })
   const scheduleProblems = createScheduleProblems(
     clock,
@@ -295,6 +307,7 @@ export async function createRuns(deps: Deps) {
       clusters,
       records: updateRecords,
       runs: service,
+      readApplications: (actor, vmid) => applications.readAgain(actor, vmid),
       schedules: () => scheduler.all().filter(isRecurring),
     }),
     testToken,

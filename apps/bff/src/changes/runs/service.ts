@@ -1,6 +1,6 @@
 import type { PlannedStep, RunPlan, RunReply, RunRow } from '@steward/contracts'
 import type { TicketAuth } from '@steward/pve-client'
-import { findRunbook, planFromReadings, transition, type Json, type RunRecord } from '@steward/runbooks'
+import { findRunbook, planFromReadings, transition, type Json, type NextRun, type RunRecord } from '@steward/runbooks'
 import type { StoredRun } from '../../data/store/tables/stored-run.ts'
 import { AppError } from '../../runtime/app-error.ts'
 import { unixSeconds } from '../../runtime/clock.ts'
@@ -69,6 +69,8 @@ type Deps = StarterDeps & {
   scheduler: Pick<Scheduler, 'all' | 'ofRun' | 'runByKey' | 'wake'>
   scheduled: ScheduledChanges
   makePlan: Planner
+  /** Whether an offer that a run has made at its end no longer fits. */
+  isOfferOutdated: (offer: NextRun, run: RunRecord, viewer: Viewer) => boolean
 }
 
 export function createRunService(deps: Deps): RunService {
@@ -183,7 +185,12 @@ export function createRunService(deps: Deps): RunService {
     },
     async read(viewer, id) {
       const run = await find(viewer, id)
-      return maskRunReply(await toRunReply(run, { viewer, store, now: unixSeconds(clock) }), run.record, viewer)
+      const isOutdated = (offer: NextRun) => deps.isOfferOutdated(offer, run.record, viewer)
+      return maskRunReply(
+        await toRunReply(run, { viewer, store, now: unixSeconds(clock), isOutdated }),
+        run.record,
+        viewer,
+      )
     },
     async decide(actor, id, what) {
       await find(actor, id)

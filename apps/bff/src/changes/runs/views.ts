@@ -117,7 +117,7 @@ const problemOf = (record: RunRecord): RunReply['problem'] =>
 /** A run as shown on its own page: the planned steps, each with its state. */
 export async function toRunReply(
   stored: StoredRun,
-  context: { viewer: Viewer; store: RunStore; now: number },
+  context: { viewer: Viewer; store: RunStore; now: number; isOutdated: (offer: NextRun) => boolean },
 ): Promise<RunReply> {
   const { viewer, store } = context
   const { record, plan } = stored
@@ -146,7 +146,7 @@ export async function toRunReply(
   // The suggestions of a reverted run are for a state that no longer exists.
   const isReverted = revert[0] && (await store.isFollowedBy(record, revert[0]))
   const isOutlived = [stored, ...children].some((run) => hasFormerGuest(run.record, viewer))
-  const offers = isReverted || isOutlived ? [] : suggested
+  const offers = isReverted || isOutlived ? [] : suggested.filter((offer) => !context.isOutdated(offer))
   return {
     ...(await toRunRow(stored, store, viewer)),
     ...(whereabouts && { guests: whereabouts.guests }),

@@ -29,6 +29,7 @@ const broken = {
   restoredAt: null,
   rollback: null,
   checkedPage: null,
+  hasOldImages: true,
   hasWayBack: true,
 }
 const undone = { outcome: 'rolled-back', rollback: 'guest', rolledBackAt: 1130, restoredAt: 1200, areTagsBack: true }

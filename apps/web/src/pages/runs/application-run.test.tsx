@@ -39,6 +39,7 @@ const record = {
   restoredAt: null,
   rollback: null,
   checkedPage: null,
+  hasOldImages: true,
   hasWayBack: true,
 }
 

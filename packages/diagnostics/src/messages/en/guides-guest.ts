@@ -113,6 +113,9 @@ export const guidesGuest = {
   'update-guest.title': 'Update the guest',
   'update-guest.steps':
     'Update {{name}} on its Updates tab. Steward takes a snapshot or backup first, and checks the guest afterwards.\nTo keep it up to date, add it to an update schedule.',
+  'repair-application.title': 'Repair the application',
+  'repair-application.steps':
+    'Open the application on the guest’s page for the state of its services and their last log lines.\nFor the whole log, run this in the project’s directory:\n$ docker compose logs\nIf the guest has a daily check, Steward reads it again every few minutes until the application works.',
   'choose-automatic-rollback.title': 'Choose for each guest',
   'choose-automatic-rollback.steps':
     'A rollback loses what a guest has written since its snapshot, such as mail or orders.\nFor a guest that keeps no such data, open its Updates tab and turn on “Roll back automatically”.',

@@ -107,6 +107,9 @@ export const guidesGuest = {
   'update-guest.title': '更新客户机',
   'update-guest.steps':
     '在“更新”标签页中更新 {{name}}。Steward 会先创建快照或备份，之后检查客户机。\n如要使其保持最新，请将它加入更新计划任务。',
+  'repair-application.title': '修复应用',
+  'repair-application.steps':
+    '在客户机页面打开该应用，查看各服务的状态及其最后的日志行。\n如需完整日志，请在项目目录中运行：\n$ docker compose logs\n如果客户机设有每日检查，Steward 会每隔几分钟重新读取，直到应用恢复正常。',
   'choose-automatic-rollback.title': '为每个客户机分别选择',
   'choose-automatic-rollback.steps':
     '回滚会丢失客户机在快照之后写入的内容，例如邮件或订单。\n对于不保存此类数据的客户机，请打开其“更新”标签页并开启“自动回滚”。',

@@ -18,9 +18,7 @@ export const homeLabRegistry: Readonly<Record<string, PublishedImageDescription>
   [immich]: { version: '2.2.0', migrates: true },
 }
 
-const mongoFault = { fault: 'restarting', error: 'MongoDB 5.0+ requires a CPU with AVX support' } as const
-
-export const dockerHostApplications = ({ isWikiBroken = false } = {}): DockerDescription => ({
+export const dockerHostApplications: DockerDescription = {
   projects: [
     {
       name: 'mealie',
@@ -50,11 +48,11 @@ export const dockerHostApplications = ({ isWikiBroken = false } = {}): DockerDes
       tool: 'Portainer',
       services: [
         { name: 'wiki', image: 'growilabs/growi:latest', port: 3001, volumes: ['uploads'] },
-        { name: 'mongo', image: 'mongo:8', volumes: ['db'], ...(isWikiBroken && mongoFault) },
+        { name: 'mongo', image: 'mongo:8', volumes: ['db'] },
       ],
     },
   ],
-})
+}
 
 export const immichApplications: DockerDescription = {
   projects: [

@@ -2,7 +2,6 @@ import { nextRun } from '../../sim/calendar.ts'
 import type { DiskDescription, NodeDescription, TaskDescription, WorldDescription } from '../../world/description.ts'
 import { backupNights } from './backup-nights.ts'
 import { backupVolume, day, describeContainer, gib, hour, minute } from './common.ts'
-import { dockerHostApplications } from './home-lab-applications.ts'
 
 const nights = 14
 const keptDaily = 7
@@ -127,9 +126,6 @@ export function withDemoHistory(lab: WorldDescription, now: number): WorldDescri
       ...(guest.vmid === 104 && { faults: { episodes: [shortOfMemory(now)] } }),
       ...(guest.vmid === 112 && {
         config: { ...guest.config, mp0: '/mnt/recordings,mp=/media/frigate', dev0: '/dev/dri/renderD128,gid=44' },
-      }),
-      ...(guest.vmid === 113 && {
-        system: { ...guest.system, docker: dockerHostApplications({ isWikiBroken: true }) },
       }),
       ...(guest.vmid === 900 && { config: { ...guest.config, ...usableTemplate } }),
     })),

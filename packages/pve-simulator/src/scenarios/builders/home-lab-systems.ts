@@ -79,7 +79,7 @@ const systems: Readonly<Record<number, GuestSystemDescription>> = {
   112: { services: services({ docker: null }), docker: frigateApplications },
   113: {
     services: services({ docker: 443, containerd: null }),
-    docker: dockerHostApplications(),
+    docker: dockerHostApplications,
     containers: [{ name: 'traefik', image: 'traefik:v3.5', healthy: true }],
     mounts: [{ path: '/mnt/nas', type: 'nfs4', source: 'nas.home.arpa:/volume1/apps' }],
     packages: [

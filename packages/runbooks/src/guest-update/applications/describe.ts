@@ -19,7 +19,7 @@ const stopCodes = [0, 137, 143]
 export function serviceStateOf(container: DockerContainer): ApplicationService['state'] {
   const { state, health, restarts, uptimeSec, exitCode } = container
   if (state === 'restarting') return state
-  if (container.isOutOfMemory) return 'exited'
+  if (container.isOutOfMemory || container.isKilled) return 'exited'
   // One that Docker could not start is still "created", with the code 128.
   if (state !== 'running') return state !== 'paused' && !stopCodes.includes(exitCode) ? 'exited' : 'stopped'
   if (restarts > 0 && (uptimeSec ?? steadySec) < steadySec) return 'restarting'

@@ -5,10 +5,11 @@ import type { UpdateReport } from '../../reader/guest-update.ts'
 import { say } from '../../say.ts'
 import { applicationObstacle } from '../access.ts'
 import { resolveIfRepaired } from '../count.ts'
-import { lastInstalling } from '../report.ts'
+import { lastInstalling, mayHaveDamaged } from '../report.ts'
+import { judgeSample } from '../sample.ts'
 import { coverageOf } from './coverage.ts'
 import { isActive, newerImagesOf, servicesOf, serviceStateOf, stateOf } from './describe.ts'
-import { applicationScope } from './scopes.ts'
+import { applicationScope, guestScope } from './scopes.ts'
 
 export type ListingResult = { listing: StoredListing } | { obstacle: TranslatableMessage }
 
@@ -95,14 +96,38 @@ export function failedJobOf({ application }: UpdateReport, { containers }: Compo
   return containers.find((it) => isJob(it) && serviceStateOf(it) === 'exited')?.service ?? undefined
 }
 
+/** If a restore has undone a failed update and the guest works as before it, that counts as the update's rollback. */
+async function noteReverted(guest: GuestNow, report: UpdateReport, pve: PveReader): Promise<void> {
+  const { wasReverted: isKnown, ...rest } = report
+  const { application, wentBackAt } = report
+  const before = wentBackAt !== undefined && mayHaveDamaged(rest) ? application?.guestBefore : undefined
+  const sample = application && before && (await guestScope(application.name).sample(guest, before.webPage, pve))
+  const verdict = before && sample && (await judgeSample(guest, { before, sample, hasBooted: true }, pve))
+  if (!application || wentBackAt === undefined || verdict?.kind !== 'works') {
+    if (!isKnown) await pve.guestUpdate.saveReport(guest.vmid, { ...report, wasReverted: true })
+    return
+  }
+  const { stillFailing: _, ...own } = application
+  await pve.guestUpdate.saveReport(guest.vmid, {
+    ...rest,
+    rollback: 'done',
+    rolledBackAt: wentBackAt,
+    verdicts: { ...report.verdicts, 'check-rollback': verdict },
+    verdictTimes: { ...report.verdictTimes, 'check-rollback': pve.now() },
+    // The tags are in Docker's directory, which has gone back with the old containers.
+    application: { ...own, isRolledBackByUser: true, areTagsBack: true },
+  })
+}
+
 /** Brings the last update of each project up to date with what a user has done since, in Steward or not. */
 export async function reviewUpdates(guest: GuestNow, { projects }: StoredListing, pve: PveReader): Promise<void> {
   const reports = await pve.guestUpdate.reports(guest.vmid)
   for (const project of projects) {
     const { name } = project
     const report = lastInstalling(reports, name)
-    if (!report || report.wasReverted) continue
-    if (wasReverted(report, project)) await pve.guestUpdate.saveReport(guest.vmid, { ...report, wasReverted: true })
+    if (!report) continue
+    if (wasReverted(report, project)) await noteReverted(guest, report, pve)
+    else if (report.wasReverted) continue
     // The baseline lacks a service that had failed before.
     else if (!(failedJobOf(report, project) ?? failingServiceOf(report, project)))
       await resolveIfRepaired(guest, newerImagesOf(project).length, pve, { name, scope: applicationScope(name) })

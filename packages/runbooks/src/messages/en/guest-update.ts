@@ -19,6 +19,7 @@ export const guestUpdate = {
   'guest-update.agent-silent': 'The guest agent does not respond. Start qemu-guest-agent in the VM.',
   'guest-update.agent-blocked':
     'The guest agent may not run commands. To allow it, edit /etc/sysconfig/qemu-ga in the VM and restart the agent.',
+  'guest-update.went-back': 'The guest has been rolled back or restored since the last check',
   'guest-update.not-running': 'The guest is not running',
   'guest-update.root-only': 'Containers are updated over SSH access, which only root@pam can use',
   'guest-update.no-ssh': 'Containers are updated over SSH access, which is not set up for {{node}} or did not respond',

@@ -19,6 +19,7 @@ export const guestUpdate = translationOf<typeof english>()({
   'guest-update.agent-silent': 'Guest Agent 无响应。请在虚拟机中启动 qemu-guest-agent。',
   'guest-update.agent-blocked':
     'Guest Agent 不允许运行命令。如需允许，请在虚拟机中编辑 /etc/sysconfig/qemu-ga 并重启代理。',
+  'guest-update.went-back': '上次检查之后，客户机已被回滚或恢复',
   'guest-update.not-running': '客户机未运行',
   'guest-update.root-only': '容器通过 SSH 访问进行更新，只有 root@pam 可以使用',
   'guest-update.no-ssh': '容器通过 SSH 访问更新，但 {{node}} 的 SSH 访问未设置或没有响应',

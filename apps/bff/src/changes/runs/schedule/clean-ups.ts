@@ -5,6 +5,7 @@ import { unixSeconds, type Clock } from '../../../runtime/clock.ts'
 import type { Log } from '../../../runtime/log.ts'
 import type { Credentials } from '../credentials.ts'
 import { toEngineError } from '../execute/errors.ts'
+import { readingsOutdatedBy } from '../execute/outdated-readings.ts'
 import type { Planner } from '../plan/plans.ts'
 import type { RunService } from '../service.ts'
 import { previewRunOf } from './next-run.ts'
@@ -40,9 +41,16 @@ const lateSec = 30 * 86_400
 const againMs = 60_000
 const keeping = 'guest-snapshot-keep'
 
+/** The guests of which a run may have removed a snapshot, as a restore does. One with a clean-up looks after its own. */
+const changedSnapshotsOf = (run: RunRecord): string[] =>
+  leaving.includes(run.runbook)
+    ? []
+    : readingsOutdatedBy([run]).flatMap(({ round, target }) => (round === 'snapshots' ? (target ?? []) : []))
+
 /** Whether a run was about what a clean-up would remove. The subject of that is a guest, or a save point's name. */
 function concerns(done: RunRecord, cleanUp: Pick<RunRecord, 'runbook' | 'input'>): boolean {
   const subjectOf = ({ runbook, input }: typeof cleanUp) => findRunbook(runbook)?.subject(input).id
+  if (changedSnapshotsOf(done).includes(subjectOf(cleanUp) ?? '')) return true
   if (done.runbook === keeping) return [subjectOf(done), propertiesOf(done.input).name].includes(subjectOf(cleanUp))
   return done.runbook === cleanUp.runbook && subjectOf(done) === subjectOf(cleanUp)
 }
@@ -68,7 +76,7 @@ export function createCleanUps({ clock, log, store, service, scheduler, makePlan
     handled.add(record.id)
   }
 
-  /** Ends the schedules that a manual clean-up or a Keep has made unnecessary, so that no sign-in is kept for them. */
+  /** Ends the schedules that a manual clean-up, a Keep or a restore has made unnecessary, so that no sign-in is kept for them. */
   async function skipNeedless(done: RunRecord) {
     for (const schedule of scheduler.all()) {
       if (schedule.follows === null || schedule.cluster !== done.cluster) continue
@@ -114,9 +122,11 @@ export function createCleanUps({ clock, log, store, service, scheduler, makePlan
     note(ended) {
       // A retried child run can turn its batch into a success.
       if (ended && ended.parent !== null && handled.delete(ended.parent)) dueAtMs = 0
-      if (ended && !(hasRunEnded(ended) && [...leaving, ...cleaning, keeping].includes(ended.runbook))) return
-      if (ended && [...cleaning, keeping].includes(ended.runbook) && ended.planned?.follows === undefined)
-        doneByHand.push(ended)
+      if (ended && !hasRunEnded(ended)) return
+      const mayHaveCleaned =
+        ended && ([...cleaning, keeping].includes(ended.runbook) || changedSnapshotsOf(ended).length > 0)
+      if (ended && !mayHaveCleaned && !leaving.includes(ended.runbook)) return
+      if (mayHaveCleaned && ended.planned?.follows === undefined) doneByHand.push(ended)
       dueAtMs = 0
       void check()
     },

@@ -29,7 +29,7 @@ export function useWaysBack(run: RunReply, application?: ApplicationDetails, rec
   if (!record.hasWayBack) {
     // A rollback is only complete once the tags name the old images.
     const isIncomplete = record.rollback !== null && !record.areTagsBack && application.last?.run === record.run
-    return { whole: null, images: isIncomplete ? planOf({ imagesOnly: true }) : null }
+    return { whole: null, images: isIncomplete || record.hasOldImages ? planOf({ imagesOnly: true }) : null }
   }
   const restore = update.data?.next.find(({ runbook }) => runbook === 'guest-restore')
   const fromBackup = restore && { label: translateRunMessage(t, restore.title), link: linkToNextRun(cluster, restore) }

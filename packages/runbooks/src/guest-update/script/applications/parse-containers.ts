@@ -66,6 +66,7 @@ export function readContainers(frame: Frame, storage?: Storage): LabelledContain
     const labels = new Map(valuesOf(rows, 'label').map(([key = '', value = '']) => [key, value]))
     const state = oneOf(['running', 'restarting', 'paused', 'created'], status) ?? 'exited'
     const isUp = state === 'running' || state === 'restarting'
+    const isKeptRunning = policy === 'always' || policy === 'unless-stopped'
     const service = composeLabel(labels, 'project') && composeLabel(labels, 'service')
     const [network, wasKilled] = valuesOf(rows, 'host')[0] ?? []
     const container: DockerContainer = {
@@ -84,6 +85,8 @@ export function readContainers(frame: Frame, storage?: Storage): LabelledContain
       // At boot, Docker may start a container before the one whose network it uses, and does not try a second time.
       startsAtBoot: network !== 'container:' && (policy === 'always' || (policy === 'unless-stopped' && isUp)),
       ...(state === 'exited' && wasKilled === 'true' && { isOutOfMemory: true as const }),
+      // Docker starts a container with one of these policies again, unless it was told to stop it.
+      ...(state === 'exited' && exitCode === '137' && !isKeptRunning && { isKilled: true as const }),
       ports: portsOf(rows, web.get(name)),
       mounts: storage?.mountsOf(rows) ?? [],
       remoteDatabases: databasesOf(name),

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { servicesOf } from '../../applications/describe.ts'
 import { parseApplicationHealth, parseApplicationJob, parseApplicationListing, parseGuestInspection } from '../index.ts'
 import {
   applicationCount,
@@ -86,6 +87,14 @@ test('a container in the network of another may not start at boot, and one that 
   const withHost = (row: string): [string, string] => ['|["label",', `|["host",${row}]\n|["label",`]
   expect(first(withHost('"container:",false'))?.startsAtBoot).toBe(false)
   expect(first(withHost('"bridge",true'), ['"running"', '"exited"'])?.isOutOfMemory).toBe(true)
+})
+
+test.each([
+  ['"unless-stopped"', 'stopped'],
+  ['"no"', 'exited'],
+])('a container with the policy %s and the exit code 137 is %s', (policy, state) => {
+  const [project] = listed(['"running",0', '"exited",137'], ['"unless-stopped"', policy]).projects
+  expect(project && servicesOf(project)).toMatchObject([{ state }])
 })
 
 test.each([
