@@ -15,6 +15,7 @@ const placementRows: Row[] = [
   poolFull,
   ...storageRows('fast'),
   vmidTaken('rule.vmid-taken'),
+  ['the datacenter forbids the VMID', { 'cluster.vmidRefusal': 'guest ID 500 was used before' }, 'vmid.forbidden'],
   ['a hidden guest has the VMID', { 'guest.ownerOf': { name: null } }, 'vmid.taken-hidden'],
   ['the node is offline', { alder: { online: false } }, 'template.node-offline'],
 ]

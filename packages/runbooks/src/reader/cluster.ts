@@ -87,6 +87,8 @@ export type ClusterReader = {
   vmidReferences(vmids: readonly number[], options?: { unlessInBatch: boolean }): Promise<VmidReferences>
   /** The datacenter's range for new VMIDs, without `upper` itself; null when no range is set. */
   vmidRange(): Promise<VmidRange | null>
+  /** PVE's words if the datacenter's option `next-id` forbids a new guest with this VMID. */
+  vmidRefusal(vmid: number): Promise<string | null>
   /** Tags as PVE stores them: in lower case, unless the datacenter's options distinguish case. */
   storedTags(tags: string): Promise<string>
   pools(): Promise<readonly string[]>

@@ -158,6 +158,7 @@ const isProtected: Situation = { files: [backup(18), backup(19, { protected: tru
 
 test.each<[string, string, done: Situation, notDone: Situation]>([
   ['allocate', 'no-vmid', {}, { 'guest.ownerOf': { name: null } }],
+  ['allocate', 'vmids-forbidden', {}, { 'cluster.vmidRefusal': 'guest ID 999000099 was used before' }],
   ['protect', 'unprotected', isProtected, {}],
   ['restore', 'not-ours', {}, { 'guest.pool': null }],
   ['disconnect', 'not-isolated', {}, connected],

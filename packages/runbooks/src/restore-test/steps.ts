@@ -72,14 +72,24 @@ function allocateStep({ original }: Test): Step {
   async function freeVmid(pve: PveReader): Promise<number | null> {
     const vmids = Array.from({ length: testVmids.last - testVmids.first + 1 }, (_, at) => testVmids.first + at)
     const referenced = new Set((await pve.cluster.vmidReferences(vmids)).found.map(({ vmid }) => vmid))
-    for (const vmid of vmids) if (!referenced.has(vmid) && (await pve.guest.ownerOf(vmid)) === null) return vmid
+    for (const vmid of vmids)
+      if (
+        !referenced.has(vmid) &&
+        (await pve.guest.ownerOf(vmid)) === null &&
+        (await pve.cluster.vmidRefusal(vmid)) === null
+      )
+        return vmid
     return null
   }
   return {
     id: 'allocate',
     title: say('template.allocate'),
     act: null,
-    verify: async (pve) => ((await freeVmid(pve)) === null ? say('restore-test.no-vmid', testVmids) : null),
+    async verify(pve) {
+      if ((await freeVmid(pve)) !== null) return null
+      const isForbidden = (await pve.cluster.vmidRefusal(testVmids.last)) !== null
+      return say(isForbidden ? 'restore-test.vmids-forbidden' : 'restore-test.no-vmid', testVmids)
+    },
     waitSec: 0,
     outputs: {
       vmid: async (pve) => (await freeVmid(pve)) ?? testVmids.last,

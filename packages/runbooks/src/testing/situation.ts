@@ -174,6 +174,7 @@ function guestAnswers({ guest, other, config, pending = {}, tasks = [] }: Situat
     'cluster.freeVmids': [102],
     'cluster.vmidReferences': { found: [], isComplete: true },
     'cluster.vmidRange': null,
+    'cluster.vmidRefusal': null,
     'cluster.pools': ['family'],
     'cluster.usedAddresses': { used: [], unread: [] },
     'outside.greeting': null,

@@ -169,6 +169,7 @@ export const guestState: readonly CauseDefinition[] = [
     match: [
       /(?:VM|CT) \d+ already exists|config file already exists/,
       /Guest with ID '\d+' already exists/,
+      /guest ID \d+ is already in use/,
       /Could not reserve ID \d+, already taken/,
     ],
     en: [
@@ -183,6 +184,26 @@ export const guestState: readonly CauseDefinition[] = [
       'unable to create VM 210: config file already exists',
       "Guest with ID '210' already exists on remote cluster",
       'Could not reserve ID 210, already taken',
+      'guest ID 210 is already in use',
+    ],
+  },
+  {
+    id: 'vmid-forbidden',
+    match: /guest ID \d+ was used before|boundary \d+ of the next-id range/,
+    en: [
+      'the datacenter forbids this VMID',
+      'The option next-id enforces a range, or that no VMID is used twice.',
+      'Choose another VMID, or turn off “enforce” in that option.',
+    ],
+    zh: [
+      '数据中心禁止使用此 VMID',
+      '其 next-id 选项强制限定了范围，或禁止重复使用 VMID。',
+      '请选择其他 VMID，或在该选项中关闭“enforce”。',
+    ],
+    manual: 'request',
+    examples: [
+      'unable to create VM 210 - guest ID 210 was used before',
+      'guest ID 210 is not below the upper boundary 200 of the next-id range',
     ],
   },
   {

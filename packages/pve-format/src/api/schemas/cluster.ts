@@ -187,7 +187,14 @@ export const ClusterOptions = z.looseObject({
   'allowed-tags': optionalKey(z.array(text)),
   description: optionalKey(text),
   ha: optionalKey(z.looseObject({ shutdown_policy: optionalKey(text) })),
-  'next-id': optionalKey(z.looseObject({ lower: optionalKey(numeric), upper: optionalKey(numeric) })),
+  'next-id': optionalKey(
+    z.looseObject({
+      lower: optionalKey(numeric),
+      upper: optionalKey(numeric),
+      unique: optionalKey(flag),
+      enforce: optionalKey(flag),
+    }),
+  ),
   'tag-style': optionalKey(z.looseObject({ 'case-sensitive': optionalKey(flag) })),
   mac_prefix: optionalKey(text),
   keyboard: optionalKey(text),

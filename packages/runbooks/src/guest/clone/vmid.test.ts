@@ -12,6 +12,7 @@ test('a chosen VMID is checked, and problems are named', () => {
   expect(said({ ...free, owner: { name: null } })).toEqual(['block vmid.taken-hidden'])
   expect(said({ ...free, range: { lower: 100, upper: 500 } })).toEqual(['warning vmid.outside'])
   expect(said({ ...free, range: { lower: 500, upper: 501 } })).toEqual(['ok vmid.free'])
+  expect(said({ ...free, refusal: 'guest ID 500 was used before' })).toEqual(['block vmid.forbidden'])
   expect(vmidChecks(undefined, null)).toEqual([])
 })
 

@@ -20,13 +20,17 @@ export type VmidReadings = {
   range: VmidRange | null
   /** Missing if the VMID is in use, and in the runs of earlier releases. */
   references?: VmidReferences
+  /** Why the datacenter forbids it. */
+  refusal?: string
 }
 
 export async function readVmid(vmid: number | undefined, pve: PveReader): Promise<VmidReadings | null> {
   if (vmid === undefined) return null
   const [owner, range] = await Promise.all([pve.guest.ownerOf(vmid, { fresh: true }), pve.cluster.vmidRange()])
+  const refusal = owner ? null : await pve.cluster.vmidRefusal(vmid)
   return {
     owner,
+    ...(refusal !== null && { refusal }),
     range: range && { ...range },
     ...(!owner && { references: await pve.cluster.vmidReferences([vmid]) }),
   }
@@ -38,7 +42,7 @@ export function vmidChecks(
   type: GuestKind = 'qemu',
 ): RunCheck[] {
   if (vmid === undefined || !readings) return []
-  const { owner, range, references } = readings
+  const { owner, range, references, refusal } = readings
   if (owner)
     return [
       block(
@@ -46,6 +50,7 @@ export function vmidChecks(
         owner.name === null ? say('vmid.taken-hidden', { vmid }) : say('rule.vmid-taken', { vmid, name: owner.name }),
       ),
     ]
+  if (refusal !== undefined) return [block('vmid', say('vmid.forbidden', { vmid, words: refusal }))]
   const isOutside = range !== null && (vmid < range.lower || vmid >= range.upper)
   const warnings = listChecks(
     isOutside && warn('vmid', say('vmid.outside', { vmid, lower: range.lower, upper: range.upper - 1 })),

@@ -4,6 +4,7 @@ export const newGuest = {
   'vmid.use': 'Use VMID {{vmid}}',
   'vmid.free': 'VMID {{vmid}} is free',
   'vmid.taken-hidden': 'VMID {{vmid}} is used by a guest that you have no permission for',
+  'vmid.forbidden': 'The datacenter’s option next-id forbids VMID {{vmid}}: {{words}}',
   'vmid.outside': 'VMID {{vmid}} is outside the range of this datacenter ({{lower}} to {{upper}})',
   'vmid.prunes_one':
     'Backups of the new guest would prune {{count}} backup of the removed guest {{vmid}} on {{storage}}, from {{day}}, unless the retention keeps all. Choose another VMID, or protect it first.',

@@ -34,6 +34,8 @@ export const restoreTest = {
   'restore-test.step-remove': 'Remove the copy',
   'restore-test.step-unprotect': 'Remove the protection from the backup',
   'restore-test.step-result': 'Record the result',
+  'restore-test.vmids-forbidden':
+    'The datacenter’s option next-id forbids the VMIDs {{first}} to {{last}}, which tests use. Turn off “enforce” there, or raise its upper bound and turn off “unique”.',
   'restore-test.no-vmid': 'The VMIDs {{first}} to {{last}} are all in use',
   'restore-test.unprotected': 'The backup could not be protected from pruning',
   'restore-test.still-protected': 'The backup is still protected',

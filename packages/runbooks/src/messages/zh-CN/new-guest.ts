@@ -6,6 +6,7 @@ export const newGuest = translationOf<typeof english>()({
   'vmid.use': '使用 VMID {{vmid}}',
   'vmid.free': 'VMID {{vmid}} 可用',
   'vmid.taken-hidden': 'VMID {{vmid}} 已被一台您无权查看的客户机占用',
+  'vmid.forbidden': '数据中心的 next-id 选项禁止使用 VMID {{vmid}}：{{words}}',
   'vmid.outside': 'VMID {{vmid}} 超出此数据中心的范围（{{lower}} 至 {{upper}}）',
   'vmid.prunes':
     '除非保留策略为全部保留，否则新客户机的备份会清理掉 {{storage}} 上已删除客户机 {{vmid}} 的 {{count}} 个备份（最近一份为 {{day}}）。请换一个 VMID，或先保护这些备份。',

@@ -35,6 +35,8 @@ export const restoreTest = translationOf<typeof english>()({
   'restore-test.step-remove': '删除副本',
   'restore-test.step-unprotect': '取消备份的保护',
   'restore-test.step-result': '记录结果',
+  'restore-test.vmids-forbidden':
+    '数据中心的 next-id 选项禁止使用测试所需的 VMID {{first}} 至 {{last}}。请在该选项中关闭“enforce”，或提高其上限并关闭“unique”。',
   'restore-test.no-vmid': 'VMID {{first}} 至 {{last}} 均已被占用',
   'restore-test.unprotected': '无法保护该备份不被清理',
   'restore-test.still-protected': '该备份仍受保护',

@@ -35,6 +35,7 @@ export const newGuests = {
   'template.cpu-old': [field('image')],
   'template.node-offline': [field('node'), wake],
   'template.not-one': [unsupported],
+  'vmid.forbidden': [otherVmid],
   'vmid.taken-hidden': [otherVmid],
   'wanted.address-twice': [anyField],
   'wanted.no-cloud-init': [anyField],

@@ -65,6 +65,7 @@ export const clusterReader = (
   freeVmids: vmids.freeVmids,
   vmidReferences: vmids.vmidReferences,
   vmidRange: vmids.vmidRange,
+  vmidRefusal: vmids.vmidRefusal,
   async storedTags(tags) {
     if (tags === tags.toLowerCase()) return tags
     // Without permission to read the options, PVE's default applies: lower case (pve-guest-common:

@@ -6,7 +6,9 @@ import type { ReaderView } from '../reader-context.ts'
 import { vmidReads } from './vmids.ts'
 
 type World = {
-  range?: { lower: number; upper: number }
+  range?: { lower: number; upper: number; unique?: number; enforce?: number }
+  /** PVE's words, by the VMID that it refuses. */
+  refusals?: Record<number, string>
   guests: readonly number[]
   promised?: readonly number[]
   /** VMIDs of guests that were created since the last reading. */
@@ -24,6 +26,7 @@ type World = {
 /** PVE returns the lowest free VMID of its range. */
 function reads({
   range,
+  refusals = {},
   guests,
   promised = [],
   made = [],
@@ -37,6 +40,8 @@ function reads({
     clusterOptions: () => (range ? { 'next-id': range } : {}),
     clusterResources: () => [...guests, ...made].map((vmid) => ({ vmid })),
     clusterNextId(params) {
+      const reason = refusals[params.vmid ?? 0]
+      if (reason) throw new PveError({ kind: 'failed', reason, call: 'clusterNextId', path: '/' })
       if (params.vmid !== removed && [...guests, ...made].includes(params.vmid ?? 0))
         throw new PveError({
           kind: 'failed',
@@ -120,6 +125,21 @@ test('the owner of a taken VMID is named', async () => {
   expect(await reads({ guests: [101] }).ownerOf(101)).toEqual({ name: 'web' })
   expect(await reads({ guests: [101] }).ownerOf(102)).toBeNull()
   expect(await reads({ guests: [], made: [102] }).ownerOf(102)).toEqual({ name: '102' })
+})
+
+test('the refusals of PVE 9.3 tell a taken VMID from a forbidden one, and other words tell nothing', async () => {
+  const refusals = { 101: 'guest ID 101 is already in use', 102: 'guest ID 102 was used before', 103: 'occupied' }
+  const vmids = reads({ guests: [], refusals })
+  expect([await vmids.ownerOf(101), await vmids.vmidRefusal(101)]).toEqual([{ name: null }, null])
+  expect([await vmids.ownerOf(102), await vmids.vmidRefusal(102)]).toEqual([null, refusals[102]])
+  await expect(vmids.ownerOf(103)).rejects.toThrow('occupied')
+})
+
+test('VMIDs that may not be used again are skipped', async () => {
+  const range = { lower: 100, upper: 104, unique: 1, enforce: 1 }
+  const vmids = reads({ range, guests: [], refusals: { 101: 'guest ID 101 was used before' } })
+  expect(await vmids.freeVmids(3)).toEqual([100, 102, 103])
+  await expect(vmids.freeVmids(4)).rejects.toThrow('in range [100, 104]')
 })
 
 test('the VMID of a guest that has just been removed is free', async () => {

@@ -3,7 +3,8 @@ import { ReadRefused, type ClusterReader, type GuestReader } from '@steward/runb
 import { readVmidReferences, type ReferenceSources } from './vmid-references.ts'
 import { afresh, type ReferenceCache } from '../read-cache.ts'
 
-export type VmidReads = Pick<ClusterReader, 'freeVmids' | 'vmidRange' | 'vmidReferences'> & Pick<GuestReader, 'ownerOf'>
+export type VmidReads = Pick<ClusterReader, 'freeVmids' | 'vmidRange' | 'vmidRefusal' | 'vmidReferences'> &
+  Pick<GuestReader, 'ownerOf'>
 type Deps = ReferenceSources & {
   isInBatch?: boolean
   referenceCache?: ReferenceCache | undefined
@@ -13,6 +14,14 @@ type Deps = ReferenceSources & {
 
 /** PVE's default range, if the datacenter's options have none (pve-manager: PVE/API2/Cluster.pm, nextid). */
 const usual = { lower: 100, upper: 1_000_000 }
+
+/** PVE's words for a VMID that a guest has, up to 9.2 and since. */
+const inUse = /already (?:exists|in use)/
+/** PVE's words for a free VMID that the option `next-id` forbids (pve-guest-common: src/PVE/GuestID.pm). */
+const forbidden = /guest ID \d+ (?:was used before|is [^"]* of the next-id range)/
+
+const wordsOf = (error: unknown): string =>
+  error instanceof PveError ? `${error.message} ${JSON.stringify(error.fields ?? {})}` : ''
 
 /** Finds VMIDs for new guests. */
 export function vmidReads(deps: Deps): VmidReads {
@@ -26,9 +35,10 @@ export function vmidReads(deps: Deps): VmidReads {
     return row ? (row.name ?? String(vmid)) : null
   }
 
+  const readRules = async () => (await api().call('clusterOptions', {})).data['next-id']
+
   async function vmidRange() {
-    const { data } = await api().call('clusterOptions', {})
-    const set = data['next-id']
+    const set = await readRules()
     return set ? { lower: set.lower ?? usual.lower, upper: set.upper ?? usual.upper } : null
   }
 
@@ -43,8 +53,34 @@ export function vmidReads(deps: Deps): VmidReads {
 
   const nextVmid = async () => Number((await api().call('clusterNextId', {})).data)
 
+  async function vmidRefusal(vmid: number): Promise<string | null> {
+    try {
+      await api().call('clusterNextId', { vmid })
+      return null
+    } catch (error) {
+      if (inUse.test(wordsOf(error))) return null
+      const [words] = forbidden.exec(wordsOf(error)) ?? []
+      if (words === undefined) throw error
+      return words
+    }
+  }
+
+  /** No call lists the VMIDs that were used before, so PVE is asked about each. */
+  async function skipUsedBefore(
+    start: number,
+    count: number,
+    isTaken: (vmid: number) => boolean,
+    upper: number,
+  ): Promise<number[]> {
+    const found: number[] = []
+    for (let vmid = start; vmid < upper && found.length < count; vmid += 1)
+      if (!isTaken(vmid) && (await vmidRefusal(vmid)) === null) found.push(vmid)
+    return found
+  }
+
   return {
     vmidRange,
+    vmidRefusal,
     vmidReferences: async (vmids, options) =>
       options?.unlessInBatch && deps.isInBatch ? { found: [], isComplete: true } : readReferences(vmids),
     async freeVmids(count, first, options) {
@@ -62,10 +98,13 @@ export function vmidReads(deps: Deps): VmidReads {
       for (let vmid = from; vmid < from + count; vmid += 1) if (isTaken(vmid)) from = vmid + 1
       const found = rowFrom(from)
       if (first !== undefined || (count === 1 && from === begun)) return found
-      const { lower, upper } = (await vmidRange()) ?? usual
-      if (from + count <= upper) return found
+      const { lower = usual.lower, upper = usual.upper, ...rules } = (await readRules()) ?? {}
+      const isOnlyOnce = rules.unique === 1 && rules.enforce === 1
+      if (!isOnlyOnce && from + count <= upper) return found
       // There are not enough consecutive free VMIDs, so single free ones are used.
-      const left = Array.from({ length: upper - lower }, (_, at) => lower + at).filter((vmid) => !isTaken(vmid))
+      const left = isOnlyOnce
+        ? await skipUsedBefore(begun, count, isTaken, upper)
+        : Array.from({ length: upper - lower }, (_, at) => lower + at).filter((vmid) => !isTaken(vmid))
       if (left.length >= count) return left.slice(0, count)
       throw new ReadRefused(`unable to get any free VMID in range [${lower}, ${upper}]`)
     },
@@ -77,13 +116,11 @@ export function vmidReads(deps: Deps): VmidReads {
         await api().call('clusterNextId', { vmid })
         return null
       } catch (error) {
+        // PVE looks for a guest first, so this refusal proves that there is none.
+        if (forbidden.test(wordsOf(error))) return null
         if (polled) return polled
         // PVE knows all guests of the cluster, including those created since the last reading.
-        if (
-          error instanceof PveError &&
-          /already exists/.test(`${error.message} ${JSON.stringify(error.fields ?? {})}`)
-        )
-          return { name: await nameOfNewGuest(vmid) }
+        if (inUse.test(wordsOf(error))) return { name: await nameOfNewGuest(vmid) }
         throw error
       }
     },
