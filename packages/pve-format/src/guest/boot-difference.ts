@@ -30,9 +30,11 @@ function kindOf(config: ConfigValues, option: string, otherwise: string): string
   return text.startsWith('virtio-scsi') ? 'virtio-scsi' : text
 }
 
+const ctimeOf = ({ meta = '' }: ConfigValues) => parseProperty(meta).options['ctime']
+
 /**
- * The template of a clone. Only some linked clones name it in their volumes, but every clone keeps its `meta` line, with
- * the second in which the template was created.
+ * The template of a clone. Only some linked clones name it in their volumes, but every clone keeps the second in which
+ * the template was created. The rest of `meta` is the clone's own since PVE 9.3.
  */
 export function findTemplateOf<Guest extends { vmid: number; values: ConfigValues }>(
   clone: ConfigValues,
@@ -40,8 +42,6 @@ export function findTemplateOf<Guest extends { vmid: number; values: ConfigValue
 ): Guest | undefined {
   const templates = guests.filter(({ values }) => isSettingEnabled(values, 'template'))
   const bases = new Set(parseDisks(clone).map(({ volume }) => baseTemplateVmid(volume)))
-  const related = templates.filter(
-    ({ values }) => clone['meta']?.includes('ctime=') && values['meta'] === clone['meta'],
-  )
+  const related = templates.filter(({ values }) => ctimeOf(clone) !== undefined && ctimeOf(values) === ctimeOf(clone))
   return templates.find(({ vmid }) => bases.has(vmid)) ?? (related.length === 1 ? related[0] : undefined)
 }

@@ -107,7 +107,7 @@ async function otherGuestChecks(
 
 /** Configuration keys that PVE keeps at a rollback, or sets itself. */
 const notRestored =
-  /^(?:description|digest|lock|parent|pending|snaptime|snapstate|snapshots|vmstate|vmgenid|running.+|unused\d+)$/
+  /^(?:description|digest|lock|meta|parent|pending|snaptime|snapstate|snapshots|vmstate|vmgenid|running.+|unused\d+)$/
 
 type Settings = { saved: ConfigValues; now: ConfigValues; pending: readonly string[] }
 

@@ -134,7 +134,7 @@ const titles: Readonly<Record<string, Step['title']>> = {
 }
 
 /** PVE writes these itself, or shows them differently in a snapshot. */
-const notCompared = /^(?:description|digest|parent|lock|snap\w+|vmgenid|cipassword|unused\d+|lxc.*)$/
+const notCompared = /^(?:description|digest|meta|parent|lock|snap\w+|vmgenid|cipassword|unused\d+|lxc.*)$/
 
 async function readEditedSettings({ guest, label }: Update, pve: PveReader): Promise<string[]> {
   try {

@@ -31,3 +31,8 @@ test('only what differs is a change', () => {
     { key: 'd', from: null, to: '5' },
   ])
 })
+
+test('the uid that a guest gains with its first write is no change', () => {
+  const changes = changesBetween({ memory: '1', meta: 'ctime=1' }, { memory: '2', meta: 'ctime=1,rtime=2,uid=a' })
+  expect(changes).toEqual([{ key: 'memory', from: '1', to: '2' }])
+})

@@ -16,8 +16,11 @@ export const withRawLines = (before: VersionSettings, now: VersionSettings): Ver
   ...Object.fromEntries(Object.entries(now).filter(([key]) => isRawLxcKey(key))),
 })
 
+/** Nobody can edit `meta`. Since PVE 9.3, any write adds a uid to that of an older guest. */
+const isEditable = (key: string): boolean => key !== 'meta'
+
 export function changesBetween(before: VersionSettings, now: VersionSettings): SettingChange[] {
-  const keys = [...new Set([...Object.keys(before), ...Object.keys(now)])].toSorted()
+  const keys = [...new Set([...Object.keys(before), ...Object.keys(now)])].filter(isEditable).toSorted()
   return keys.flatMap((key) => {
     const [from, to] = [before[key] ?? null, now[key] ?? null]
     return from === to ? [] : [{ key, from, to }]
@@ -32,6 +35,7 @@ export function withoutSpuriousChanges(kind: VersionKind, changes: readonly Sett
   // Its keys contain names that users choose, and none of its values is a secret.
   if (isFirewallKind(kind)) return [...changes]
   return changes.flatMap(({ key, ...given }) => {
+    if (!isEditable(key)) return []
     const [from = null, to = null] = [given.from, given.to].map((line) =>
       line === null ? null : redactSetting(key, kind === 'guest' ? line : inOneSpelling(key, line)),
     )

@@ -4,6 +4,24 @@ import { freeStorageSpace, restoreBackup } from '../../repairs/index.ts'
 /** Unpacking backups and templates. */
 export const restore: readonly CauseDefinition[] = [
   {
+    id: 'restore-over-other-guest',
+    match: /backup belongs to another guest/,
+    en: [
+      'the backup belongs to another guest',
+      'The backup’s uid differs from that of the guest that now has the VMID, so PVE has not replaced that guest.',
+      'Restore the backup under a new VMID. If it really is the right one, remove the present guest afterwards.',
+    ],
+    zh: [
+      '该备份属于另一台客户机',
+      '备份的 uid 与当前使用此 VMID 的客户机不同，因此 PVE 没有替换该客户机。',
+      '请将备份还原到新的 VMID。如果确认备份无误，之后再删除当前的客户机。',
+    ],
+    repairs: [restoreBackup],
+    examples: [
+      "unable to restore CT 210 - backup belongs to another guest: its uid 'hcjlm2d7br2mq7wry7fj' differs from uid 's53sgleevdkevfo4sd2m' of the existing CT 210 - use 'allow-identity-mismatch' to overwrite the CT anyway",
+    ],
+  },
+  {
     id: 'restore-needs-privileges',
     match:
       /Cannot mknod: Operation not permitted|Cannot change ownership to uid|failed to create device node|failed to set ownership: Invalid argument/,
