@@ -1,5 +1,6 @@
 import type { NodeRow, StorageRow } from '@steward/contracts'
 import type { PveResource } from '@steward/pve-format'
+import { allowedContentOf } from '@steward/pve-format'
 import { stabilizeSignificantBytes } from './hysteresis.ts'
 
 type StorageContext = {
@@ -42,7 +43,7 @@ function toStorage(
     fault: null,
     kind: raw.plugintype ?? before?.kind ?? null,
     // PVE lists the content types in random order: they are sorted, so that nothing seems to change.
-    content: raw.content === undefined ? (before?.content ?? []) : raw.content.split(',').toSorted(),
+    content: raw.content === undefined ? (before?.content ?? []) : allowedContentOf(raw.content.split(',')).toSorted(),
     shared: Boolean(raw.shared),
     used,
     max,

@@ -1,5 +1,5 @@
 import type { RunCheck } from '@steward/contracts'
-import { formatDisplaySize } from '@steward/pve-format'
+import { formatDisplaySize, allowedContentOf } from '@steward/pve-format'
 import { block, listChecks, inform, ok, warn } from '../define-runbook.ts'
 import { takesSpace, type TakesSpace } from '../effect.ts'
 import { vmidChecks } from '../guest/clone/vmid.ts'
@@ -89,7 +89,7 @@ function sourceChecks(input: ImportInput, readings: ImportReadings): RunCheck[] 
     return [block('version', say('import.too-old', { node: readings.node, version: version ?? '?' }))]
   return listChecks(
     isOld && warn('version', say('import.by-root', { node: readings.node, version: version ?? '?' })),
-    !neededContentTypes(readings).every((kind) => content.includes(kind)) &&
+    !neededContentTypes(readings).every((kind) => allowedContentOf(content).includes(kind)) &&
       warn('content', say('storage.will-allow', { storage })),
     readings.unpackOn !== null && ok('unpack', say('import.unpacked-on', { storage: readings.unpackOn })),
   )

@@ -1,4 +1,5 @@
 import { hasCause } from '@steward/causes'
+import { allowedContentOf } from '@steward/pve-format'
 import { defineRunbook, noImpact, type Permission, type NextRun } from '../define-runbook.ts'
 import { createGuestStep, growNewDiskStep, allocatedVmid, startNewGuestStep } from '../guest/clone/new-guest.ts'
 import { allocateVmidStep, permissionsAtVmid, vmidLocks } from '../guest/clone/vmid.ts'
@@ -194,7 +195,7 @@ function needsOf(input: ImportInput, readings: ImportReadings): Permission[] {
     ...(source === undefined
       ? []
       : [{ path: `/storage/${source}`, privilege: 'Datastore.Audit', or: 'Datastore.AllocateSpace' }]),
-    ...(neededContentTypes(readings).every((kind) => readings.content?.includes(kind))
+    ...(neededContentTypes(readings).every((kind) => allowedContentOf(readings.content ?? []).includes(kind))
       ? []
       : [{ path: '/storage', privilege: 'Datastore.Allocate' }]),
     ...(readings.fetched

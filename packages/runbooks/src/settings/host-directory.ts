@@ -28,7 +28,7 @@ function rootOf(storage: StorageConfig, mounts: readonly MountedAt[]): string {
 
 /** Snippets count, because root on the node runs hook scripts. */
 export function exposesGuests(path: string, root: string, { content = '' }: StorageConfig, vmid: number): boolean {
-  if (!/images|rootdir|backup|snippets/.test(content)) return false
+  if (!/images|rootdir|-vol|vm-state|backup|snippets/.test(content)) return false
   if (isWithin(root, path)) return true
   if (!isWithin(path, root)) return false
   const [name = ''] = path.slice(root.length + 1).split('/')

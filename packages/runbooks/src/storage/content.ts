@@ -1,3 +1,4 @@
+import { allowedContentOf } from '@steward/pve-format'
 import { pveshAct } from '../acts.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
@@ -13,7 +14,7 @@ export const allowContentSteps = (
   before: readonly string[],
   needed: readonly ContentType[],
 ): Step[] => {
-  const missing = needed.filter((kind) => !before.includes(kind))
+  const missing = needed.filter((kind) => !allowedContentOf(before).includes(kind))
   return missing.map((kind, at) => allowOne(storage, [...before, ...missing.slice(0, at)], kind))
 }
 

@@ -1,5 +1,6 @@
 import type { StorageRow } from '@steward/contracts'
 import type { StorageConfig } from '@steward/diagnostics'
+import { allowedContentOf } from '@steward/pve-format'
 import { reportsNoSize } from '@steward/verdicts'
 import type { ReadingsSource } from '../readers/cluster-poller.ts'
 import type { Anonymizer } from './anonymizer.ts'
@@ -47,7 +48,9 @@ function writeStorage(config: StorageConfig, rows: readonly StorageRow[], contex
   return withoutEmptyValues({
     id: names.name('storage', storage),
     type: keepIfKnown(type, types) ?? (shared ? 'nfs' : 'dir'),
-    content: (config.content?.split(',') ?? rows[0]?.content ?? []).filter((kind) => contents.includes(kind)).join(','),
+    content: allowedContentOf(config.content?.split(',') ?? rows[0]?.content)
+      .filter((kind) => contents.includes(kind))
+      .join(','),
     shared,
     nodes: config.nodes?.split(',').map((node) => names.name('node', node)),
     ...(config.disable === 1 && { disabled: true }),

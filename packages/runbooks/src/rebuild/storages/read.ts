@@ -6,6 +6,7 @@ import {
   type NodeReport,
   type SavedSettings,
   type StoredSettings,
+  allowedContentOf,
 } from '@steward/pve-format'
 import { disksOf, savedDiskLayout } from '@steward/verdicts/disks'
 import { splitCommaList } from '../../access/model/config.ts'
@@ -116,7 +117,7 @@ async function survey(
     source: isMoved && !isBoot ? { kind: 'remote' } : source,
     path: settings['path'] ?? null,
     provesMount: source.kind === 'mount' && hasMountGuard(after),
-    content: splitCommaList(after['content']),
+    content: allowedContentOf(splitCommaList(after['content'])),
     isUsable,
     freeBytes: freeBytesIn(report, id) ?? (isBoot ? null : freeBytesIn(saved, id)),
     write,

@@ -11,7 +11,15 @@ import { findStorageConfig, storageResource } from './resource.ts'
 import { shorterRetention } from './retention.ts'
 import { findExcludedStorageUsers, storageUserKinds, type ExcludedStorageUsers } from './excluded-users.ts'
 import { say } from '../../say.ts'
-import { contentField, contentTypesOf, fingerprintField, nodesField, storageIdField, userField } from './fields.ts'
+import {
+  contentField,
+  contentTypesOf,
+  fingerprintField,
+  nodesField,
+  storageIdField,
+  userField,
+  narrowContentTypesIn,
+} from './fields.ts'
 import {
   accessCheckStep,
   nodeListChecks,
@@ -208,7 +216,7 @@ function checksOf(input: Input, readings: Readings): RunCheck[] {
     ...(input.password ? ['password'] : []),
     ...(input.key ? ['encryption-key'] : []),
   ]
-  const possible: readonly string[] = contentTypesOf(type)
+  const possible: readonly string[] = [...contentTypesOf(type), ...narrowContentTypesIn(current)]
   const unsupported = [
     ...keys.filter((key) => typesWith[key]?.includes(type) === false),
     ...(input.content ?? []).filter((content) => !possible.includes(content)),

@@ -1,4 +1,4 @@
-import { isPveTrue, parseProperty, type StoredSettings } from '@steward/pve-format'
+import { isPveTrue, parseProperty, type StoredSettings, allowedContentOf } from '@steward/pve-format'
 import { dependentStoragesOf } from '@steward/verdicts'
 import type { PveReader } from '../../pve-reader.ts'
 import { readStorageConfigs } from './resource.ts'
@@ -20,7 +20,7 @@ export const storageUserKinds = ['storages', 'guests', 'jobs', 'replications'] a
 const isOn = (settings: StoredSettings, node: string): boolean =>
   !isPveTrue(settings['disable']) && (settings['nodes']?.split(',').includes(node) ?? true)
 const serves = (settings: StoredSettings, content: string, node: string): boolean =>
-  isOn(settings, node) && (settings['content']?.split(',').includes(content) ?? true)
+  isOn(settings, node) && allowedContentOf(settings['content']?.split(',') ?? [content]).includes(content)
 
 /** PVE reads the hook script and the files of cloud-init at every start. */
 async function needsSnippetOn(

@@ -13,13 +13,21 @@ export function contentTypesOf(type: string): readonly (typeof contentTypes)[num
   return type === 'esxi' ? ['import'] : contentTypes
 }
 
+/** The parts of `images` and `rootdir` that PVE 9.3 can allow on their own. Only a storage that has one is offered it. */
+const narrowTypes = ['vm-vol', 'vm-state', 'ct-vol'] as const
+export const narrowContentTypesIn = (settings: Readonly<Record<string, string>> = {}): (typeof narrowTypes)[number][] =>
+  narrowTypes.filter((type) => settings['content']?.split(',').includes(type))
+
 export const contentField = (typeOf: (about: FormContext) => string, options: FieldOptions) =>
   checklist({
     label: 'storage-config.content',
     min: 1,
-    item: new RegExp(`^(${contentTypes.join('|')})$`),
+    item: new RegExp(`^(${[...contentTypes, ...narrowTypes].join('|')})$`),
     options: (about) =>
-      contentTypesOf(typeOf(about)).map((value) => ({ value, label: `storage-config.content-${value}` })),
+      [...contentTypesOf(typeOf(about)), ...narrowContentTypesIn(about.config ?? {})].map((value) => ({
+        value,
+        label: `storage-config.content-${value}`,
+      })),
     ...options,
   })
 

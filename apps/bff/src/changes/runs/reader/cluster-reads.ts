@@ -1,4 +1,5 @@
 import { PveError, unresolvedNodeName, type CallReply, type PveApi } from '@steward/pve-client'
+import { allowedContentOf } from '@steward/pve-format'
 import type { AddressNow, MembershipNow, QdeviceNow, StorageSettings, UpdateNow } from '@steward/runbooks'
 import type { Clock } from '../../../runtime/clock.ts'
 
@@ -201,7 +202,7 @@ export async function readStorageSettings(api: PveApi): Promise<StorageSettings[
         .split(' ')
         .map((key) => JSON.stringify(row[key] ?? ''))
         .join('|'),
-      content: row.content?.split(',') ?? [],
+      content: allowedContentOf(row.content?.split(',')),
       nodes: row.nodes?.split(',') ?? null,
       chained: row['snapshot-as-volume-chain'] === 1,
     }))
