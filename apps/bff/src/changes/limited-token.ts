@@ -2,6 +2,7 @@ import { isDeepStrictEqual } from 'node:util'
 import type { RunCheck, TokenPlan } from '@steward/contracts'
 import { PveError, type PveApi } from '@steward/pve-client'
 import { block, say, shellWord } from '@steward/runbooks'
+import { createOwnToken } from '../pve/connections/create-token.ts'
 import { describeAccountCall, withoutResultMessage, type AccountStep } from '../pve/connections/reader-account.ts'
 import type { RolePrivileges } from '../pve/permissions/grants.ts'
 
@@ -37,8 +38,7 @@ export function createTokenStep({ token, comment }: TokenSpec): AccountStep {
       // PVE shows a secret only once, so a token from an earlier attempt is of no use.
       const existing = (await api.call('tokens', { userid })).data
       if (existing.some((other) => other.tokenid === tokenid)) await api.call('tokenDelete', { userid, tokenid })
-      const { data } = await api.call('tokenCreate', { userid, tokenid, privsep: true, comment })
-      return { message: null, token: `${data['full-tokenid']}=${data.value}` }
+      return { message: null, token: await createOwnToken(api, { userid, tokenid, comment }) }
     },
   }
 }

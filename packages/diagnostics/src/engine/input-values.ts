@@ -125,7 +125,12 @@ export type FirewallReading = {
   page?: { url: string; address: string; port: number; source: string | null }
 }
 export type Vnet = { vnet: string; zone?: string | undefined; vlanaware?: number | undefined }
-export type User = { userid: string; enable?: number | undefined; expire?: number | undefined }
+export type User = {
+  userid: string
+  enable?: number | undefined
+  expire?: number | undefined
+  tokens?: readonly { tokenid: string; expire?: number | undefined }[] | undefined
+}
 /** When Steward first observed each current state (Unix seconds). Saved across restarts. */
 export type ObservedSince = {
   lockSince: ReadonlyMap<string, number>

@@ -164,6 +164,7 @@ import { nodeVersionEndOfLife } from './version/node-version-end-of-life.ts'
 import { nodeVersionsDiffer } from './version/node-versions-differ.ts'
 import { notificationTargetFailing } from './steward/notification-target-failing.ts'
 import { onbootOffLongRunning } from './guest/onboot-off-long-running.ts'
+import { ownTokenExpiring } from './access/own-token-expiring.ts'
 import { passthroughPinsGuest } from './guest/passthrough-pins-guest.ts'
 import { passthroughWithCloudKernel } from './guest/passthrough-with-cloud-kernel.ts'
 import { plannedChangeStopped } from './steward/planned-change-stopped.ts'
@@ -408,6 +409,7 @@ export const rules: readonly AnyRule[] = [
   nodeVersionsDiffer,
   notificationTargetFailing,
   onbootOffLongRunning,
+  ownTokenExpiring,
   passthroughPinsGuest,
   passthroughWithCloudKernel,
   plannedChangeStopped,

@@ -23,20 +23,22 @@ export function requireTokenPolicy(
   before?: TokenSettings & { readonly isRegenerated: boolean },
 ): void {
   const policy = propertiesOfOption(world, 'token-policy')
+  const refusal = (text: string) =>
+    serverError(`${before ? 'updating token info' : 'generating token'} failed: ${text}`)
   const isOn = (name: string) => policy[name] === '1'
   const seconds = Number(policy['max-lifetime'] ?? 0)
   if (expire !== before?.expire) {
     const mayExtend =
       !isOn('disallow-expiry-extension') || (before?.isRegenerated && isOn('allow-extension-on-regenerate'))
     if (!mayExtend && before?.expire && (expire === 0 || expire > before.expire))
-      throw serverError('the datacenter token policy does not allow extending the expiration date of an existing token')
+      throw refusal('the datacenter token policy does not allow extending the expiration date of an existing token')
     if (expire === 0 && (seconds > 0 || isOn('require-expiry')))
-      throw serverError('the datacenter token policy requires an expiration date')
+      throw refusal('the datacenter token policy requires an expiration date')
     if (seconds > 0 && expire > world.seconds() + seconds)
-      throw serverError(
+      throw refusal(
         `the expiration date exceeds the maximum token lifetime of ${seconds} seconds set by the datacenter token policy`,
       )
   }
   if (!privsep && privsep !== before?.privsep && isOn('require-privilege-separation'))
-    throw serverError('the datacenter token policy requires privilege separation')
+    throw refusal('the datacenter token policy requires privilege separation')
 }

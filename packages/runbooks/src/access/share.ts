@@ -1,4 +1,4 @@
-import { scheduleLimits, type ComparisonRow, type RunCheck } from '@steward/contracts'
+import { scheduleLimits, type ComparisonRow, type RunCheck, isOwnHolder } from '@steward/contracts'
 import * as z from 'zod'
 import { pveshAct } from '../acts.ts'
 import type { FormContext } from '../form/field-types.ts'
@@ -14,7 +14,6 @@ import { expiry, newPassword, newUser, userPattern } from './fields.ts'
 import { abilitiesOn } from './model/abilities.ts'
 import {
   changeTo,
-  isOwnHolder,
   noAccess,
   parsePermissionId,
   permissionId,

@@ -1,3 +1,4 @@
+import { isOwnHolder } from '@steward/contracts'
 import * as z from 'zod'
 import { pveshAct } from '../acts.ts'
 import { noImpact } from '../define-runbook.ts'
@@ -19,7 +20,7 @@ import { existingUser, expiry, note, tokenNamePattern, tokenPattern } from './fi
 import { stopCheck } from './guard/lock-out.ts'
 import { reviewerFor } from './guard/review.ts'
 import { accessOf, meaningOf, usersTab } from './list-context.ts'
-import { disabledExpiry, isOwnHolder, userOf } from './model/config.ts'
+import { disabledExpiry, userOf } from './model/config.ts'
 import { describeExpiry } from './model/describe.ts'
 import { validUntil } from './model/evaluate.ts'
 import { tokenList, userList } from './model/read.ts'

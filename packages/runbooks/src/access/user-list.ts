@@ -1,16 +1,9 @@
 import type { ResourceAction } from '@steward/contracts'
+import { isOwnHolder } from '@steward/contracts'
 import type { ListContext } from '../resource/define-resource.ts'
 import { editAction, listNames, oncePerList, rowAction, rowState, say, type ListView } from '../resource/index.ts'
 import { accessOf, meaningOf, usersTab } from './list-context.ts'
-import {
-  isOwnHolder,
-  noAccess,
-  permissionId,
-  realmOf,
-  rootUser,
-  splitCommaList,
-  type AccessConfig,
-} from './model/config.ts'
+import { noAccess, permissionId, realmOf, rootUser, splitCommaList, type AccessConfig } from './model/config.ts'
 import { describeExpiry, nameOfPath, scopeOf } from './model/describe.ts'
 import { administratorsIn, entriesOf, validUntil } from './model/evaluate.ts'
 import { readLockedUsers, seesAllAccess } from './model/read.ts'

@@ -2,6 +2,7 @@ import type { CallResult, PlannedCall } from '@steward/contracts'
 import { PveError, type PveApi } from '@steward/pve-client'
 import { journalRole, shellWord } from '@steward/runbooks'
 import { errorMessageOf } from '../../runtime/app-error.ts'
+import { createOwnToken } from './create-token.ts'
 
 /** Read-only permissions. VM.GuestAgent.Audit exists since PVE 9; on 8 the role is created without it. */
 const privileges = [
@@ -57,15 +58,10 @@ export function readerAccountCreationSteps(tokenId: string): AccountStep[] {
         { privsep: '1', comment: 'reads for Steward' },
         `pveum user token add ${user} ${tokenId} --privsep 1`,
       ),
-      async run(api) {
-        const made = await api.call('tokenCreate', {
-          userid: user,
-          tokenid: tokenId,
-          privsep: true,
-          comment: 'reads for Steward',
-        })
-        return { message: null, token: `${made.data['full-tokenid']}=${made.data.value}` }
-      },
+      run: async (api) => ({
+        message: null,
+        token: await createOwnToken(api, { userid: user, tokenid: tokenId, comment: 'reads for Steward' }),
+      }),
     },
     {
       planned: describeAccountCall(

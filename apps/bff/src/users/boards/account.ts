@@ -1,5 +1,6 @@
 import type { PveApi } from '@steward/pve-client'
 import { shellWord, toWireRequest, type Act } from '@steward/runbooks'
+import { createOwnToken } from '../../pve/connections/create-token.ts'
 import {
   createUserStep,
   describeAccountCall,
@@ -40,10 +41,10 @@ export function boardTokenCreationSteps(tokenId: string, guests: readonly string
         { privsep: '1', comment },
         `pveum user token add ${user} ${tokenId} --privsep 1 --comment '${comment}'`,
       ),
-      async run(api) {
-        const made = await api.call('tokenCreate', { userid: user, tokenid: tokenId, privsep: true, comment })
-        return { message: null, token: `${made.data['full-tokenid']}=${made.data.value}` }
-      },
+      run: async (api) => ({
+        message: null,
+        token: await createOwnToken(api, { userid: user, tokenid: tokenId, comment }),
+      }),
     },
     ...guests.map((guest): AccountStep => {
       const path = `/vms/${guest}`

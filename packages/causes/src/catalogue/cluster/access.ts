@@ -3,6 +3,22 @@ import type { CauseDefinition } from '../../define-cause.ts'
 /** Logins, permissions and the parameters of a call. */
 export const access: readonly CauseDefinition[] = [
   {
+    id: 'token-policy',
+    match: /the datacenter token policy/,
+    en: [
+      'the datacenter’s token policy forbids this',
+      'The policy can demand an expiry date or privilege separation, and limit a token’s lifetime or its extension.',
+      'Change the token as the line says, or the policy in the datacenter’s options.',
+    ],
+    zh: [
+      '数据中心的令牌策略不允许此操作',
+      '该策略可以要求设置过期日期或特权分离，也可以限制令牌的有效期及其延长。',
+      '请按该行的提示修改令牌，或在数据中心的选项中修改策略。',
+    ],
+    manual: 'request',
+    examples: ['generating token failed: the datacenter token policy requires an expiration date'],
+  },
+  {
     id: 'root-required',
     match: [
       /only root can |only allowed for root@pam|Only root may use|user != root@pam|is only possible for root/i,

@@ -13,6 +13,13 @@ export const access = {
   'reading-account-tasks-blind.detail_one':
     'Sys.Audit is missing on {{count}} node: {{nodes}}. Usage and tasks of other users are not visible.',
   'reading-account-tasks-blind.cost': 'Stuck guests cannot be diagnosed, and many checks cannot run',
+  'own-token-expiring.title': 'API token of Steward expires',
+  'own-token-expiring.says': '{{token}} reaches its expiry date',
+  'own-token-expiring.detail': 'The token {{token}} has {{days}} days left. After its expiry, PVE refuses it.',
+  'own-token-expiring.detail_one':
+    'The token {{token}} has {{days, plural}} day left. After its expiry, PVE refuses it.',
+  'own-token-expiring.cost':
+    'What Steward uses it for stops: reading the cluster, a schedule, a board or the shutdown by the UPS',
   'user-enabled-but-expired.title': 'Expired user is still enabled',
   'user-enabled-but-expired.says': '{{user}} expired but is still enabled',
   'user-enabled-but-expired.detail': '{{user}} expired {{days}} days ago. PVE refuses the sign-in.',

@@ -176,6 +176,9 @@ export const guidesCluster = {
   'grant-reading.title': 'Grant permissions to Steward',
   'grant-reading.steps':
     'In PVE: Datacenter, Permissions. Add the role PVEAuditor for Steward’s user on path / with Propagate.\nFor an API token with privilege separation, also add an API token permission.\nCheck the permissions:\n$ pveum acl list',
+  'extend-token.title': 'Extend the token',
+  'extend-token.steps':
+    'Open Cluster, Users, and set a later expiry date for the token.\nIf the datacenter’s token policy forbids that, remove the token, and set up again what has used it.',
   'clean-users.title': 'Disable or remove the user',
   'clean-users.steps': 'Open Cluster, Users. Disable or remove the user, or set a new expiry date.\n$ pveum user list',
   'look-at-task.title': 'Check the task log',

@@ -12,6 +12,10 @@ export const access = translationOf<typeof english>()({
   'reading-account-tasks-blind.detail':
     '{{count}} 个节点缺少 Sys.Audit 权限：{{nodes}}。无法查看使用率和其他用户的任务。',
   'reading-account-tasks-blind.cost': '无法诊断卡住的客户机，许多检查也无法执行',
+  'own-token-expiring.title': 'Steward 的 API 令牌即将过期',
+  'own-token-expiring.says': '{{token}} 即将或已经到期',
+  'own-token-expiring.detail': '令牌 {{token}} 还剩 {{days}} 天。过期后 PVE 会拒绝它。',
+  'own-token-expiring.cost': 'Steward 用它完成的工作将停止：读取集群、计划任务、看板或由 UPS 触发的关机',
   'user-enabled-but-expired.title': '已过期的用户仍然启用',
   'user-enabled-but-expired.says': '{{user}} 已过期但仍启用',
   'user-enabled-but-expired.detail': '{{user}} 已过期 {{days}} 天，PVE 会拒绝登录。',

@@ -175,6 +175,9 @@ export const guidesCluster = translationOf<typeof english>()({
   'grant-reading.title': '授予 Steward 权限',
   'grant-reading.steps':
     '在 PVE 中：数据中心 → 权限。为 Steward 的用户在路径 / 上添加 PVEAuditor 角色，并勾选“传播”。\n对于启用特权分离的 API 令牌，还需添加 API 令牌权限。\n检查权限：\n$ pveum acl list',
+  'extend-token.title': '延长令牌的有效期',
+  'extend-token.steps':
+    '打开集群 → 用户，为该令牌设置更晚的过期日期。\n如果数据中心的令牌策略不允许，请删除该令牌，并重新设置使用它的功能。',
   'clean-users.title': '禁用或删除用户',
   'clean-users.steps': '打开集群 → 用户。禁用或删除该用户，或设置新的过期日期。\n$ pveum user list',
   'look-at-task.title': '检查任务日志',

@@ -196,6 +196,9 @@ export const ClusterOptions = z.looseObject({
     }),
   ),
   'tag-style': optionalKey(z.looseObject({ 'case-sensitive': optionalKey(flag) })),
+  'token-policy': optionalKey(
+    z.looseObject({ 'require-expiry': optionalKey(flag), 'max-lifetime': optionalKey(numeric) }),
+  ),
   mac_prefix: optionalKey(text),
   keyboard: optionalKey(text),
   language: optionalKey(text),

@@ -1,16 +1,10 @@
 import type { RunCheck } from '@steward/contracts'
+import { isOwnHolder } from '@steward/contracts'
 import { block, listChecks, warn } from '../../define-runbook.ts'
 import type { AccessDependent } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import { listNames } from '../../shared/list-names.ts'
-import {
-  isOwnHolder,
-  parsePermissionId,
-  rootUser,
-  userOf,
-  type AccessChange,
-  type AccessConfig,
-} from '../model/config.ts'
+import { parsePermissionId, rootUser, userOf, type AccessChange, type AccessConfig } from '../model/config.ts'
 import { nameOfPath } from '../model/describe.ts'
 import { concerns, type Difference, type Transition } from '../model/differences.ts'
 import { administratorsIn, privilegesOf, validUntil } from '../model/evaluate.ts'

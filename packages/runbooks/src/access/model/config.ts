@@ -20,9 +20,6 @@ export const userOf = (holder: string): string => holder.replace(/![^!@]*$/, '')
 export const isToken = (holder: string): boolean => userOf(holder) !== holder
 export const realmOf = (userid: string): string => userid.slice(userid.lastIndexOf('@') + 1)
 
-export const isOwnHolder = (holder: string): boolean =>
-  /^steward(-board|-test)?@pve(!|$)|!steward-schedule-/.test(holder)
-
 export const splitCommaList = (list: string | undefined): string[] => (list ? list.split(',') : [])
 
 export const permissionId = ({ holder, path, role }: AclEntry): string => `${holder} ${path} ${role}`

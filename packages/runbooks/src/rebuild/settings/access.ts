@@ -1,8 +1,8 @@
+import { isOwnHolder } from '@steward/contracts'
 import type { StoredSettings } from '@steward/pve-format'
 import { isBuiltInRole } from '../../access/guard/validate.ts'
 import {
   hasHolder,
-  isOwnHolder,
   isToken,
   parsePermissionId,
   permissionId,

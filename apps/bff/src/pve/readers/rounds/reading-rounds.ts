@@ -89,6 +89,7 @@ const readings: Readings = {
   nodeThinPools: { targets: thinPoolTargets },
   nodeZfs: { targets: zfsPoolTargets, source: ofNode('disks/zfs'), read: readZfs },
   nodeNetwork: { targets: nodesForNetwork, source: ofNode('network'), read: readNodeNetwork },
+  users: { read: async (_, { api, signal }) => (await api.call('users', { full: true }, { signal })).data },
   clusterOptions: { read: (_, context) => readClusterOptions(context) },
   nodeDisks: { targets: smartPollTargets, source: ofNode('disks/list'), read: readDisks },
   nodeLayout: { targets: diskLayoutTargets, source: ofNode('disks/list'), read: readDiskLayout },
