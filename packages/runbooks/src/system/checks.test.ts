@@ -42,6 +42,15 @@ testChecks('node-dns', dns, [offline, ['there is no domain', resolver({ search: 
 testCalls('node-dns', dns, [
   ['only the domain changes', newDomain, ['PUT /nodes/alder/dns search=home.arpa dns1=192.0.2.53 dns2=192.0.2.54']],
 ])
+const twoDomains: Situation = { input: { search: 'home.arpa lab.test' }, alder: { version: '9.3.1' } }
+testCalls('node-dns', dns, [
+  [
+    'there are two domains',
+    twoDomains,
+    ['PUT /nodes/alder/dns search=home.arpa lab.test dns1=192.0.2.53 dns2=192.0.2.54'],
+  ],
+])
+testChecks('node-dns', combine(dns, twoDomains), [['PVE is older', { alder: { version: '9.2.11' } }, 'dns.one-search']])
 testGuard('node-dns', 'write', combine(dns, newDomain), [
   ['a server is added', resolver({ dns3: '192.0.2.55' }), 'system.changed'],
 ])

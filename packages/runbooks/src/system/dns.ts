@@ -1,4 +1,4 @@
-import { normalizeAddress, storableSettingsOf, type StoredSettings } from '@steward/pve-format'
+import { normalizeAddress, storableSettingsOf, type StoredSettings, isVersionAtLeast } from '@steward/pve-format'
 import * as z from 'zod'
 import { pveshAct } from '../acts.ts'
 import { block, defineRunbook, listChecks, noImpact, warn } from '../define-runbook.ts'
@@ -28,7 +28,7 @@ const Input = z
     search: text({
       label: 'dns.search',
       max: 253,
-      pattern: /^[\w-]+(\.[\w-]+)*\.?$/,
+      pattern: /^[\w-]+(\.[\w-]+)*\.?( [\w-]+(\.[\w-]+)*\.?)*$/,
       rule: say('dns.search-rule'),
       current: ({ search }) => search ?? '',
     }).optional(),
@@ -39,7 +39,7 @@ const Input = z
   )
 type Input = z.infer<typeof Input>
 /** `onlyGuests`: their names, if every server is a guest of this cluster. */
-type Readings = { now: StoredSettings | null; onlyGuests: string[] }
+type Readings = { now: StoredSettings | null; onlyGuests: string[]; version?: string | null }
 
 const readDns = async (node: string, pve: PveReader): Promise<StoredSettings> =>
   storableSettingsOf(await pve.get('/nodes/{node}/dns', { node }), /^digest$/)
@@ -68,13 +68,22 @@ export const nodeDns = defineRunbook<Input, Readings>({
   async read(input, pve) {
     if (!(await isNodeOnline(input.node, pve))) return { now: null, onlyGuests: [] }
     const now = await readDns(input.node, pve)
-    return { now, onlyGuests: await readOnlyGuests(serversIn(wantedOf(input, now)), pve) }
+    return {
+      now,
+      version: await pve.node.version(input.node),
+      onlyGuests: await readOnlyGuests(serversIn(wantedOf(input, now)), pve),
+    }
   },
   title: ({ node }) => say('dns.title', { node }),
-  checks: (input, { now, onlyGuests }) =>
+  checks: (input, { now, onlyGuests, version }) =>
     listChecks(
       !now && offlineNodeCheck(input.node),
       now && !wantedOf(input, now)['search'] && block('search', say('dns.needs-search')),
+      // An older PVE writes them all but returns only the first, so the change could not be verified.
+      input.search?.includes(' ') &&
+        version &&
+        !isVersionAtLeast(version, '9.3') &&
+        block('search', say('dns.one-search')),
       onlyGuests.length > 0 &&
         warn('guests', say('dns.only-guests', { node: input.node, names: listNames(onlyGuests) })),
     ),

@@ -224,11 +224,18 @@ export const certificates: readonly CauseDefinition[] = [
   },
   {
     id: 'certificate-not-due',
-    match: /does not expire within the next/,
-    en: ['the certificate is not due for renewal', 'More than 30 days are left.', 'Wait, or renew with force.'],
-    zh: ['证书尚无需续期', '有效期还剩 30 天以上。', '请等待，或使用 force 续期。'],
+    match: /does not expire within the next|is not yet due for renewal/,
+    en: [
+      'the certificate is not due for renewal',
+      'PVE only renews it towards the end of its lifetime.',
+      'Wait, or renew with force.',
+    ],
+    zh: ['证书尚无需续期', 'PVE 只在其有效期临近结束时续期。', '请等待，或使用 force 续期。'],
     manual: 'request',
-    examples: ["Certificate does not expire within the next 30 days, and 'force' is not set."],
+    examples: [
+      "Certificate does not expire within the next 30 days, and 'force' is not set.",
+      "Certificate is not yet due for renewal, and 'force' is not set.",
+    ],
   },
   {
     id: 'certificate-upload-invalid',

@@ -38,6 +38,8 @@ test('ignores certificates that PVE will still renew', () => {
   expect(subjectsOf(certificateExpiring, living('pve-ssl.pem', 730, 12))).toHaveLength(1)
   expect(subjectsOf(certificateExpiring, living('pveproxy-ssl.pem', 90, 29))).toEqual([])
   expect(subjectsOf(certificateExpiring, living('pveproxy-ssl.pem', 90, 27))).toHaveLength(1)
+  expect(subjectsOf(certificateExpiring, living('pveproxy-ssl.pem', 45, 15))).toEqual([])
+  expect(subjectsOf(certificateExpiring, living('pveproxy-ssl.pem', 45, 12))).toHaveLength(1)
   // An uploaded certificate is not renewed automatically.
   expect(subjectsOf(certificateExpiring, living('pveproxy-ssl.pem', 365, 29))).toHaveLength(1)
 })

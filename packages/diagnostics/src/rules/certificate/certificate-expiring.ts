@@ -6,13 +6,14 @@ import { certificatesOf } from '../../helpers/certificates.ts'
 
 /**
  * The days before expiry by which a certificate should have been renewed. PVE checks daily, and renews its own
- * certificates two weeks before they expire and ACME certificates a month before (pve-manager: bin/pveupdate).
+ * certificates two weeks before they expire and ACME certificates a month before; since 9.3, when a third of their
+ * lifetime is left (pve-manager: bin/pveupdate).
  */
 const renewedBefore = ({ filename, notafter = 0, notbefore }: Certificate): number => {
   if (filename === 'pve-ssl.pem') return 13
   const days = notbefore === undefined ? Number.POSITIVE_INFINITY : (notafter - notbefore) / 86_400
   // Certificates with such a short life are meant to be renewed automatically.
-  return days <= 100 ? 28 : Number.POSITIVE_INFINITY
+  return days <= 100 ? Math.min(28, Math.max(2, days / 3 - 2)) : Number.POSITIVE_INFINITY
 }
 
 export const certificateExpiring = defineRule({

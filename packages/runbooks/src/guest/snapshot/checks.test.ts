@@ -3,6 +3,7 @@ import { frozen, guestRows } from '../../testing/rows.ts'
 import { now, printed, snapshot } from '../../testing/samples.ts'
 import type { Situation } from '../../testing/situation.ts'
 import { planIn, plannedCalls, testChecks, testGuard, type Row } from '../../testing/tables.ts'
+import { testPermissions } from '../../testing/writes.ts'
 import { withDatasets } from '../../testing/zfs.ts'
 
 const take: Situation = { input: { vmid: 101, name: 'before', memory: true, within: 60 } }
@@ -137,3 +138,5 @@ test('on PVE 8, a rollback starts the replication without VM.Replicate', async (
   })
   expect(calls).toContain('POST /nodes/alder/replication/101-0/schedule_now')
 })
+
+testPermissions('guest-rollback', { ...existing, alder: { version: '9.3.1' } }, ['VM.PowerMgmt /vms/101'])

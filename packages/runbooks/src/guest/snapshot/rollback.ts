@@ -1,4 +1,5 @@
 import type { RunCheck } from '@steward/contracts'
+import { isVersionAtLeast } from '@steward/pve-format'
 import * as z from 'zod'
 import { pveAct } from '../../acts.ts'
 import { block, defineRunbook, listChecks, warn } from '../../define-runbook.ts'
@@ -32,6 +33,8 @@ export type RollbackReadings = SnapshotReadings & {
   /** HA decides whether the guest runs. null: not read, and the steps do not go through HA. */
   byHa: boolean | null
   replication: { jobs: readonly Pick<ReplicationNow, 'id' | 'target'>[]; mayStart: boolean } | null
+  /** Since PVE 9.3, a rollback that stops or starts the guest needs VM.PowerMgmt. */
+  checksPower?: boolean
 }
 
 /** The readings of a rollback that version 1 may lack. */
@@ -49,8 +52,10 @@ export async function readRollback(vmid: number, pve: PveReader): Promise<Rollba
   const jobs = quorate === true ? await pve.guest.replication(guest) : []
   const isPve8 = jobs.length > 0 && (await readJobContext(vmid, pve)).isPve8
   const { path, privilege } = replicationPermission(vmid, isPve8)
+  const version = await pve.node.version(guest.node)
   return {
     ...readings,
+    checksPower: version !== null && isVersionAtLeast(version, '9.3'),
     byHa: guest.ha.managed && guest.ha.state !== 'ignored',
     replication: {
       jobs: jobs.map(({ id, target }) => ({ id, target })),
@@ -96,7 +101,9 @@ export const guestRollback = defineRunbook<Input, RollbackReadings>({
     { privilege: 'VM.Snapshot.Rollback', or: 'VM.Snapshot', on: guestAclPath },
     // `start` is checked inside the method (qemu-server: src/PVE/API2/Qemu.pm, rollback).
     (input, readings) =>
-      input.start || (readings.byHa && (runsAfter(input, readings) || (readings.guest && isWantedByHa(readings.guest))))
+      input.start ||
+      (readings.checksPower && runsAfter(input, readings) !== (readings.guest?.status !== 'stopped')) ||
+      (readings.byHa && (runsAfter(input, readings) || (readings.guest && isWantedByHa(readings.guest))))
         ? [{ path: `/vms/${input.vmid}`, privilege: 'VM.PowerMgmt' }]
         : [],
   ],

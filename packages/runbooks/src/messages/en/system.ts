@@ -7,8 +7,9 @@ export const system = {
   'done.dns.title': 'The DNS settings of {{node}} were changed',
   'dns.servers': 'DNS servers',
   'dns.servers-help': 'One to three IP addresses, in the order in which they are asked',
-  'dns.search': 'Search domain',
-  'dns.search-rule': 'Enter one domain, such as home.arpa',
+  'dns.search': 'Search domains',
+  'dns.search-rule': 'Enter domains such as home.arpa, separated by spaces',
+  'dns.one-search': 'Before PVE 9.3, enter only one search domain',
   'dns.needs-search': 'PVE also needs a search domain, such as home.arpa',
   'dns.only-guests':
     'Every DNS server is a guest of this cluster ({{names}}), so {{node}} resolves no names until one runs. Add a server outside the cluster.',

@@ -11,7 +11,8 @@ export const system = translationOf<typeof english>()({
   'dns.servers': 'DNS 服务器',
   'dns.servers-help': '一至三个 IP 地址，按查询顺序排列',
   'dns.search': '搜索域',
-  'dns.search-rule': '请输入一个域名，例如 home.arpa',
+  'dns.search-rule': '请输入域名，例如 home.arpa，多个域名用空格分隔',
+  'dns.one-search': '在 PVE 9.3 之前，只能输入一个搜索域',
   'dns.needs-search': 'PVE 还需要一个搜索域，例如 home.arpa',
   'dns.only-guests':
     '所有 DNS 服务器都是此集群的客户机（{{names}}），它们运行之前 {{node}} 无法解析名称。请添加一个集群之外的服务器。',

@@ -75,6 +75,7 @@ export const cluster = {
   'datacenter.empty-range': [anyField],
   'datacenter.no-dynamic': [field('scheduler')],
   'delete.no-quorum': [page('quorum')],
+  'dns.one-search': [field('search')],
   'dns.needs-search': [field('search'), page('node-system')],
   'elsewhere.disks-gone': [otherNode, page('guest-backups')],
   'elsewhere.ha': [needless],
