@@ -1,11 +1,11 @@
 import { almalinux10, almalinux10v2, almalinux9 } from './catalog/almalinux.ts'
-import { alpine } from './catalog/alpine.ts'
+import { alpine324, alpine325 } from './catalog/alpine.ts'
 import { arch } from './catalog/arch.ts'
 import { centos10, centos9 } from './catalog/centos.ts'
 import { debian12, debian13 } from './catalog/debian.ts'
 import { fedora44, fedora45 } from './catalog/fedora.ts'
 import { flatcar } from './catalog/flatcar.ts'
-import { leap16, tumbleweed } from './catalog/opensuse.ts'
+import { leap160, leap161, tumbleweed } from './catalog/opensuse.ts'
 import { rocky10, rocky9 } from './catalog/rocky.ts'
 import { ubuntu2204, ubuntu2404, ubuntu2604 } from './catalog/ubuntu.ts'
 import type { CloudImage } from './image.ts'
@@ -26,10 +26,12 @@ export const imageCatalog: readonly CloudImage[] = [
   almalinux9,
   centos10,
   centos9,
-  leap16,
+  leap161,
+  leap160,
   tumbleweed,
   arch,
-  alpine,
+  alpine325,
+  alpine324,
   flatcar,
 ]
 

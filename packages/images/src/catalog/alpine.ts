@@ -1,16 +1,16 @@
 import { imageDefaults, type CloudImage } from '../image.ts'
 
-/** File names changed with 3.24.2, so the newest file must be looked up in the index. */
-const folder = 'https://dl-cdn.alpinelinux.org/alpine/v3.24/releases/cloud/'
+const folderOf = (release: string): string => `https://dl-cdn.alpinelinux.org/alpine/v${release}/releases/cloud/`
 
-export const alpine: CloudImage = {
+/** File names changed with 3.24.2, so the newest file must be looked up in the index. */
+const alpine = (release: string): CloudImage => ({
   ...imageDefaults,
-  id: 'alpine-3.24',
-  name: 'Alpine Linux 3.24',
+  id: `alpine-${release}`,
+  name: `Alpine Linux ${release}`,
   builds: {
-    index: folder,
-    pattern: /href="alpine-(3\.24\.\d+-x86_64-cloudinit-r\d+)\.qcow2"/g,
-    url: `${folder}alpine-{build}.qcow2`,
+    index: folderOf(release),
+    pattern: /href="alpine-(\d+\.\d+\.\d+-x86_64-cloudinit-r\d+)\.qcow2"/g,
+    url: `${folderOf(release)}alpine-{build}.qcow2`,
   },
   latest: null,
   sums: '{file}.sha512',
@@ -19,4 +19,7 @@ export const alpine: CloudImage = {
   console: 'serial',
   download: 158e6,
   trouble: 'no-sudo',
-}
+})
+
+export const alpine325: CloudImage = alpine('3.25')
+export const alpine324: CloudImage = alpine('3.24')

@@ -94,6 +94,10 @@ const files: readonly VendorFile[] = [
   almalinux('9', '9.9-20261117', 'x86_64'),
   centos('10'),
   centos('9'),
+  file('https://download.opensuse.org/distribution/leap/16.1/appliances/Leap-16.1-Minimal-VM.x86_64-Cloud.qcow2', {
+    megabytes: 342,
+    gib: 1.5,
+  }),
   file('https://download.opensuse.org/distribution/leap/16.0/appliances/Leap-16.0-Minimal-VM.x86_64-Cloud.qcow2', {
     megabytes: 340,
     gib: 1.5,
@@ -107,6 +111,10 @@ const files: readonly VendorFile[] = [
     { megabytes: 577, gib: 2 },
     { agent: true, moving: 'https://geo.mirror.pkgbuild.com/images/latest/Arch-Linux-x86_64-cloudimg.qcow2' },
   ),
+  file('https://dl-cdn.alpinelinux.org/alpine/v3.25/releases/cloud/alpine-3.25.1-x86_64-cloudinit-r0.qcow2', {
+    megabytes: 158,
+    gib: 0.5,
+  }),
   file('https://dl-cdn.alpinelinux.org/alpine/v3.24/releases/cloud/alpine-3.24.4-x86_64-cloudinit-r0.qcow2', {
     megabytes: 158,
     gib: 0.5,
