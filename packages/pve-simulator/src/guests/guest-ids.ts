@@ -1,4 +1,3 @@
-import { serverError } from '../protocol/errors.ts'
 import { propertiesOfOption } from '../world/datacenter-options.ts'
 import type { World } from '../world/world.ts'
 
@@ -15,9 +14,4 @@ export function whyGuestIdIsRefused(world: World, vmid: number): string | undefi
   if (vmid < lower) return `guest ID ${vmid} is below the lower boundary ${lower} of the next-id range`
   if (vmid >= upper) return `guest ID ${vmid} is not below the upper boundary ${upper} of the next-id range`
   return unique && world.formerGuestIds.has(vmid) ? `guest ID ${vmid} was used before` : undefined
-}
-
-export function requireAllowedGuestId(world: World, vmid: number): void {
-  const refusal = whyGuestIdIsRefused(world, vmid)
-  if (refusal !== undefined) throw serverError(refusal)
 }

@@ -143,7 +143,7 @@ async function addToken(call: ApiCall): Promise<Row> {
     // A parameter is returned as it was sent, and its default as a number.
     privsep: call.params.privsep === undefined ? 1 : privsep ? '1' : '0',
     ...(token.comment === undefined ? {} : { comment: token.comment }),
-    ...(token.expire > 0 ? { expire: String(token.expire) } : {}),
+    ...(token.expire > 0 ? { expire: call.number('expire') ? String(token.expire) : token.expire } : {}),
   }
   return { value: token.value, 'full-tokenid': `${user.id}!${id}`, info }
 }
@@ -161,7 +161,12 @@ async function setToken(call: ApiCall): Promise<Row> {
   if (call.world.pve !== '8.4' || call.text('comment')) token.comment = call.text('comment') ?? token.comment
   if (call.flag('regenerate')) token.value = seededUuid(hash(`${call.world.now()} ${Math.random()}`))
   call.world.access.changed()
-  return { ...tokenRow(token), ...(call.flag('regenerate') ? { value: token.value } : {}) }
+  return {
+    ...tokenRow(token),
+    ...(call.flag('regenerate')
+      ? { value: token.value, 'full-tokenid': `${call.needed('userid')}!${call.needed('tokenid')}` }
+      : {}),
+  }
 }
 
 async function removeToken(call: ApiCall): Promise<null> {

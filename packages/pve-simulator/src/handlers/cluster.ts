@@ -16,12 +16,14 @@ type Row = Record<string, unknown>
 function status(call: ApiCall): Row[] {
   const { world, node } = call
   const rows = shuffled(world.knownTo(node)).map((other) => nodeStatus(node, other))
-  if (!inCluster(call)) return rows
+  const identity = isSince('9.3', world) && { 'cluster-id': 'simulatedclusterid23' }
+  if (!inCluster(call)) return rows.map((row) => ({ ...row, ...identity }))
   const { name, version } = world.cluster ?? { name: '', version: 0 }
   return [
     {
       type: 'cluster',
       id: 'cluster',
+      ...identity,
       name,
       version: node.corosyncVersion ?? version,
       nodes: rows.length,
@@ -161,7 +163,7 @@ function options(call: ApiCall): Row {
   const allowed = { 'allowed-tags': tags.filter(Boolean).toSorted() }
   const set = Object.entries(call.world.options).map(([key, value]) => [
     key,
-    ofProperties.has(key) ? propertiesOfOption(call.world, key) : value,
+    ofProperties.has(key) ? withFlags(propertiesOfOption(call.world, key)) : value,
   ])
   if (!call.may('/', 'Sys.Audit', 'Sys.Modify'))
     return { ...Object.fromEntries(set.filter(([key]) => key === 'token-policy')), ...allowed }
@@ -180,6 +182,11 @@ const ofProperties = new Set([
   'token-policy',
   'webauthn',
 ])
+
+/** The switches that PVE 9.3 has added are numbers, and all other parts strings. */
+const flagPart = /^(?:unique|enforce|require-.+|allow-extension-.+|disallow-.+|default-to-.+)$/
+const withFlags = (parts: Readonly<Record<string, string>>): Row =>
+  Object.fromEntries(Object.entries(parts).map(([name, value]) => [name, flagPart.test(name) ? Number(value) : value]))
 
 function setOptions(call: ApiCall): null {
   if (!call.world.isWritable(call.node)) throw serverError("cfs-lock 'file-datacenter_cfg' error: no quorum!")

@@ -18,7 +18,7 @@ import {
   takeFlock,
   volumePath,
 } from '../../guests/files.ts'
-import { requireAllowedGuestId } from '../../guests/guest-ids.ts'
+import { whyGuestIdIsRefused } from '../../guests/guest-ids.ts'
 import { clearLock } from '../../guests/start.ts'
 import type { ApiCall, Handlers } from '../../protocol/context.ts'
 import { serverError, noQuorumError } from '../../protocol/errors.ts'
@@ -68,7 +68,6 @@ function plan(call: ApiCall, guest: Guest): Plan {
     throw serverError(
       `unable to create ${guest.type === 'lxc' ? 'CT' : 'VM'} ${planned.newid}: config file already exists`,
     )
-  requireAllowedGuestId(world, planned.newid)
   return planned
 }
 
@@ -91,6 +90,8 @@ async function cloneBody(call: ApiCall, source: Guest, worker: TaskWorker, plann
   await takeFlock(worker, source, 1, source.type === 'qemu' && !isRunning(source) ? 'shared' : 'alone')
   requireUnlocked(source)
   requireWritableConfig(world, source)
+  const refusal = whyGuestIdIsRefused(world, planned.newid)
+  if (refusal !== undefined) throw new Error(refusal)
   worker.log(`creating a clone of ${source.type === 'lxc' ? 'CT' : 'VM'} ${source.vmid} with ID ${planned.newid}`)
   const made = stub(call, source, planned)
   world.guests.set(made.vmid, made)

@@ -9,7 +9,7 @@ import {
 import { configInBackup, failedRestoreCommand, pinBackupConfigs, whyUnopenable } from '../../guests/backup-config.ts'
 import { sourceImageHasAgent, allocateDrives, checkDrives, driveKeyPattern } from '../../guests/drives.ts'
 import { requireUnlocked, requireWritableConfig, takeFlock } from '../../guests/files.ts'
-import { requireAllowedGuestId } from '../../guests/guest-ids.ts'
+import { whyGuestIdIsRefused } from '../../guests/guest-ids.ts'
 import { withGeneratedMacs, withNewIdentity } from '../../guests/macs.ts'
 import { registrationAfterRestore } from '../../guests/restore-uid.ts'
 import { startGuest } from '../../guests/start.ts'
@@ -19,6 +19,7 @@ import { hash, seededUuid } from '../../sim/random.ts'
 import type { TaskWorker } from '../../tasks/task.ts'
 import { withRegistration } from '../../world/guest-uid.ts'
 import { isCloudInitVolume, drivesOf, isRunning, makeGuest, type Config, type Guest } from '../../world/guest.ts'
+import { isSince } from '../../world/pve-versions.ts'
 import { addUsedBytes, isOnNode, pathOf, volumesOn, allowsContent } from '../../world/storage.ts'
 import type { World } from '../../world/world.ts'
 import { removeFromHaRules } from '../ha-resources.ts'
@@ -75,10 +76,13 @@ function create(call: ApiCall, type: Guest['type']): string {
   if (!world.isWritable(call.node)) throw noQuorumError()
   const there = world.guests.get(vmid)
   if (there && !call.flag('force')) {
+    if (isSince('9.3', world))
+      throw serverError(`${there.type === 'lxc' ? 'CT' : 'VM'} ${vmid} already exists on node '${there.node}'`)
     const text = `${kind} ${vmid} already exists on node '${there.node}'`
     throw serverError(type === 'lxc' ? text : `unable to create VM ${vmid} - ${text}`)
   }
-  if (!there) requireAllowedGuestId(world, vmid)
+  const refusal = there ? undefined : whyGuestIdIsRefused(world, vmid)
+  if (refusal !== undefined) throw serverError(`unable to create ${kind} ${vmid} - ${refusal}`)
   if (pool !== undefined && !world.access.pools.has(pool)) throw serverError(`no such pool '${pool}'`)
   if (there && isRunning(there)) throw serverError(`unable to restore ${kind} ${vmid} - vm is running`)
   if (there && String(there.config.protection ?? 0) === '1')

@@ -48,6 +48,7 @@ const placeholders: readonly (readonly [pattern: RegExp, name: string])[] = [
   [/\b[0-9a-f]{32,}\b/g, '<digest>'],
   [/\b\d{4}[-_]\d\d[-_]\d\d(?:[-T_ ]\d\d[:_]\d\d[:_]\d\d)?\b/g, '<time>'],
   [/\b\d\d:\d\d:\d\d\b/g, '<clock>'],
+  [/\buid '[a-z2-7]{20}'/g, 'uid <uid>'],
   [/\.tmp\.\d+/g, '.tmp.<pid>'],
   [/\bline \d+/g, 'line <n>'],
   [/\.tmp_dwnl\.\d+/g, '.tmp_dwnl.<pid>'],
@@ -90,7 +91,8 @@ const header = (reply: Reply, name: string): string =>
 
 function headerDifference(recorded: Reply, replayed: Reply): string | undefined {
   for (const name of ['content-type', 'connection', 'set-cookie', 'server']) {
-    const [a, b] = [header(recorded, name), header(replayed, name)]
+    // PVE 9.3 passes pvedaemon's `close` on, before pveproxy's own value. Only the latter is simulated.
+    const [a, b] = [header(recorded, name).replace(/^close, (?=keep-alive$)/, ''), header(replayed, name)]
     if (a !== b) return `header ${name} ${show(a)} ≠ ${show(b)}`
   }
   return undefined

@@ -6,7 +6,7 @@ import type { Outcome } from './requests.ts'
 import { minimumMatchRates, storySetupOf } from './story.ts'
 
 /**
- * Replays the recorded requests of a real PVE 9.2 or 8.4 against the simulator, in order, and compares the responses.
+ * Replays the recorded requests of a real PVE against the simulator, in order, and compares the responses.
  *
  * Every recording whose method and path are in the call table counts; one that cannot be sent counts as a difference.
  * The comparison rules are in `compare.ts`.

@@ -1,7 +1,8 @@
 import { readFileSync } from 'node:fs'
 import type { JsonFields } from '../../control/input.ts'
 import { jsonFieldsOf, arrayField, stringField } from '../../control/input.ts'
-import { World, type WorldDescription } from '../../world/description.ts'
+import { World, type PveVersion, type WorldDescription } from '../../world/description.ts'
+import { pveVersions } from '../../world/pve-versions.ts'
 
 /** A change of the world without a recorded request: an event of the control port, or an unrecorded call. */
 export interface UnrecordedEvent {
@@ -36,7 +37,7 @@ export interface StartedTask {
 export interface StorySetup {
   /** Maps recording names to the node that was queried. The first match wins. */
   readonly via: readonly (readonly [names: RegExp, node: string])[]
-  readonly pve: '8.4' | '9.2'
+  readonly pve: PveVersion
   readonly world: WorldDescription
   readonly happenings: readonly UnrecordedEvent[]
   readonly calls: readonly StartedTask[]
@@ -58,7 +59,7 @@ const read = (name: string): JsonFields =>
 export function storySetupOf(story: string): StorySetup {
   const given = read(story)
   return {
-    pve: given.pve === '8.4' ? '8.4' : '9.2',
+    pve: pveVersions.find((version) => version === given.pve) ?? '9.2',
     world: World.parse(given.world),
     via: arrayField(given, 'via').map((field) => {
       const [names, node] = Array.isArray(field) ? field.map(String) : []
