@@ -5,7 +5,7 @@ import { ExternalError, externalErrorMessage } from '../external-client.ts'
 import { compareNames } from '../form/suggest.ts'
 import { readVmid, type VmidReadings } from '../guest/clone/vmid.ts'
 import { linesAtNextStart } from '../guest/config/config-change.ts'
-import { ReadRefused } from '../reader/errors.ts'
+import { ReadFailed } from '../reader/errors.ts'
 import { readGuest, type GuestReadings } from '../shared/guest/read-guest.ts'
 import type { GuestNow, PveReader, StorageNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
@@ -122,9 +122,8 @@ async function findDisks(
     const volume = supportsImageImport(at.version) || !volid.includes(':iso/') ? volid : found.path
     return { disks: [{ volume, bytes: found.bytes }] }
   } catch (error) {
-    // The plan reports a missing permission.
-    if (error instanceof ReadRefused && !error.message.includes('Permission check failed'))
-      return { trouble: say('import.damaged', { words: error.message }) }
+    // The plan reports other refusals, such as a missing permission.
+    if (error instanceof ReadFailed) return { trouble: say('import.damaged', { words: error.message }) }
     throw error
   }
 }

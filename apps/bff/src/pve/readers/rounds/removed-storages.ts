@@ -36,7 +36,9 @@ export async function readRemovedStorages(_: string, context: RoundContext): Pro
         () => null,
         (error: unknown) => error,
       )
-    return refusal instanceof PveError && /does not exist/.test(refusal.reason) ? [storage] : []
+    return refusal instanceof PveError && refusal.reason.includes(`storage '${storage}' does not exist`)
+      ? [storage]
+      : []
   })
   return (await Promise.all(pending)).flat()
 }

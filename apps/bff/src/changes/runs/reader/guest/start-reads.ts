@@ -15,7 +15,9 @@ const answersWithinMs = 5000
 const surelyLookedMs = 3000
 
 const isMissing = (reason: string, volid: string): boolean =>
-  /no format$|does not exist|Failed to find logical volume|No such file or directory/.test(reason.trim()) ||
+  // What is said about the storage says nothing about the volume.
+  (!/^(?:unable to activate )?storage /.test(reason) &&
+    /no format$|does not exist|Failed to find logical volume|No such file or directory/.test(reason.trim())) ||
   // PVE 8 gives no other reason, also for directories without a size.
   (/^volume_size_info on .* failed$/.test(reason.trim()) && !/subvol/.test(volid))
 
