@@ -19,7 +19,7 @@ export const upsNotProtecting = defineRule({
         // NUT switches the outlets off at the end of a shutdown.
         unsure: !passed(gap.since, lastsSec) || shuttingDownBy !== null,
         params: { context: gap.reason },
-        evidence: [evidenceFrom(ups, `${gap.reason} since`, gap.since)],
+        evidence: [evidenceFrom(ups, 'ups.status', gap.reason)],
       },
     ]
   },

@@ -1,6 +1,6 @@
 import { page } from '@steward/causes/repairs'
-import { defineRule } from '../../../engine/define-rule.ts'
-import { evidenceFrom } from '../../../engine/evidence.ts'
+import { defineRule } from '../../engine/define-rule.ts'
+import { evidenceFrom } from '../../engine/evidence.ts'
 
 const shownSec = 14 * 86_400
 
@@ -29,7 +29,7 @@ export const guestRollbackTurnedOff = defineRule({
         subject: { kind: 'steward', id: 'rollback' },
         began,
         params: { count: times.length },
-        evidence: [evidenceFrom(guestUpdates, 'turned off at', began)],
+        evidence: [evidenceFrom(guestUpdates, 'rollBack', 'false')],
       },
     ]
   },

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { now, subjectsOf, testReading } from '../../../testing/inputs.ts'
+import { now, subjectsOf, testReading } from '../../testing/inputs.ts'
 import { guestRollbackTurnedOff } from './guest-rollback-turned-off.ts'
 
 test.each([
