@@ -3,7 +3,6 @@ import { badParamsError, serverError } from '../protocol/errors.ts'
 import { replugChangedCard } from '../symptoms/network.ts'
 import { registerOnWrite } from '../world/guest-uid.ts'
 import { isRunning, lockOf, parseDrive, formatPveSize, type Config, type Guest } from '../world/guest.ts'
-import { withHashedPassword } from './cloud-init-password.ts'
 import { requireMatchingDigest } from './digest.ts'
 import { allocateDrives, driveKeyPattern } from './drives.ts'
 import { requireUnlocked, requireWritableConfig } from './files.ts'
@@ -36,7 +35,7 @@ export function changeConfig(call: ApiCall, guest: Guest, change: ConfigChange, 
     delete guest.pending[key]
     guest.pendingDelete.delete(key)
   }
-  const set = withGeneratedMacs(allocateDrives(call, guest, withHashedPassword(guest, change.set), log), guest.vmid)
+  const set = withGeneratedMacs(allocateDrives(call, guest, change.set, log), guest.vmid)
   const cardBefore = guest.config.net0
   for (const key of change.remove) {
     if (key.startsWith('unused')) needFree(call, guest, String(guest.config[key] ?? ''))

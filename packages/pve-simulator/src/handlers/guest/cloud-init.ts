@@ -36,7 +36,10 @@ function dump(call: ApiCall): string {
   return networkData(guest)
 }
 
-/** The password's hash is shown only to users who may change it (qemu-server: src/PVE/QemuServer/Cloudinit.pm). */
+/**
+ * The stored password is shown only to users who may change it (qemu-server: src/PVE/QemuServer/Cloudinit.pm). Unlike
+ * PVE, the simulator does not hash it, so that tests see what has arrived.
+ */
 function userData(call: ApiCall, guest: Guest): string {
   const { ciuser, cipassword, sshkeys, ciupgrade, searchdomain } = guest.config
   const name = String(guest.config.name ?? `VM${guest.vmid}`)
