@@ -29,6 +29,8 @@ const notWanted = [
   'clusterHaManager.lrm_status.NODE mode',
   'clusterHaManager.lrm_status.NODE results',
   'clusterHaManager.lrm_status.NODE timestamp',
+  'clusterStatus cluster-id',
+  'lxcStatus uid',
   'nodeAptVersions Description',
   'nodeCertificates pem',
   'nodeDisks osdid-list',
@@ -49,6 +51,7 @@ const notWanted = [
   'nodeZfsPool.children.children leaf',
   'nodeZfsPool.children.children.children leaf',
   'qemuStatus proxmox-support',
+  'qemuStatus uid',
 ]
 
 function lostIn(from: unknown, to: unknown, path: string, lost: Set<string>): void {

@@ -28,9 +28,9 @@ async function run(method: string, path: string, form: Question['form'] = {}): P
     as: 'root',
     ...(method !== 'DELETE' && { form }),
   })
-  if (data === null) return reason
+  if (typeof data !== 'string') return reason
   await bench.advance(600)
-  const task = await bench.ask('GET', `/nodes/pve/tasks/${encodeURIComponent(String(data))}/status`)
+  const task = await bench.ask('GET', `/nodes/pve/tasks/${encodeURIComponent(data)}/status`)
   return (task.data as { exitstatus?: string }).exitstatus
 }
 

@@ -10,11 +10,11 @@ beforeAll(async () => {
     { ...container, vmid: 101, config: { mp0 } },
     { ...container, vmid: 102, config: { mp0, env: 'TOKEN=secret' } },
   ]
-  world = await openWorldOf({ nodes: [{ name: 'pve' }], storages: [thin], guests })
+  world = await openWorldOf({ nodes: [{ name: 'pve' }], storages: [thin], guests }, { pve: '9.2' })
 })
 afterAll(() => world.end())
 
-test.each(['config', 'pending'])('PVE refuses an auditor the %s of a container with env', async (part) => {
+test.each(['config', 'pending'])('before 9.3, PVE refuses an auditor the %s of a container with env', async (part) => {
   const auditor = world.steward.browser()
   await auditor.signIn(cluster, 'auditor@pve')
   const { text } = await auditor.get(`/api/clusters/${cluster}/pve/nodes/pve/lxc/102/${part}`)
