@@ -2,6 +2,7 @@ import { backupsToPrune, parseRetentionRules } from '../guests/retention.ts'
 import type { ApiCall, Handlers } from '../protocol/context.ts'
 import { serverError } from '../protocol/errors.ts'
 import { pruningError } from '../world/backup-server.ts'
+import { isSince } from '../world/pve-versions.ts'
 import { volumesOn, type Volume } from '../world/storage.ts'
 import { offlineError } from './storage/activation.ts'
 import { requireStorage } from './storage.ts'
@@ -11,8 +12,17 @@ const hasStandardName = ({ name }: Volume) =>
   /^backup\/(?:vzdump-\w+-\d+-\d{4}_\d\d_\d\d-\d\d_\d\d_\d\d\.[a-z.]+|(?:vm|ct)\/\d+\/.+)$/.test(name)
 
 /** Unlike the list of a storage's content, this also names backups that the caller may not see. */
+/** Since 9.3, a preview needs the same privileges as the pruning (pve-storage: src/PVE/API2/Storage/PruneBackups.pm). */
+function requirePreviewPrivileges(call: ApiCall, path: string): void {
+  if (!isSince('9.3', call.world) || call.may(path, 'Datastore.Allocate')) return
+  const vmid = call.number('vmid')
+  call.need(path, vmid === undefined ? 'Datastore.Allocate' : 'Datastore.AllocateSpace')
+  call.need(`/vms/${vmid}`, 'VM.Backup')
+}
+
 async function previewPrune(call: ApiCall) {
   const storage = requireStorage(call)
+  requirePreviewPrivileges(call, `/storage/${storage.id}`)
   await call.storageAnswers([storage.id])
   const keep = parseRetentionRules(call.text('prune-backups') ?? String(storage.config['prune-backups'] ?? ''))
   const backups = volumesOn(storage, call.node.name).filter(

@@ -115,7 +115,6 @@ async function read(input: Input, pve: PveReader): Promise<Readings> {
   const rules = printRetention(Object.fromEntries(spans.map((span) => [`keep-${span}`, input[span]])))
   const marked = await pve.backup.toPrune(place, rules)
   if (marked === null) return { isUsable: true, isPruningRefused: true, guests: [], total: 0, left: 0 }
-  // PVE's preview names all backups, but its list only those that the user may see.
   const listed = await pve.backup.files(place)
   // PVE would let the backups of a new guest push out those of a former one with its VMID.
   const files = listed.filter(({ vmid, former }) => !former && (input.guests?.includes(vmid) ?? true))

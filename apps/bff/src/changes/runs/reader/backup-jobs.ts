@@ -3,7 +3,7 @@ import { ReadFailed, type BackupReader } from '@steward/runbooks'
 import { withBackupFlags } from './backups.ts'
 import { nullIfCallFails, type ReaderContext } from './reader-context.ts'
 
-export const backupReader = ({ api, clusterView, clusterState, fetchData }: ReaderContext): BackupReader => ({
+export const backupReader = ({ api, clusterView, clusterState, fetchData, may }: ReaderContext): BackupReader => ({
   guests: async () =>
     (await fetchData('clusterResources', { type: 'vm' }))
       .flatMap(({ vmid, name, node, pool = null, status }) =>
@@ -68,7 +68,17 @@ export const backupReader = ({ api, clusterView, clusterState, fetchData }: Read
   },
   notes: async ({ volid: volume, ...place }) => (await fetchData('storageVolume', { ...place, volume })).notes ?? '',
   async toPrune(place, rules) {
-    const rows = await fetchData('prunePreview', { ...place, 'prune-backups': rules }).catch(nullIfPruningRefused)
+    const preview = (part: { vmid?: number }) =>
+      fetchData('prunePreview', { ...place, ...part, 'prune-backups': rules })
+    // Since PVE 9.3, a user without Datastore.Allocate can only ask about one guest at a time.
+    async function previewEachGuest() {
+      const files = await fetchData('storageContent', { ...place, content: 'backup' })
+      const rows = []
+      for (const vmid of new Set(files.flatMap((file) => file.vmid ?? []))) rows.push(...(await preview({ vmid })))
+      return rows
+    }
+    const whole = may(`/storage/${place.storage}`, 'Datastore.Allocate') ? preview({}) : previewEachGuest()
+    const rows = await whole.catch(nullIfPruningRefused)
     return rows && rows.flatMap(({ volid, mark }) => (mark === 'remove' ? [volid] : []))
   },
   async refusesPruning(place) {

@@ -399,5 +399,6 @@ export const withoutVolatileValues = (world: string): unknown =>
       .replace(/"digest":"[^"]*",?/g, '')
       .replace(/(?:[0-9A-F]{2}:){5}[0-9A-F]{2}/g, 'mac')
       .replace(/ctime=\d+/g, 'ctime')
+      .replace(/rtime=\d+,uid=\w+/g, 'uid')
       .replace(/[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}/g, 'uuid'),
   )
