@@ -135,6 +135,16 @@ const withAudio = (options = ''): Situation => ({ config: { hostpci0: `00:1f.3${
 testChecks('guest-power', starting, [
   ['the VM takes the node’s card along', withAudio(), 'device.node-network'],
   ['it takes all functions of the chipset', { config: { hostpci0: '0000:02:00' } }, 'device.node-disks'],
+  [
+    'it takes the only card along, whose name cannot be traced',
+    {
+      ...withAudio(),
+      ...withNetwork('nic0'),
+      ...unreported,
+      'node.pciDevices': pci.filter((row) => row.class !== '0x020000' || row.id.startsWith('0000:00:1f')),
+    },
+    'device.last-card',
+  ],
   ['the user overrides that', { ...withAudio(), overrides: ['pci-network-vmbr0:101'] }, null],
   ['it gets a mediated device', withAudio(',mdev=small'), null],
   ['the node keeps its driver', withAudio(',driver=keep'), null],

@@ -118,6 +118,7 @@ export const hardware = {
     'Starting the VM would take {{cards}} from {{node}}, and with it the node’s own network on {{iface}}',
   'device.one-port':
     '{{iface}} loses {{cards}}. Unless another of its ports is connected, {{node}} loses its network there.',
+  'device.last-card': '{{node}} loses its network when the VM starts, because it has no other card than {{devices}}',
   'device.guest-network': '{{iface}} loses {{cards}}, which these guests use: {{names}}',
   'device.network-untraced':
     'The network of {{node}} may depend on {{devices}}. If it does, starting the VM cuts the node off.',

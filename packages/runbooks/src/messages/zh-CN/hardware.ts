@@ -113,6 +113,7 @@ export const hardware = translationOf<typeof english>()({
   'device.group': '节点还会失去位于同一块卡或同一 IOMMU 组中的这些设备：{{names}}',
   'device.node-network': '启动虚拟机会使 {{node}} 失去 {{cards}}，节点自身在 {{iface}} 上的网络也会随之中断',
   'device.one-port': '{{iface}} 将失去 {{cards}}。如果其他端口均未连接，{{node}} 在该接口上的网络将中断。',
+  'device.last-card': '启动虚拟机会使 {{node}} 断网，因为它除 {{devices}} 外没有其他网卡',
   'device.guest-network': '{{iface}} 将失去 {{cards}}，这些客户机正在使用它：{{names}}',
   'device.network-untraced': '尚不清楚 {{node}} 的网络是否依赖 {{devices}}。如果依赖，启动虚拟机会使节点断网。',
   'device.node-needs': '该虚拟机会占用 {{node}} 自身需要的 PCI 设备。请联系管理员。',

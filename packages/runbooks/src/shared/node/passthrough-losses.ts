@@ -48,13 +48,27 @@ export async function readPassthroughLosses(
   const losses: PassthroughLoss[] = []
   if (forNetwork.length > 0) {
     const network = await pve.node.network(node).catch(nullIfUnreadable)
-    losses.push(...networkLosses({ node, devices: forNetwork }, network, report?.cards ?? {}))
+    const traced = networkLosses({ node, devices: forNetwork }, network, report?.cards ?? {})
+    const isCertain = traced.some(({ isNeeded }) => isNeeded === 'yes')
+    losses.push(...(isCertain ? traced : ((await lastCardLoss({ node, devices }, network, pve)) ?? traced)))
   }
   if (forDisks.length > 0) {
     const sources = await readDiskSources(pve, node, report, nullIfUnreadable).catch(nullIfUnreadable)
     losses.push(...diskLosses({ node, devices: forDisks }, sources && diskLayoutOf(sources)))
   }
   return losses
+}
+
+/** A node that loses all its PCI network cards is cut off, whatever their names say, unless it uses one on USB. */
+async function lastCardLoss(
+  { node, devices }: Detached,
+  network: NetworkNow | null,
+  pve: PveReader,
+): Promise<PassthroughLoss[] | null> {
+  const cards = devices.some(isNetworkCard) ? ((await pve.node.pciDevices(node)) ?? []).filter(isNetworkCard) : []
+  const hasUsbCard = network?.interfaces.some(({ name }) => /^(?:enx|en\w+u\d)/.test(name))
+  if (cards.length === 0 || hasUsbCard || !cards.every(({ id }) => devices.some((gone) => gone.id === id))) return null
+  return [{ id: 'pci-network', isNeeded: 'yes', says: say('device.last-card', { node, devices: deviceNames(cards) }) }]
 }
 
 const untraced = (what: 'network' | 'disks', { node, devices }: Detached): PassthroughLoss => ({
