@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { cluster, nodeParams, password, type Routes } from './fields.ts'
+import { cluster, nodeParams, type Routes } from './fields.ts'
 
 const base64 = /^[A-Za-z0-9+/]+={0,2}$/
 const backupQuery = z.object({
@@ -39,20 +39,12 @@ export const storage = {
     response: (r) => r.NodeDisks,
   },
   scanStorage: {
-    summary: 'List what an NFS, SMB or Backup Server offers; PVE writes the password to its access log',
+    summary: 'List what an NFS or SMB server offers without an account',
     access: 'session',
     params: nodeParams,
     body: z.object({
-      type: z.enum(['nfs', 'cifs', 'pbs']),
+      type: z.enum(['nfs', 'cifs']),
       server: z.string().regex(/^[A-Za-z0-9:][A-Za-z0-9.:-]{0,252}$/),
-      username: z.string().min(1).max(128).optional(),
-      password: password.optional(),
-      domain: z.string().min(1).max(253).optional(),
-      fingerprint: z
-        .string()
-        .regex(/^([0-9A-Fa-f]{2}:){31}[0-9A-Fa-f]{2}$/)
-        .optional(),
-      port: z.number().int().min(1).max(65_535).optional(),
     }),
     response: (r) => r.StorageScan,
   },

@@ -79,7 +79,7 @@ export type EntrySource = {
 /** The control of a field, with its choices. */
 export type FieldKind =
   /** `scan`: PVE can list the values that the server in the form offers. */
-  | { kind: 'text'; lines?: number; code?: true; empty?: TranslatableMessage; scan?: 'nfs' | 'cifs' | 'pbs' }
+  | { kind: 'text'; lines?: number; code?: true; empty?: TranslatableMessage; scan?: 'nfs' | 'cifs' }
   /** `backup-key`: a Backup Server's encryption key, which is generated or read from a file instead of typed. */
   | { kind: 'secret'; holds?: 'backup-key' }
   /** Any number of the options. One without a label shows its value. */

@@ -8,39 +8,29 @@ import { useT } from '../../messages/index.ts'
 import { Button, sanitizeInlineName, TextField, UntrustedText } from '../../ui/index.ts'
 
 type Props = {
-  type: 'nfs' | 'cifs' | 'pbs'
+  type: 'nfs' | 'cifs'
   about: FormContext
   input: ComponentProps<typeof TextField>
   onChoose: (value: string) => void
 }
 
-/** An export, share or datastore: typed, or chosen from what PVE finds on the server. */
+/** An export or share: typed, or chosen from what PVE finds on the server. */
 export function ScanField({ type, about: { typed, nodes }, input, onChoose }: Props) {
   const t = useT()
   const cluster = useClusterId()
-  const textOf = (name: string) => String(typed[name] ?? '').trim() || undefined
-  const server = textOf('server')
-  const username = textOf('username')
-  const password = type === 'nfs' ? undefined : String(typed['password'] ?? '') || undefined
+  const server = String(typed['server'] ?? '').trim() || undefined
   const wanted = typeof typed['nodes'] === 'object' ? typed['nodes'] : []
   const node = nodes.find((row) => reachOf(row).isMember && (wanted.length === 0 || wanted.includes(row.name)))?.name
   const [result, setResult] = useState<{ of: string; scan: StorageScan } | null>(null)
   const scan = useSubmit(async () => {
     if (server === undefined || node === undefined) return
     setResult(null)
-    const port = textOf('port')
-    const more = {
-      nfs: {},
-      cifs: { username, password, domain: textOf('domain') },
-      pbs: { username, password, fingerprint: textOf('fingerprint'), port: port === undefined ? port : Number(port) },
-    }[type]
     setResult({
       of: server,
-      scan: await api.scanStorage({ params: { cluster, node }, body: { type, server, ...more } }),
+      scan: await api.scanStorage({ params: { cluster, node }, body: { type, server } }),
     })
   })
-  const lacksAccount = type === 'pbs' && (username === undefined || password === undefined)
-  const missing = server === undefined ? 'server' : lacksAccount ? 'account' : node === undefined ? 'node' : null
+  const missing = server === undefined ? 'server' : node === undefined ? 'node' : null
   const found = result?.of === server ? result?.scan.found : undefined
   return (
     <div className="grid grid-cols-1 gap-2">
@@ -55,7 +45,6 @@ export function ScanField({ type, about: { typed, nodes }, input, onChoose }: Pr
           {t('storageSetup:scan')}
         </Button>
       </p>
-      {type !== 'nfs' && <p className="text-xs text-ink-3">{t('storageSetup:scanLogsPassword')}</p>}
       <FormError error={scan.error} />
       <div role="status" className="text-sm text-ink-2 empty:hidden">
         {scan.error || found?.length === 0

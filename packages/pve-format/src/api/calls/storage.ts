@@ -9,11 +9,7 @@ export const storageCalls = {
     slow: true,
   }),
   scanCifs: get('/nodes/{node}/scan/cifs', tolerantList(z.object({ share: text, description: optionalKey(text) })), {
-    params: { server: 'string', username: 'string?', password: 'secret?', domain: 'string?' },
-    slow: true,
-  }),
-  scanPbs: read('/nodes/{node}/scan/pbs', {
-    params: { server: 'string', username: 'string', password: 'secret', fingerprint: 'string?', port: 'integer?' },
+    params: { server: 'string' },
     slow: true,
   }),
   /** `filepath` is base64. `type` is f, d, l (link), h (hard link), v (a disk or partition), or a special file's letter. */

@@ -96,7 +96,6 @@ export const AddStorageInput = z
       max: 32,
       pattern: /^\w[\w.-]*$/,
       rule: say('storage-add.name-rule'),
-      scan: 'pbs',
       shown: forTypes('pbs'),
       refused: required,
     }).optional(),

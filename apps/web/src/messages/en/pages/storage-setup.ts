@@ -2,12 +2,9 @@ export const storageSetup = {
   noPlan: 'The plan appears once the required fields are filled in',
   scan: 'Scan',
   'scanNeeds-server': 'Enter the server first',
-  'scanNeeds-account': 'Enter user name and password first',
   'scanNeeds-node': 'No node is online',
-  scanLogsPassword:
-    'PVE writes the password of a scan to the node’s access log. To avoid that, type the name instead of scanning.',
   scanFound: 'Found from {{node}}:',
-  scanNothing: 'Nothing found. Check server and account, or type the name.',
+  scanNothing: 'Nothing found. A scan uses no account, so type the name.',
   scanNothingNfs: 'Nothing found. If the server only offers NFS version 4, type the export and select that version.',
   keyGenerate: 'Generate and download key',
   keyChoose: 'Choose key file',
