@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { findChecksum, parseChecksum } from './checksums.ts'
+import { findChecksum, parseChecksum, checksumFor } from './checksums.ts'
 
 const a = 'a1'.repeat(32)
 const b = 'b2'.repeat(32)
@@ -50,4 +50,16 @@ test('takes the stronger of two checksums with different algorithms', () => {
   const list = `SHA256 (a.img) = ${a}\nSHA512 (a.img) = ${long}`
   expect(findChecksum(list, 'a.img')).toEqual({ algorithm: 'sha512', value: long })
   expect(findChecksum(`${list}\nSHA256 (a.img) = ${b}`, 'a.img')).toBeNull()
+})
+
+const [arm, amd] = ['a'.repeat(64), 'b'.repeat(64)]
+test.each([
+  ['a bare hash', `sha256:${amd}`, amd],
+  ['a list', `${arm}  os-arm64.qcow2\r\n${amd} *os-amd64.qcow2\r\n`, amd],
+  ['a list without its line breaks', `${arm}  os-arm64.qcow2 ${amd}  ./os-amd64.qcow2`, amd],
+  ['a tagged list', `SHA256 (os-arm64.qcow2) = ${arm} SHA256 (os-amd64.qcow2) = ${amd}`, amd],
+  ['the line of another file', `${arm}  os-arm64.qcow2`, undefined],
+  ['two hashes without names', `${arm} ${amd}`, undefined],
+])('a download takes its checksum from %s', (_, typed, expected) => {
+  expect(checksumFor(typed, 'https://example.org/images/os-amd64.qcow2?mirror=1')?.value).toBe(expected)
 })

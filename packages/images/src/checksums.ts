@@ -18,7 +18,7 @@ const bare = /^(?:[0-9a-f]{64}|[0-9a-f]{128})$/i
  * under the file's original name, also counts. Comments and PGP armour are ignored.
  */
 export function findChecksum(list: string, file: string, { own = false } = {}): Checksum | null {
-  const lines = list.split(/\r?\n/).map((line) => line.trim())
+  const lines = list.split(/[\r\n]+/).map((line) => line.trim())
   const named = lines.flatMap((line) => {
     const [, hash, name] = plain.exec(line) ?? []
     const [, taggedName, taggedHash] = tagged.exec(line) ?? []
@@ -36,8 +36,19 @@ export function findChecksum(list: string, file: string, { own = false } = {}): 
   return byLength[0] === undefined || isAmbiguous ? null : toSum(byLength[0])
 }
 
-/** Parses a checksum that the user entered: a bare hash, or a whole line of a checksum list. */
+/** The first hash in a text. */
 export function parseChecksum(typed: string): Checksum | null {
   const [hash] = /[0-9a-f]{64,}/i.exec(typed.trim()) ?? []
   return hash === undefined ? null : toSum(hash)
+}
+
+/** The entries of a list, also after a single-line field has replaced its line breaks. */
+const entry = /SHA(?:256|512)\s*\([^)]+\)\s*=\s*[0-9a-f]{64,}|\b[0-9a-f]{64,}\s+\*?\S+\.\w+(?!\S)/gi
+
+/** The checksum that a user has given for a download: a bare hash, or this file's line, alone or in its list. */
+export function checksumFor(typed: string, url: string): Checksum | null {
+  const entries = typed.match(entry) ?? []
+  if (entries.length === 0) return typed.match(/[0-9a-f]{64,}/gi)?.length === 1 ? parseChecksum(typed) : null
+  const file = URL.parse(url)?.pathname.split('/').at(-1) ?? ''
+  return findChecksum(entries.join('\n'), file.replaceAll('%2B', '+'))
 }

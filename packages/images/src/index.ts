@@ -1,5 +1,5 @@
 export { imageCatalog, findImage, isStoredImageName } from './catalog.ts'
-export { findChecksum, parseChecksum, type Checksum } from './checksums.ts'
+export { checksumFor, findChecksum, parseChecksum, type Checksum } from './checksums.ts'
 export { cpuLevel } from './cpu.ts'
 export {
   formatDetectionBytes,

@@ -1,5 +1,5 @@
 import type { GuestRow } from '@steward/contracts'
-import { findPrebuiltSystem, isDirectDownload, parseChecksum, type PrebuiltSystem } from '@steward/images'
+import { findPrebuiltSystem, isDirectDownload, type PrebuiltSystem } from '@steward/images'
 import { isFileBasedStorage } from '@steward/pve-format'
 import * as z from 'zod'
 import { privateHostRemark } from '../external-client.ts'
@@ -10,7 +10,7 @@ import { bestNode, bestStorage, fieldValueOf } from '../form/suggest.ts'
 import { kvmField } from '../shared/guest/kvm.ts'
 import { isWindows } from '../guest/config/slots.ts'
 import { say } from '../say.ts'
-import { checksum } from '../storage/checksum-field.ts'
+import { checksum, refineChecksum } from '../storage/checksum-field.ts'
 import { supportsImageImport } from '../storage/versions.ts'
 import { imageFileNameOf, guestNameFromImage } from '../template/image-source.ts'
 
@@ -253,10 +253,7 @@ export const ImportInput = z
   )
   .refine(({ from, of }) => from !== 'guest' || of !== undefined, refinementError(say('rule.choose'), 'of'))
   .refine(({ from, disk }) => from !== 'guest' || disk !== undefined, refinementError(say('rule.choose'), 'disk'))
-  .refine(
-    ({ checksum }) => checksum === undefined || parseChecksum(checksum) !== null,
-    refinementError(say('template.checksum-rule'), 'checksum'),
-  )
+  .superRefine(refineChecksum)
 export type ImportInput = z.infer<typeof ImportInput>
 
 const systemOf = (ostype: string): string =>

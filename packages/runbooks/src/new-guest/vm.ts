@@ -1,6 +1,5 @@
 import { hasCause } from '@steward/causes'
 import type { RunCheck } from '@steward/contracts'
-import { parseChecksum } from '@steward/images'
 import { printBootOrder } from '@steward/pve-format'
 import * as z from 'zod'
 import { defineRunbook, listChecks, noImpact, inform, warn } from '../define-runbook.ts'
@@ -16,6 +15,7 @@ import { formatOptionFor, defaultDiskOptions } from '../guest/config/slots.ts'
 import { createVmPrivileges } from '../shared/guest/vm-privileges.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
+import { checksum as checksumField, refineChecksum } from '../storage/checksum-field.ts'
 import {
   downloadChecks,
   downloadPermissions,
@@ -106,7 +106,7 @@ const Input = z
           url === '' ? say('template.url-rule') : downloadFileName(url, 'iso') === null ? say('upload.name-iso') : null,
       })
       .optional(),
-    checksum: field.text({ label: 'template.checksum', help: 'template.checksum-why', shown: isFetched }).optional(),
+    checksum: checksumField({ shown: isFetched }).optional(),
     iso: field
       .file({
         label: 'hardware.cd-file',
@@ -170,10 +170,7 @@ const Input = z
   .refine(({ from, iso }) => from !== 'iso' || iso !== undefined, refinementError(say('rule.file'), 'iso'))
   .refine(({ from, url }) => from !== 'url' || url !== undefined, refinementError(say('template.url-rule'), 'url'))
   .refine(({ from, source }) => from !== 'url' || source !== undefined, refinementError(say('rule.choose'), 'source'))
-  .refine(
-    ({ checksum }) => checksum === undefined || parseChecksum(checksum) !== null,
-    refinementError(say('template.checksum-rule'), 'checksum'),
-  )
+  .superRefine(refineChecksum)
 type Input = z.infer<typeof Input>
 type Readings = PlacementReadings & {
   cpus: NodeCpu[]

@@ -1,5 +1,5 @@
 import type { RunCheck, TranslatableMessage } from '@steward/contracts'
-import { formatDetectionBytes, findFormatMismatch, parseChecksum } from '@steward/images'
+import { formatDetectionBytes, findFormatMismatch, checksumFor } from '@steward/images'
 import {
   isValidUploadName,
   formatDisplaySize,
@@ -20,7 +20,7 @@ import { quorateCheck } from '../shared/quorum.ts'
 import type { Step } from '../step.ts'
 import type { WithOptional } from '../stored-readings.ts'
 import type { OutputLookup } from '../text.ts'
-import { checksum } from './checksum-field.ts'
+import { checksum, refineChecksum } from './checksum-field.ts'
 import { allowContentSteps } from './content.ts'
 import { networkAccessPermissions, mayDownloadAt } from './download-permission.ts'
 import { downloadFileStep, downloadedVolume, fileExists, type FileLocation } from './files.ts'
@@ -78,10 +78,7 @@ const Input = z
         name === '' || isValidUploadName(contentIn(about), name) ? null : say(`upload.name-${contentIn(about)}`),
     }).optional(),
   })
-  .refine(
-    ({ checksum }) => checksum === undefined || parseChecksum(checksum) !== null,
-    refinementError(say('template.checksum-rule'), 'checksum'),
-  )
+  .superRefine(refineChecksum)
   .refine(
     ({ name, content }) => name === undefined || isValidUploadName(content, name),
     refinementError(say('rule.file'), 'name'),
@@ -161,7 +158,7 @@ export function downloadSteps(input: DownloadInput, readings: DownloadReadings, 
         {
           ...downloadFileStep(
             place,
-            { url: input.url, sum: parseChecksum(input.checksum ?? ''), there: readings.isThere },
+            { url: input.url, sum: checksumFor(input.checksum ?? '', input.url), there: readings.isThere },
             known,
           ),
           effects: [takesSpace(place, 'file', readings.found?.bytes ?? null)],
@@ -229,10 +226,10 @@ async function follow(url: string, outside: ExternalClient) {
 }
 
 function fileChecks(
-  { content, checksum, storage }: DownloadInput,
+  { content, checksum, storage, url }: DownloadInput,
   { found, trouble, file, other, isThere: exists, version }: DownloadReadings,
 ): RunCheck[] {
-  const sum = parseChecksum(checksum ?? '')
+  const sum = checksumFor(checksum ?? '', url)
   const isPlain = content === 'vztmpl' && /\.tar$/i.test(file ?? '')
   return listChecks(
     trouble && block('file', trouble, 'input'),

@@ -8,7 +8,7 @@ import {
   findNewestBuild,
   formatDetectionBytes,
   detectImageFormat,
-  parseChecksum,
+  checksumFor,
   storedImageName,
   type Checksum,
   type CloudImage,
@@ -161,7 +161,7 @@ async function ofAddress(
   if (format !== null && !isDisk(format)) return { trouble: say(`template.url-${format}`) }
   const named = imageFileNameOf(url) ?? ''
   const file = format === null ? named : named.replace(/\.\w+$/, `.${format}`)
-  return { ...ofSomebody, name: file, file, url, sum: parseChecksum(checksum ?? ''), bytes, via }
+  return { ...ofSomebody, name: file, file, url, sum: checksumFor(checksum ?? '', url), bytes, via }
 }
 
 const unknown = { format: null, isPart: false }

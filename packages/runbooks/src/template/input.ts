@@ -1,4 +1,4 @@
-import { imageCatalog, findImage, parseChecksum, type CloudImage } from '@steward/images'
+import { imageCatalog, findImage, type CloudImage } from '@steward/images'
 import { isFileBasedStorage } from '@steward/pve-format'
 import { acceptsData } from '@steward/verdicts'
 import * as z from 'zod'
@@ -25,7 +25,7 @@ import { bestNode, bestStorage, lastUsedKeys, fieldValueOf } from '../form/sugge
 import { vmidField } from '../guest/clone/vmid.ts'
 import { kvmField } from '../shared/guest/kvm.ts'
 import { say } from '../say.ts'
-import { checksum } from '../storage/checksum-field.ts'
+import { checksum, refineChecksum } from '../storage/checksum-field.ts'
 import { canInstallAgent, runsCloudInit } from './first-boot.ts'
 import { imageFileNameOf, guestNameFromImage } from './image-source.ts'
 import { customSettingsShape } from '../cloud-init/fields.ts'
@@ -208,10 +208,7 @@ export const TemplateInput = z
     ({ image: id, url }) => id !== 'url' || imageFileNameOf(url ?? '') !== null,
     refinementError(say('template.url-rule'), 'url'),
   )
-  .refine(
-    ({ checksum }) => checksum === undefined || parseChecksum(checksum) !== null,
-    refinementError(say('template.checksum-rule'), 'checksum'),
-  )
+  .superRefine(refineChecksum)
   .refine(
     ({ image: id, file: volid }) => id !== 'file' || volid !== undefined,
     refinementError(say('rule.file'), 'file'),

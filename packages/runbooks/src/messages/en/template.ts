@@ -51,6 +51,7 @@ export const template = {
   'template.url-ending': 'The file name must end in .qcow2, .img, .raw or .vmdk',
   'template.checksum': 'Checksum (SHA-256 or SHA-512)',
   'template.checksum-why': 'Without a checksum, a damaged download is not noticed',
+  'template.checksum-other': 'No line here names the file of the URL. Paste its line, or only its hash.',
   'template.checksum-rule': 'Enter 64 or 128 hex digits',
   'template.mirror': 'Download from',
   'template.mirror-vendor': 'Official server',

@@ -51,6 +51,7 @@ export const template = translationOf<typeof english>()({
   'template.url-ending': '文件名必须以 .qcow2、.img、.raw 或 .vmdk 结尾',
   'template.checksum': '校验和（SHA-256 或 SHA-512）',
   'template.checksum-why': '没有校验和就无法发现损坏的下载',
+  'template.checksum-other': '没有任何一行对应该 URL 的文件。请粘贴该文件的那一行，或只粘贴其哈希值。',
   'template.checksum-rule': '请输入 64 或 128 位十六进制数字',
   'template.mirror': '下载来源',
   'template.mirror-vendor': '官方',
