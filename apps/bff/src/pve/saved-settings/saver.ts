@@ -133,10 +133,10 @@ export function createSettingsSaver({ clock, log, clusters, nodeFiles }: Deps): 
       })
     } catch (error) {
       if (signal.aborted || !clusters().includes(cluster)) return
-      work.retryAtMs.set(`save ${node}`, clock.monotonic() + hourMs)
       const known = installations.of(node)
+      const since = known?.failure?.since ?? unixSeconds(clock)
+      work.retryAtMs.set(`save ${node}`, clock.monotonic() + retryDelayMs(ageMs(clock, since * 1000)))
       if (!known) throw error
-      const since = known.failure?.since ?? unixSeconds(clock)
       await installations.update(node, { failure: { since, reason: reasonOf(error), detail: errorMessageOf(error) } })
     }
   }
@@ -210,3 +210,6 @@ export function createSettingsSaver({ clock, log, clusters, nodeFiles }: Deps): 
     },
   }
 }
+
+/** Most failures are a node that is away for a moment. One that lasts is tried less and less often, down to hourly. */
+const retryDelayMs = (failingForMs: number): number => Math.min(hourMs, Math.max(2 * 60_000, failingForMs))
