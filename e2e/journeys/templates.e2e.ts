@@ -53,6 +53,7 @@ test('the library shows outdated templates and what blocks a removal, and rebuil
   await openSignedIn(page, '/c/home-lab/guests')
   await page.getByRole('link', { name: 'Templates' }).click()
   const old = page.getByRole('row', { name: /debian-13-template/ })
+  await old.getByRole('button', { name: 'Ask the vendor' }).click()
   await expect(old).toContainText('Newer image of 26 Oct')
   await expect(old).toContainText('1 linked clone', { timeout: 60_000 })
   expect(await accessibilityViolations(page)).toEqual([])

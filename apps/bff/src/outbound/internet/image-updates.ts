@@ -16,7 +16,7 @@ type Made = { build?: string | undefined; sum?: string | undefined }
 export type ImageUpdateChecker = { read(image: string, made: Made): Promise<ImageUpdateStatus> }
 
 /**
- * Checks whether vendors have published newer images. They are queried when a user opens a page, and responses are
+ * Checks whether vendors have published newer images. They are queried when a user asks for it, and responses are
  * cached for hours.
  */
 export function createImageUpdateChecker({

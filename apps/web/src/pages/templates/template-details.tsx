@@ -89,10 +89,17 @@ function Asked({
   const query = { ...(build !== null && { build }), ...(sum && { sum: sum.value }) }
   const news = useQuery({
     ...apiQuery('readImageNews', { params: { cluster, image }, query }),
-    staleTime: 5 * 60_000,
+    // Steward only contacts the vendor when the user asks.
+    enabled: false,
   })
-  if (news.isPending) return <StatusLabel mark="busy">{t('templates:asking')}</StatusLabel>
-  if (!news.data) return <UnknownValue why={t('templates:news-unknown')} />
+  if (news.isFetching) return <StatusLabel mark="busy">{t('templates:asking')}</StatusLabel>
+  if (news.isError) return <UnknownValue why={t('templates:news-unknown')} />
+  if (!news.data)
+    return (
+      <button type="button" className="link-action tap relative" onClick={() => void news.refetch()}>
+        {t('templates:ask')}
+      </button>
+    )
   const { state, build: newest, askedAt, trouble } = news.data
   if (trouble) return <UnknownValue why={translateRunMessage(t, trouble)} />
   const builtAt = buildDayOf(newest)

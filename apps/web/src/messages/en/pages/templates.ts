@@ -15,6 +15,7 @@ export const templates = {
   'unread-no-right': 'Permission denied',
   'unread-failed': 'Configuration could not be read',
   news: 'Newest build',
+  ask: 'Ask the vendor',
   asking: 'Asking the vendor',
   askedAgo: 'checked {{age}} ago',
   'news-newest': 'up to date',

@@ -18,6 +18,7 @@ export const templates = translationOf<typeof english>()({
   'unread-no-right': '没有权限',
   'unread-failed': '无法读取配置',
   news: '最新版本',
+  ask: '向发行方查询',
   asking: '正在查询官方站点',
   askedAgo: '{{age}}前检查',
   'news-newest': '已是最新',
