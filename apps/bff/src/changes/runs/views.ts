@@ -82,7 +82,19 @@ export async function toRunRow({ record, plan }: StoredRun, store: RunStore, vie
     ...timerOf(record),
     ...(power && { power }),
     ...(againAt !== undefined && { againAt }),
+    ...(record.state === 'running' && children && waitingChildOf(children)),
   }
+}
+
+/** A batch keeps its locks while its child runs wait for their user, so only its row says that it is paused. */
+function waitingChildOf(
+  children: readonly StoredRun[],
+): Pick<RunRow, 'state' | 'pausedFor' | 'waitsOn' | 'told'> | null {
+  const records = children.map(({ record }) => record)
+  const child = records.find(({ pausedFor }) => ['person', 'confirmation', 'root-sign-in'].includes(pausedFor ?? ''))
+  if (!child || records.some(({ state }) => state === 'running')) return null
+  const told = say('engine.child-waits', { id: child.id })
+  return { state: 'paused', pausedFor: 'person', waitsOn: nodeByHand(child), told }
 }
 
 const lastNeededStep = ({ steps }: RunRecord) => steps.findLast(({ unneeded }) => !unneeded)

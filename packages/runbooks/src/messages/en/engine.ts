@@ -7,6 +7,7 @@ export const engine = {
   'engine.edited-since':
     'Not repeated, because it would overwrite a later edit. If this is still needed, abort and start a new change.',
   'engine.guest-replaced': 'VMID {{vmid}} now belongs to another guest, {{name}}, which was left as it is',
+  'engine.child-waits': 'R-{{id}} is waiting for you',
   'engine.other-guest':
     '{{name}} was restored, started or changed in the meantime and is kept as it is. If this is still needed, abort and start a new change.',
   'engine.left-volumes_one': 'Failed, {{volumes}} is left on the storage',

@@ -8,6 +8,7 @@ export const engine = translationOf<typeof english>()({
   'engine.remains': '上次尝试留下了不完整的客户机。请删除其残留后重试。',
   'engine.edited-since': '未重复执行，因为这会覆盖之后的修改。如仍需要，请中止后重新发起操作。',
   'engine.guest-replaced': 'VMID {{vmid}} 现在属于另一个客户机 {{name}}，该客户机保持原样',
+  'engine.child-waits': 'R-{{id}} 正在等待你的操作',
   'engine.other-guest': '{{name}} 在此期间已被还原、启动或更改，因此保持原样。如仍需要，请中止后重新发起操作。',
   'engine.left-volumes_other': '失败，存储上残留 {{count}} 个磁盘：{{volumes}}',
   'engine.left-backups_other': '失败，{{names}} 的新备份残留在 {{storage}} 上',
