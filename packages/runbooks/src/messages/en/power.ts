@@ -130,7 +130,7 @@ export const power = {
   'rescue.title': 'Force stop {{name}}',
   'rescue.no-task': 'No shutdown or reboot is running. Use Stop instead.',
   'rescue.waits': 'Task {{type}} of {{user}} is waiting for the guest and blocks other requests',
-  'rescue.gave-up': 'Task {{type}} of {{user}} has given up, and the guest still runs',
+  'rescue.gave-up': 'Task {{type}} of {{user}} has timed out, and the guest still runs',
   'rescue.other-task': 'Task {{type}} of {{user}} is also running and must end first',
   'rescue.qemu-answers': 'The QEMU process responds and can be stopped directly',
   'rescue.qemu-frozen':

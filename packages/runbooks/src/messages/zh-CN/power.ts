@@ -122,7 +122,7 @@ export const power = translationOf<typeof english>()({
   'rescue.title': '强制停止 {{name}}',
   'rescue.no-task': '没有正在运行的关机或重启任务，请使用停止。',
   'rescue.waits': '{{user}} 的任务 {{type}} 正在等待客户机，并阻塞其他请求',
-  'rescue.gave-up': '{{user}} 的任务 {{type}} 已放弃等待，客户机仍在运行',
+  'rescue.gave-up': '{{user}} 的任务 {{type}} 已超时，客户机仍在运行',
   'rescue.other-task': '{{user}} 的任务 {{type}} 也在运行，必须先结束',
   'rescue.qemu-answers': 'QEMU 进程有响应，可以直接停止',
   'rescue.qemu-frozen': 'QEMU 进程无响应。PVE 会先等待再强制终止它，可能需要约 90 秒。',
