@@ -38,7 +38,6 @@ const exceptions = new Set([
   '/nodes/{node}/certificates/acme/certificate',
   '/nodes/{node}/scan/cifs',
   '/nodes/{node}/scan/nfs',
-  '/nodes/{node}/scan/pbs',
   '/nodes/{node}/execute',
 ])
 const kept = (path: string): boolean => exceptions.has(path) || !left.some((pattern) => pattern.test(path))

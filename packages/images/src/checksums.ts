@@ -49,6 +49,10 @@ const entry = /SHA(?:256|512)\s*\([^)]+\)\s*=\s*[0-9a-f]{64,}|\b[0-9a-f]{64,}\s+
 export function checksumFor(typed: string, url: string): Checksum | null {
   const entries = typed.match(entry) ?? []
   if (entries.length === 0) return typed.match(/[0-9a-f]{64,}/gi)?.length === 1 ? parseChecksum(typed) : null
-  const file = URL.parse(url)?.pathname.split('/').at(-1) ?? ''
+  const file =
+    url
+      .replace(/[?#].*/, '')
+      .split('/')
+      .at(-1) ?? ''
   return findChecksum(entries.join('\n'), file.replaceAll('%2B', '+'))
 }

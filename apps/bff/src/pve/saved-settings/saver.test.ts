@@ -92,3 +92,10 @@ test('no report is requested while a storage hangs, and the last copy stays', as
   await eventually(() => passTime(world, 20).then(isStalled), 'the stall', { withinSec: 1 })
   expect(await saveNow()).toMatchObject({ copies, failure: { reason: 'storage-hangs' } })
 })
+
+test('a save that has failed is repeated within minutes', async () => {
+  await world.steward.registry.get(cluster).installations.update('attic', { outdatedAt: 1 })
+  await world.simulator.event('storage-recover', { node: 'attic', storage: 'local' })
+  for (let seconds = 0; seconds < 600; seconds += 15) await passTime(world, 15)
+  expect(await status()).toMatchObject({ failure: null })
+})

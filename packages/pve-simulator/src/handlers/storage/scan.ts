@@ -1,13 +1,6 @@
 import type { ApiCall, Handlers } from '../../protocol/context.ts'
 import { serverError } from '../../protocol/errors.ts'
-import {
-  acceptsPassword,
-  datastores,
-  hasOnlyNfs4,
-  isReachable,
-  nfsExports,
-  smbShares,
-} from '../../world/file-servers.ts'
+import { acceptsPassword, hasOnlyNfs4, isReachable, nfsExports, smbShares } from '../../world/file-servers.ts'
 
 /** pve-storage: src/PVE/Storage.pm, scan_nfs */
 function scanNfs(call: ApiCall) {
@@ -31,14 +24,7 @@ export function datastoreError(call: ApiCall, server: string): string | null {
   return acceptsPassword(call.text('password')) ? null : 'error fetching datastores - 401 Unauthorized'
 }
 
-function scanPbs(call: ApiCall) {
-  const error = datastoreError(call, call.needed('server'))
-  if (error !== null) throw serverError(error)
-  return datastores
-}
-
 export const scanHandlers: Handlers = {
   'GET /nodes/{node}/scan/nfs': scanNfs,
   'GET /nodes/{node}/scan/cifs': scanCifs,
-  'GET /nodes/{node}/scan/pbs': scanPbs,
 }

@@ -71,15 +71,9 @@ test('password and key are in no scan result, plan, export, draft, log or audit 
   world = await openWorld('single-node')
   const { file: key, fingerprint } = await world.root.call('createBackupKey', { params })
   const input = { ...pbs, encrypt: true, key }
-  const at = { cluster, node: world.simulator.nodes[0]?.name ?? '' }
-  const body = { type: 'pbs', server: pbs.server, username: pbs.username, password } as const
-  const scan = await world.root.call('scanStorage', { params: at, body })
-  expect(scan.found.map(({ name }) => name)).toEqual(['home', 'office'])
   const draft = { cluster, draft: 'a'.repeat(16) }
   await world.root.call('saveDraft', { params: draft, body: { runbook: 'storage-add', version: 0, typed: input } })
   const shown = [
-    scan,
-    await world.root.refusal('scanStorage', { params: at, body: { ...body, server: '192.168.1.99' } }),
     await world.root.call('readDraft', { params: draft }),
     await world.plan('storage-add', input),
     await world.root.call('exportRun', { params, body: { runbook: 'storage-add', input, form: 'shell' } }),
