@@ -37,7 +37,7 @@ const shots: readonly Shot[] = [
 
 async function editMemory(page: Page) {
   await page.goto('/c/home-lab/guests/105/hardware?edit=memory')
-  await page.getByRole('main').getByRole('textbox').fill('8')
+  await page.getByRole('main').getByRole('textbox').fill('8192')
   await page.getByRole('radio', { name: /^Reboot now/ }).check()
 }
 

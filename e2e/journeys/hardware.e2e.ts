@@ -65,7 +65,7 @@ test('more memory with a reboot takes three presses on the guest’s page, and i
   const row = page.getByRole('group', { name: 'Memory' })
   await expect(row.getByRole('textbox')).toBeFocused()
   await expect(row.getByLabel('Leave pending')).toBeChecked()
-  await page.keyboard.type('8')
+  await page.keyboard.type('8192')
   await row.getByLabel('Reboot now').check()
   await openDetails(page)
   await expect(row).toContainText(/qm set 105 --memory 8192.*qm reboot 105/s)

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { parseSizeInput, formatSizeInput } from './size-input.ts'
+import { parseSizeInput } from './size-input.ts'
 
 const mib = 1024 ** 2
 
@@ -17,8 +17,4 @@ test.each([
 
 test.each(['', 'G', '-1', '8 apples', '1e3', '1,024', '1.5.2'])('“%s” is no size', (text) => {
   expect(parseSizeInput(text, 'MiB')).toBeNull()
-})
-
-test.each([0, 16, 512, 1000, 1536, 3000, 6144])('%i MiB is shown so that it reads back the same', (size) => {
-  expect(parseSizeInput(formatSizeInput(size), 'GiB')).toBe(size * mib)
 })

@@ -15,7 +15,3 @@ export function parseSizeInput(text: string, unit: SizeUnit): number | null {
   const factor = prefix === undefined ? bytesPerUnit(unit) : 1024 ** (prefixes.indexOf(prefix.toUpperCase()) + 1)
   return Number(figure.replace(',', '.')) * factor
 }
-
-/** Formats MiB for an input field whose default unit is GiB, without rounding: "6", "1.5", "512 MiB". */
-export const formatSizeInput = (mib: number): string =>
-  mib === 0 || (mib >= 1024 && mib % 256 === 0) ? String(mib / 1024) : `${mib} MiB`

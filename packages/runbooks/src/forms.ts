@@ -1,6 +1,5 @@
 import './no-eval.ts'
-import { formatSizeInput, type ConfigValues } from '@steward/pve-format'
-import { fieldsOf, formOf, type FormField, type RunForm } from './form/form.ts'
+import { fieldsOf, formOf, type RunForm } from './form/form.ts'
 import { findRunbook } from './registry.ts'
 
 /** The package's entry point for browsers: forms, validated by the same schemas as on the server. */
@@ -29,25 +28,13 @@ export function findForm(runbook: string): RunForm | null {
   return book && formOf(book)
 }
 
-/** The form for a row of a page: only the named fields, if there are names, and memory in GiB. */
-export function findRowForm(runbook: string, names?: readonly string[], config?: ConfigValues | null): RunForm | null {
+/** The form for a row of a page: only the named fields, if there are names. */
+export function findRowForm(runbook: string, names?: readonly string[]): RunForm | null {
   const form = findForm(runbook)
   if (!form) return null
   const all = fieldsOf(form)
   const fields = names ? ['vmid', ...names].flatMap((name) => all.filter((field) => field.name === name)) : all
-  return { ...form, steps: [{ title: 'form.values', fields: fields.map((field) => inGib(field, config)) }] }
-}
-
-function inGib(field: FormField, now?: ConfigValues | null): FormField {
-  if (field.kind !== 'number' || field.unit !== 'MiB' || field.max < 1024 || !field.current) return field
-  const { current } = field
-  // Who types 1024 over “512 MiB” does not mean GiB.
-  if (now && formatSizeInput(Number(current(now))).endsWith('MiB')) return field
-  return {
-    ...field,
-    typedIn: 'GiB',
-    current: (config) => (current(config) === '' ? '' : formatSizeInput(Number(current(config)))),
-  }
+  return { ...form, steps: [{ title: 'form.values', fields: fields }] }
 }
 
 export { shellWord } from './shell-words.ts'

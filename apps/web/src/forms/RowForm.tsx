@@ -55,7 +55,7 @@ type Props = {
 /** A runbook's fields inline in a row: without steps or drafts, and reporting the input on every keystroke. */
 export function RowForm(props: Props) {
   const [form] = useState(() =>
-    findRowForm(props.runbook, props.names && [...Object.keys(props.given), ...props.names], props.config),
+    findRowForm(props.runbook, props.names && [...Object.keys(props.given), ...props.names]),
   )
   if (!form) throw new Error(`the runbook ${props.runbook} has no form`)
   return <Filled {...props} form={form} />

@@ -47,7 +47,7 @@ function summarizeFieldValue(field: FormField, about: FormContext, t: T): string
   if (field.name === 'count' && /^\d+$/.test(text)) return t('run:askClones', { count: Number(text) })
   if (field.name === 'cores' && /^\d+$/.test(text)) return t('run:askCores', { count: Number(text) })
   if (field.kind !== 'number' || field.unit === undefined) return t('run:askValue', { label, value: shown })
-  const bytes = field.unit === 'MiB' || field.unit === 'GiB' ? parseSizeInput(text, field.typedIn ?? field.unit) : null
+  const bytes = field.unit === 'MiB' || field.unit === 'GiB' ? parseSizeInput(text, field.unit) : null
   const amount = bytes === null ? `${shown}\u00a0${field.unit}` : formatSize(bytes)
   return field.name === 'memory' ? amount : t('run:askValue', { label, value: amount })
 }

@@ -15,6 +15,7 @@ import { toPlannedEffect, type Effect } from '../effect.ts'
 import { firewallCardChecks } from '../effects/firewall-card.ts'
 import { newProblemChecks } from '../effects/forecast/new-problems.ts'
 import { worstImpact } from '../effects/impact.ts'
+import { memorySizeChecks } from '../effects/memory-size.ts'
 import { ownGuestChecks } from '../effects/own-guest.ts'
 import { isSecretValue } from '../form/fields.ts'
 import { permissionsBeforeReading, permissionsForPlan } from '../permissions.ts'
@@ -77,7 +78,8 @@ async function readAndCheck(
     overrides,
   })
   safety.checks.push(...(await ownGuestChecks({ steps, effects: ofRun, hasSiblings }, pve)))
-  for (const { act } of steps) safety.checks.push(...(await firewallCardChecks(act, pve)))
+  for (const { act } of steps)
+    safety.checks.push(...(await firewallCardChecks(act, pve)), ...(await memorySizeChecks(act, pve)))
   const isBlocked = safety.checks.some(({ level }) => level === 'block')
   const allSteps = [...steps, ...(book.childSteps?.(input, readings, outputLookupFor({ steps: [] })) ?? [])]
   if (!isBlocked) safety.checks.push(...(await newProblemChecks(allSteps, [...own.checks, ...safety.checks], pve)))

@@ -6,7 +6,7 @@ import type {
   TranslatableMessage,
   StorageRow,
 } from '@steward/contracts'
-import type { ConfigValues, SizeUnit } from '@steward/pve-format'
+import type { ConfigValues } from '@steward/pve-format'
 import type { RunMessageKey } from '../say.ts'
 
 /** The value of a form field, before its schema has parsed it. */
@@ -94,8 +94,8 @@ export type FieldKind =
   | { kind: 'disk'; of?: (about: FormContext) => GuestRow | null }
   /** The devices of the guest that is chosen in the form, in the order in which it tries to boot from them. */
   | { kind: 'boot-order' }
-  /** A size may be typed with any unit. `typedIn`: the unit of a plain number, if it is not that of the input. */
-  | { kind: 'number'; min: number; max: number; unit?: string; typedIn?: SizeUnit }
+  /** A size may be typed with any unit. */
+  | { kind: 'number'; min: number; max: number; unit?: string }
   | { kind: 'choice'; choices: readonly Choice[] }
   | { kind: 'guest' | 'guests'; fits?: (row: GuestRow, about: FormContext) => boolean }
   | { kind: 'node'; fits?: (row: NodeRow, about: FormContext) => boolean }

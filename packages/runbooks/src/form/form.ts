@@ -191,7 +191,7 @@ function read(field: FormField, { typed, config }: FormContext): unknown {
     return field.kind === 'guests' && typeof value !== 'boolean' ? value.map(Number) : value
   const text = field.kind === 'secret' ? value : value.trim()
   if (text === '') return field.clears ? null : undefined
-  if (field.kind === 'number' && isSizeUnit(field.unit)) return readSize(text, field.unit, field.typedIn)
+  if (field.kind === 'number' && isSizeUnit(field.unit)) return readSize(text, field.unit)
   switch (field.kind) {
     case 'number':
     case 'vmid':
@@ -233,8 +233,8 @@ function sizeProblem(field: FormField, says: TranslatableMessage | undefined): [
 }
 
 /** Text that is no size is left for the schema to report. Memory is rounded to MiB, but a disk never to GiB. */
-export function readSize(text: string, unit: SizeUnit, typedIn = unit): number | string {
-  const bytes = parseSizeInput(text, typedIn)
+export function readSize(text: string, unit: SizeUnit): number | string {
+  const bytes = parseSizeInput(text, unit)
   if (bytes === null) return text
   return unit === 'MiB' ? Math.round(bytes / bytesPerUnit(unit)) : bytes / bytesPerUnit(unit)
 }

@@ -13,7 +13,7 @@ export type NodeNow = NodeReach & {
 }
 
 /** A node as it is read. `hvm`: whether it can run VMs with KVM, null if unknown. Stored readings may lack it. */
-export type NodeWithKvm = NodeNow & { hvm: boolean | null }
+export type NodeWithKvm = NodeNow & { hvm: boolean | null; memoryMax?: number | null }
 
 /** A newer package by the node's package lists; `from`: null when it is not installed yet. */
 export type UpdateNow = { name: string; from: string | null; to: string }

@@ -15,18 +15,14 @@ function filled(form: RunForm | null, typed: Record<string, FieldValue>) {
   return { ...parseForm(form, about), typed: about.typed }
 }
 
-test('a row shows memory in GiB, and sends MiB', () => {
-  const row = findRowForm('guest-config', ['memory'])
-  expect(filled(row, {}).typed).toEqual({ vmid: '101', memory: '6' })
-  expect(filled(row, { memory: '8' }).input).toEqual({ vmid: 101, memory: 8192 })
-  expect(filled(row, { memory: '512 MiB' }).input).toEqual({ vmid: 101, memory: 512 })
-  expect(filled(row, { memory: 'much' }).problems['memory']?.key).toBe('rule.size')
-})
-
-test('in the whole form a plain number is still MiB, and units are accepted', () => {
-  const form = findForm('guest-config')
-  expect(filled(form, { memory: '3072' }).input).toEqual({ vmid: 101, memory: 3072 })
+test.each([
+  ['a row', findRowForm('guest-config', ['memory'])],
+  ['the whole form', findForm('guest-config')],
+])('in %s a plain number is MiB, and units are accepted', (_, form) => {
+  expect(filled(form, {}).typed).toMatchObject({ memory: '6144' })
+  expect(filled(form, { memory: '4096' }).input).toEqual({ vmid: 101, memory: 4096 })
   expect(filled(form, { memory: '1,5 GiB' }).input).toEqual({ vmid: 101, memory: 1536 })
+  expect(filled(form, { memory: 'much' }).problems['memory']?.key).toBe('rule.size')
 })
 
 test('a disk is judged by its size in GiB, whichever unit was typed', () => {
@@ -34,10 +30,4 @@ test('a disk is judged by its size in GiB, whichever unit was typed', () => {
   expect(grow('1T')).toMatchObject({ input: { gib: 1024 }, problems: {} })
   expect(grow('16G').problems['gib']?.key).toBe('disk.larger')
   expect(grow('40,5').problems['gib']?.key).toBe('rule.size')
-})
-
-test('a row that shows MiB reads a plain number as MiB', () => {
-  const row = findRowForm('guest-config', ['memory'], { memory: '64' })
-  expect(filled(row, { memory: '128' }).input).toEqual({ vmid: 101, memory: 128 })
-  expect(filled(findRowForm('guest-config', ['memory'], config), { memory: '8' }).input['memory']).toBe(8192)
 })

@@ -284,7 +284,7 @@ function Drawn({ field, about, frame, written, value, onChange, onFill, onFillOt
         )
       return <TextField {...written} type="password" autoComplete="new-password" />
     case 'number':
-      return <NumberField {...written} unit={field.typedIn ?? field.unit} />
+      return <NumberField {...written} unit={field.unit} />
     case 'vmid':
       return <VmidField {...written} />
     case 'address':

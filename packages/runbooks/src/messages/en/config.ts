@@ -68,6 +68,7 @@ export const config = {
   'web-page.no-room': 'The notes have no room for the link. Shorten them first.',
   'notes.step': 'Save notes',
   'notes.changed': 'The notes were changed by another user in the meantime',
+  'memory.over-nodes': 'No node has {{memory}} of memory; the largest has {{largest}}',
   'memory.below-balloon': '{{memory}} MiB is less than the minimum memory (balloon) of {{balloon}} MiB',
   'memory.needs-numa': 'The VM cannot start: memory hotplug needs NUMA',
   'memory.not-aligned': 'The VM cannot start with memory hotplug and {{memory}} MiB. Use {{fitting}} MiB.',

@@ -66,6 +66,7 @@ export const config = translationOf<typeof english>()({
   'web-page.no-room': '备注中没有空间写入链接。请先缩短备注。',
   'notes.step': '保存备注',
   'notes.changed': '其他用户在此期间更改了备注',
+  'memory.over-nodes': '没有任何节点拥有 {{memory}} 内存，最大的为 {{largest}}',
   'memory.below-balloon': '{{memory}} MiB 低于最小内存（balloon）{{balloon}} MiB',
   'memory.needs-numa': '虚拟机无法启动：内存热插拔需要启用 NUMA',
   'memory.not-aligned': '启用内存热插拔时，虚拟机无法以 {{memory}} MiB 启动。请使用 {{fitting}} MiB。',

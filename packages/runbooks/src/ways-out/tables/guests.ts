@@ -120,6 +120,7 @@ export const guests = {
   'lock.unseen-tasks-elsewhere': [page('guest-diagnose')],
   'many.busy': [temporary],
   'many.none-can': [page('guests')],
+  'memory.over-nodes': [field('memory')],
   'memory.below-balloon': [field('memory'), page('guest-hardware')],
   'memory.needs-numa': [field('numa'), page('guest-hardware')],
   'memory.not-aligned': [field('memory'), page('guest-hardware')],

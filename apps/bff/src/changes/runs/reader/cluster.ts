@@ -44,6 +44,7 @@ export const clusterReader = (
       version: node.version,
       maintenance: node.maintenance,
       hvm: node.hvm,
+      memoryMax: node.memoryMax,
     }))
   },
   async quorate(node, options) {

@@ -132,7 +132,7 @@ describe('snapshots', () => {
 
   test.each([
     [5, 'succeeded', ['first']],
-    [3700, 'running', ['first', 'second']],
+    [3700, 'paused', ['first', 'second']],
   ])('of an hourly tool are ruled out in the terminal, %i s after the save points', async (ageSec, state, left) => {
     await withDisk({ type: 'zfspool', config: { sparse: 1, pool: 'rpool/data' }, foreignSnapshotsEvery: 3600 }, zvol(8))
     const { id } = await world.start('save-point-return', await takeTwoSavePoints(ageSec), { confirm: 'first' })
@@ -140,7 +140,7 @@ describe('snapshots', () => {
     for (const command of commands) await world.simulator.ask('/terminal', command)
     await passTime(world, 60)
     await eventually(async () => (await world.read(id)).state === state, `the run to be ${state}`)
-    expect((await world.read(id)).runs.some(({ pausedFor }) => pausedFor === 'person')).toBe(state === 'running')
+    expect((await world.read(id)).runs.some(({ pausedFor }) => pausedFor === 'person')).toBe(state === 'paused')
     const points = await world.root.call('listSavePoints', { params })
     expect(points.map(({ label }) => label).toSorted()).toEqual(left)
   })
