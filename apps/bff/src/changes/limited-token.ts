@@ -5,6 +5,8 @@ import { block, say, shellWord } from '@steward/runbooks'
 import { createOwnToken } from '../pve/connections/create-token.ts'
 import { describeAccountCall, withoutResultMessage, type AccountStep } from '../pve/connections/reader-account.ts'
 import type { RolePrivileges } from '../pve/permissions/grants.ts'
+import { AppError } from '../runtime/app-error.ts'
+import { inEnglish } from './runs/english-messages.ts'
 
 /** `propagate`: the grant also covers everything below the path. */
 export type Grant = { path: string; role: string; propagate: boolean }
@@ -92,6 +94,13 @@ export const editedRole = ({ roles }: TokenSpec, existing: RolePrivileges): stri
   Object.entries(roles).find(
     ([role, privileges]) => existing.has(role) && !isDeepStrictEqual(existing.get(role), new Set(privileges)),
   )?.[0] ?? null
+
+export function assertRolesUnedited(spec: TokenSpec, existing: RolePrivileges): void {
+  const role = editedRole(spec, existing)
+  if (role === null) return
+  const message = inEnglish(say('schedule.role-differs', { role }))
+  throw new AppError('token-refused', message, { reason: { key: 'role-edited', params: { role } } })
+}
 
 export const permissionsOf = ({ roles, grants }: TokenSpec, existing: RolePrivileges): TokenPlan['permissions'] =>
   grants.map(({ path, role }) => ({ path, privileges: [...(roles[role] ?? existing.get(role) ?? [])].toSorted() }))

@@ -58,6 +58,7 @@ export async function wireRegistry(core: Core & { updateTasks: UpdateTaskService
     incompleteShutdown: (cluster) => runs.executor.stoppingNodes(cluster).incomplete,
     isBrokenByUpdate: (cluster, vmid) => runs.guestUpdates.isBroken(cluster, vmid),
     powerCutFor: runs.powerCutFor,
+    backupToken: runs.backupToken,
     upsOf: (cluster) => runs.upsMonitor.status(cluster),
     connections: connectionStore(database, seal),
     own: ownInput({
@@ -100,7 +101,11 @@ export function wireConnections(core: Core, runs: Runs, registry: ClusterRegistr
     audit,
     clock,
     useCode: (code) => accessCode.use(code),
-    tokenRemovalSteps: (id) => [...runs.schedules.tokenRemovalSteps(id), ...runs.ups.tokenRemovalSteps(id)],
+    tokenRemovalSteps: (id) => [
+      ...runs.schedules.tokenRemovalSteps(id),
+      ...runs.ups.tokenRemovalSteps(id),
+      ...runs.backupToken.removalSteps(id),
+    ],
     async onMoved(id) {
       await sessions.forgetCluster(id, 'ending')
       await runs.forgetCredentials(id)

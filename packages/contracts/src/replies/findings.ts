@@ -104,8 +104,18 @@ export const DiagnosisStatus = z
   .object({
     complete: z.boolean().describe('Everything that may cause a warning has been read since Steward started.'),
     unchecked: z
-      .array(z.object({ part: z.string(), reason: z.string(), message: z.string(), rules: z.int() }))
-      .describe('The missing inputs, each with the number of rules that depend on it.'),
+      .array(
+        z.object({
+          part: z.string(),
+          reason: z.string(),
+          message: z.string(),
+          rules: z.int(),
+          since: z.number().exactOptional().describe('When it was last read.'),
+        }),
+      )
+      .describe(
+        'The missing inputs, each with the number of rules that depend on it. The reason `needs-sign-in`: PVE hides it from the reading token.',
+      ),
     saveFailed: z
       .boolean()
       .describe("The problems could not be saved in Steward's data directory; Steward keeps trying."),

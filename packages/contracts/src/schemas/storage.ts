@@ -48,6 +48,24 @@ export const storage = {
     }),
     response: (r) => r.StorageScan,
   },
+  readBackupToken: {
+    summary: 'Show the API token that lists backups, and the calls that create it',
+    access: 'admin',
+    params: cluster,
+    response: (r) => r.TokenPlan.extend({ isSetUp: z.boolean() }),
+  },
+  createBackupToken: {
+    summary: 'Create or replace the API token that lists backups',
+    access: 'admin',
+    params: cluster,
+    response: (r) => r.TokenSetUpReply,
+  },
+  removeBackupToken: {
+    summary: 'Remove the API token that lists backups',
+    access: 'admin',
+    params: cluster,
+    response: (r) => r.TokenSetUpReply,
+  },
   createBackupKey: {
     summary: 'Generate an encryption key for a Backup Server storage',
     access: 'session',

@@ -105,6 +105,8 @@ export type RuleInput = {
     aborted: readonly (FailedBackupTask & { at: number })[]
     /** By node: where a job without a storage writes. */
     defaultStorages: ReadonlyMap<string, string | undefined>
+    /** The VMIDs of the guests for which a task has made a backup, whether or not that still exists. */
+    backedUp: ReadonlySet<string>
   }>
   notBackedUp: InputReading<readonly NotBackedUp[]>
   storageConfig: InputReading<readonly StorageConfig[]>

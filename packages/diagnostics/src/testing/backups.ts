@@ -12,6 +12,12 @@ export function backupInputs(
   const failures = changes.map((change) => ({ ...usual, ...change }))
   return {
     guests: testReading([guest(101, { name: 'shop' }), guest(102, { name: 'wiki' })]),
-    backupResults: testReading({ failures, aborted: [], defaultStorages: new Map(), ...more }),
+    backupResults: testReading({
+      failures,
+      aborted: [],
+      defaultStorages: new Map(),
+      backedUp: new Set<string>(),
+      ...more,
+    }),
   }
 }

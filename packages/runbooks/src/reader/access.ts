@@ -1,6 +1,6 @@
 /** A part of Steward that works with a user's or token's permissions. */
 export type AccessDependent = {
-  kind: 'reader' | 'schedule' | 'change' | 'run' | 'board' | 'restore-tests' | 'ups'
+  kind: 'reader' | 'schedule' | 'change' | 'run' | 'board' | 'restore-tests' | 'backups' | 'ups'
   id: string
   holder: string
   /** The user on whose behalf the holder acts. */

@@ -1,10 +1,9 @@
 import { randomBytes } from 'node:crypto'
 import type { TokenPlan, TokenSetUpReply } from '@steward/contracts'
 import { PveError } from '@steward/pve-client'
-import { emptyBridgePath, emptyMapping, needsEmptyBridge, say, testPool } from '@steward/runbooks'
+import { emptyBridgePath, emptyMapping, needsEmptyBridge, testPool } from '@steward/runbooks'
 import type { Database } from '../../data/store/database.ts'
 import { jsonSetting } from '../../data/store/tables/settings.ts'
-import { AppError } from '../../runtime/app-error.ts'
 import {
   createUserStep,
   describeAccountCall,
@@ -19,7 +18,7 @@ import { refreshUserAccess } from '../../users/access/permission-refresher.ts'
 import {
   createRoleSteps,
   createTokenStep,
-  editedRole,
+  assertRolesUnedited,
   grantStep,
   permissionsOf,
   splitTokenId,
@@ -28,7 +27,6 @@ import {
 } from '../limited-token.ts'
 import { ownerOf, tokenActor, type Actor } from '../../users/access/actor.ts'
 import type { ActorTokens } from '../runs/actor-tokens.ts'
-import { inEnglish } from '../runs/english-messages.ts'
 
 /** The API token used by all of a cluster's restore tests, regardless of which user starts them. */
 export type RestoreTestToken = {
@@ -111,11 +109,7 @@ export function createRestoreTestToken({ clock, database, tokens }: Deps): Resto
     const api = cluster.api(auth)
     const existing = await readRoles(api)
     const spec = specOf(await idOf(), existing)
-    const role = editedRole(spec, existing)
-    if (role !== null) {
-      const message = inEnglish(say('schedule.role-differs', { role }))
-      throw new AppError('token-refused', message, { reason: { key: 'role-edited', params: { role } } })
-    }
+    assertRolesUnedited(spec, existing)
     const steps = [
       createUserStep(user, spec.comment),
       createPoolStep,

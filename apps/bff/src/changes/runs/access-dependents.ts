@@ -13,6 +13,7 @@ type Deps = {
   runs: () => readonly RunRecord[]
   boardTokens: () => BoardTokens
   testToken: RestoreTestToken
+  backupTokenOf: (cluster: string) => string | null
   upsTokenOf: (cluster: string) => string | undefined
 }
 
@@ -62,7 +63,7 @@ function listsGuest({ recurring }: Schedule, vmid: number): boolean {
 
 /** Lists what in Steward relies on a user or token of PVE. Only administrators learn what the others' are about. */
 export const createDependentsOf =
-  ({ schedules, runs, boardTokens, testToken, upsTokenOf }: Deps): DependentsOf =>
+  ({ schedules, runs, boardTokens, testToken, backupTokenOf, upsTokenOf }: Deps): DependentsOf =>
   async (cluster, user, vmid) => {
     const { id, token } = cluster.record
     const isAdmin = isAdminOfAllGuests({ cluster, user })
@@ -82,6 +83,7 @@ export const createDependentsOf =
       ...(await boardTokens().inCluster(id)).map(({ identity, name }) =>
         ofToken('board', identity, isAdmin ? name : identity),
       ),
+      ...[backupTokenOf(id) ?? []].flat().map((holder) => ofToken('backups', holder)),
       ...[upsTokenOf(id) ?? []].flat().map((holder) => ofToken('ups', holder)),
       ...inCluster.map(describe),
       ...runs()

@@ -56,6 +56,7 @@ import type { AccessChanges } from '../../users/access/access-changes.ts'
 import type { Account, RevocationReason } from '../../users/access/revocation.ts'
 import { createShareEndCheck } from './schedule/share-ends.ts'
 import type { OnClusterRemoved } from '../../runtime/cluster-removal.ts'
+import { createBackupToken } from '../backup-token.ts'
 import { createUpsServices } from '../ups/services.ts'
 
 type Deps = {
@@ -98,6 +99,7 @@ export async function createRuns(deps: Deps) {
   const findCluster = (id: string) => registry().find(id)
   const testStore = restoreTestStore(database)
   const testToken = createRestoreTestToken({ clock, database, tokens })
+  const backupToken = await createBackupToken(database, tokens)
   const updateRecords = await createUpdateRecords({
     clock,
     store: guestUpdateStore(database),
@@ -109,6 +111,7 @@ export async function createRuns(deps: Deps) {
     runs: (): RunRecord[] => executor.all(),
     boardTokens,
     testToken,
+    backupTokenOf: backupToken.idIn,
     upsTokenOf: (cluster): string | undefined => upsMonitor.stored(cluster)?.automatic?.token,
   })
   const newSecrets = createNewSecrets(clock)
@@ -311,6 +314,7 @@ export async function createRuns(deps: Deps) {
       schedules: () => scheduler.all().filter(isRecurring),
     }),
     testToken,
+    backupToken,
     /** Checks waiting runs and schedules again: their time may have come, a user signed in, or PVE be back. */
     wake() {
       executor.wake()
@@ -331,11 +335,13 @@ export async function createRuns(deps: Deps) {
       await cleanUps.check()
       const user = await testToken.idOf()
       const testTokens = clusters().map(({ record }) => ({ cluster: record.id, user }))
-      const upsTokens = testTokens.map(({ cluster }) => ({
-        cluster,
-        user: upsMonitor.stored(cluster)?.automatic?.token ?? '',
-      }))
-      await tokens.sweep([...testTokens, ...upsTokens, ...needed, ...cleanUps.pending(), ...scheduler.all()])
+      const ownTokens = testTokens.flatMap(({ cluster }) =>
+        [upsMonitor.stored(cluster)?.automatic?.token, backupToken.idIn(cluster)].map((id) => ({
+          cluster,
+          user: id ?? '',
+        })),
+      )
+      await tokens.sweep([...testTokens, ...ownTokens, ...needed, ...cleanUps.pending(), ...scheduler.all()])
     },
     /** Removes the credentials that runs would send to a cluster, after its address was changed. */
     async forgetCredentials(cluster: string) {

@@ -79,6 +79,7 @@ import { versionHandlers } from './versions.ts'
 import { worldFileHandlers } from './world-file.ts'
 import type { PageMonitor } from '../../pve/web-pages/monitor.ts'
 import type { Revocation } from '../../users/access/revocation.ts'
+import { backupTokenHandlers } from './backup-token.ts'
 
 type Parts = {
   config: Config
@@ -155,6 +156,7 @@ export async function installRoutes(app: FastifyInstance, parts: Parts): Promise
     ...nodeLogHandlers(parts),
     ...scheduleHandlers(parts),
     ...upsHandlers(parts),
+    ...backupTokenHandlers(parts),
     ...guestUpdateHandlers(parts),
     ...applicationHandlers(parts),
     ...draftHandlers(parts),

@@ -6,6 +6,7 @@ import { unixSeconds } from '../../runtime/clock.ts'
 import { backupResultsOf } from '../backup-results/backup-results.ts'
 import { backupReasonOf } from '../failures/backup-evidence.ts'
 import { clusterWideKey } from '../readers/reading-store.ts'
+import { isStorageRemoved } from '../readers/sources/last-backups.ts'
 import { isNodeReadable } from '../readers/sources/node-views.ts'
 import { attemptsOf } from './attempts.ts'
 import { toBackupJobRow } from './jobs.ts'
@@ -37,6 +38,8 @@ export async function readBackupHistory(request: Request): Promise<BackupHistory
   const readable = new Set(tasks.filter(mayReadLog))
   const { failures } = backupResultsOf(poller.gathered(), poller.clusterState())
   const visible = new Set(view.rows('storages').map(({ storage }) => storage))
+  const isRemoved = (storage: string | null) =>
+    isStorageRemoved(storage, poller.gathered()) && may(`/storage/${storage}`, 'Datastore.Audit')
 
   function historyOf({ id, vmid, node }: GuestRow): GuestBackupHistory {
     const since = Math.max(originOf(id).since, poller.gathered().backups.ownSince(vmid))
@@ -54,7 +57,7 @@ export async function readBackupHistory(request: Request): Promise<BackupHistory
         (results.get(vmid) ?? []).filter(({ task }) => task.startedAt >= since),
         own,
         {
-          listedAt: (task) => listedAt(storages, task, vmid),
+          listedAt: (task) => (isRemoved(task.storage) ? Infinity : listedAt(storages, task, vmid)),
           mayReadLog: (task) => readable.has(task),
           seesStorage: (storage) => visible.has(storage),
         },

@@ -96,13 +96,16 @@ function judge(gathered: RoundResults, state: State, before: BackupResults | und
       later.at > at && later.task?.node === task?.node && (storage === null || later.storage === storage)
     return task && !tasks.completed.some(isRepeated) ? [{ ...task, at }] : []
   })
+  const backedUp = [...tasks.byGuest].flatMap(([vmid, results]) =>
+    results.some(({ isOk, startedAt }) => isOk && startedAt >= gathered.backups.ownSince(Number(vmid))) ? vmid : [],
+  )
   const defaultStorages = new Map([...gathered.backupDefaults.read].map(([node, { value }]) => [node, value.storage]))
   return {
     jobs: judged.jobs,
     failures: Map.groupBy(judged.failures, ({ vmid }) => vmid),
     tasks,
     ruleInput: whyUnread(gathered, state) ?? {
-      value: { failures: judged.failures, aborted, defaultStorages },
+      value: { failures: judged.failures, aborted, defaultStorages, backedUp: new Set(backedUp) },
       readAt: Math.max(0, ...[...gathered.backupRuns.read.values()].map(({ readAt }) => readAt)),
       call: 'GET /nodes/{node}/tasks, /cluster/backup',
     },

@@ -1,6 +1,6 @@
 import type { ClusterStatus, UpsStatus, GuestRow } from '@steward/contracts'
 import type { InternalRuleInput } from '@steward/diagnostics'
-import { createApi, type TicketAuth } from '@steward/pve-client'
+import { createApi, type TicketAuth, type PveAuth } from '@steward/pve-client'
 import type { PowerCut } from '@steward/runbooks'
 import PQueue from 'p-queue'
 import { budgetFor, createClusterTransport, endpointsOf } from './cluster-transport.ts'
@@ -60,6 +60,7 @@ export type ClusterDeps = {
   isBrokenByUpdate(cluster: string, vmid: number): boolean
   upsOf(cluster: string): UpsStatus | null
   powerCutFor(cluster: string, user: string): PowerCut | null
+  backupToken: { authIn(cluster: string): PveAuth | null; checkRefused(cluster: Cluster): Promise<void> }
   backupHistory: StoredBackups
   /** Another connected cluster that this single node has joined. */
   joined(record: StoredConnection): { cluster: string; name: string } | null
@@ -131,6 +132,8 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
     },
     guestSince,
     backupHistory: deps.backupHistory,
+    backupAuth: () => deps.backupToken.authIn(id),
+    onBackupAuthRefused: () => deps.backupToken.checkRefused(cluster),
     damagedBackups: () => damagedBackups,
     record: () => record,
     own: () => ({ ...deps.own(id), installations: installations.ruleInput() }),
@@ -186,7 +189,7 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
         ...pollerStatus,
         ...(reinstalled && { reinstalled }),
         connection,
-        judgement: pollers.diagnosisOf(poller).judgement(),
+        judgement: pollers.judgementOf(poller),
         freeze: cluster.freeze,
         ...(ups && { ups }),
         ...(poller === pollers.shared() && summarizeIncidents(incidents.all())),

@@ -1,6 +1,7 @@
+import type { DiagnosisStatus } from '@steward/contracts'
 import type { GuestObservations } from '@steward/cluster-state'
 import type { InternalRuleInput } from '@steward/diagnostics'
-import { createApi, type PveApi, type PveAuth, type PveTransport } from '@steward/pve-client'
+import { createApi, type PveApi, type PveAuth, type PveTransport, PveError } from '@steward/pve-client'
 import type { RenumberedGuest } from './renumbered.ts'
 import { loadStoredBackups, type StoredBackups } from '../backup-history/stored-backups.ts'
 import type { ClusterStore } from '../../data/store/tables/clusters.ts'
@@ -12,6 +13,7 @@ import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import type { Log } from '../../runtime/log.ts'
 import { guestAgentPrivileges, hasPrivilegeAt } from '../permissions/visibility.ts'
 import { createDiagnosis, loadFindings, type Diagnosis } from '../diagnosis/diagnosis.ts'
+import { withUnlistedBackups } from '../diagnosis/unlisted-backups.ts'
 import type { Installations } from '../saved-settings/installations.ts'
 import type { FailureSources } from '../failures/sources.ts'
 import type { EventStreamHub } from '../live/hub.ts'
@@ -51,6 +53,9 @@ type Deps = {
   guestSince: (vmid: string) => number
   damagedBackups: () => DamagedBackups
   backupHistory: StoredBackups
+  /** The token that lists backups while nobody is signed in. */
+  backupAuth(): PveAuth | null
+  onBackupAuthRefused(): Promise<void>
   ticketOf(user: string): PveAuth | null
   /** When a user or a program last asked for the data of this poller (monotonic clock). */
   askedAt(poller: ClusterPoller): number
@@ -76,7 +81,7 @@ export function createPollers(deps: Deps) {
   ): ClusterPoller {
     // In sign-in mode, a user never gets data that was read with another user's ticket.
     const viewerOf = prefix === sharedPrefix ? signedInWith : () => null
-    const backupViewerOf = (storage: string) => viewerOf(`/storage/${storage}`, ['Datastore.Allocate'])
+    const backupViewerOf = (storage: string) => (prefix === sharedPrefix ? backupListerOf(storage) : null)
     const poller: ClusterPoller = createClusterPoller({
       cluster: { id, name: record().name },
       api: createApi(deps.reading, auth),
@@ -118,8 +123,28 @@ export function createPollers(deps: Deps) {
     return null
   }
 
+  function backupListerOf(storage: string): PveApi | null {
+    const user = signedInWith(`/storage/${storage}`, ['Datastore.Allocate'])
+    const auth = deps.backupAuth()
+    if (user || !auth) return user
+    const api = createApi(deps.reading, auth)
+    return {
+      ...api,
+      call: (...args) =>
+        api.call(...args).catch(async (error: unknown) => {
+          if (error instanceof PveError && error.kind === 'unauthorized') await deps.onBackupAuthRefused()
+          throw error
+        }),
+    }
+  }
+
   return {
     sharedPrefix,
+    judgementOf(poller: ClusterPoller): DiagnosisStatus {
+      const status = diagnoses.get(poller)?.judgement() ?? { complete: false, unchecked: [], saveFailed: false }
+      const canList = (storage: string) => poller === shared && backupListerOf(storage) !== null
+      return withUnlistedBackups(status, poller, canList)
+    },
     personalPrefix,
     signedInWith,
     shared: () => shared,

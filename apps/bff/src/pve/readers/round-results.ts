@@ -79,6 +79,8 @@ export type RoundResults = {
   nowSec: () => number
   backups: BackupCatalog
   /** Complete lists of backups by storage, until the backup history has stored them. */
+  /** The storages whose backups the reading account may list itself. */
+  listedByReader: Set<string>
   backupListings: Map<string, { listedAt: number; backups: readonly GuestBackup[] }>
   storageChecks: StorageChecks
   /** Bytes of each storage that are neither used nor available, by `node/storage`. */
@@ -135,6 +137,7 @@ export const emptyRoundResults = (
   observedJobs: [],
   guestSince: sources.guestSince ?? (() => 0),
   nowSec: sources.nowSec ?? (() => 0),
+  listedByReader: new Set(),
   backupListings: new Map(),
   storageChecks: createStorageChecks(sources.nowSec ?? (() => 0)),
   reserved: new Map(),

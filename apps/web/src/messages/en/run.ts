@@ -115,6 +115,12 @@ export const run = {
     'Restore tests use an API token of their own, whichever user starts them. The token can create and remove guests only in the pool steward-restore-tests.',
   testTokenRisk:
     'To read backups the token needs VM.Backup, with which PVE would also let it restore over any guest. Steward never sends such a request.',
+  backupToken: 'Check backups without a sign-in',
+  backupTokenWhy:
+    'PVE hides backups from the read-only token. With a second token, Steward also notices damaged and missing backups while no administrator is signed in.',
+  backupTokenRisk: 'PVE would also let this token delete backups and restore over guests. Steward only reads with it.',
+  backupTokenSetUp: 'The token is in use',
+  backupTokenRemove: 'Remove token',
   testTokenCreate: 'Create token',
   testTokenAdmin: 'An administrator has to create it once, under Backups › Restore tests',
   testTokenFailed: 'The token was not created: {{words}}',

@@ -108,6 +108,11 @@ export const run = translationOf<typeof english>()({
   testTokenWhy:
     '无论由哪个用户发起，还原测试都使用专用的 API 令牌。该令牌只能在资源池 steward-restore-tests 中创建和删除客户机。',
   testTokenRisk: '读取备份需要 VM.Backup 权限，PVE 也会因此允许该令牌覆盖还原任何客户机。Steward 从不发送此类请求。',
+  backupToken: '在无人登录时检查备份',
+  backupTokenWhy: 'PVE 对只读令牌隐藏备份。有了第二个令牌，即使没有管理员登录，Steward 也能发现损坏或缺失的备份。',
+  backupTokenRisk: 'PVE 也会允许该令牌删除备份和覆盖还原客户机。Steward 只用它读取。',
+  backupTokenSetUp: '令牌正在使用',
+  backupTokenRemove: '移除令牌',
   testTokenCreate: '创建令牌',
   testTokenAdmin: '需要管理员在“备份 › 还原测试”中创建一次',
   testTokenFailed: '未能创建令牌：{{words}}',

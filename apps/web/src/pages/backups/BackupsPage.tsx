@@ -2,6 +2,7 @@ import type { ReactNode } from 'react'
 import { useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { type BackupTab, backupTabs, tabsOfBackups, useTab } from '../../routes/index.ts'
+import { BackupTokenSection } from '../../runs/index.ts'
 import { PageTabs } from '../../ui/index.ts'
 import { ResourceHead, ResourceLists } from '../resources/index.ts'
 import { RestoreTests } from '../restore-tests/index.ts'
@@ -35,6 +36,7 @@ export function BackupsPage() {
       )}
       <PageTabs tabs={tabs} current={tab} />
       <Content />
+      {tab === 'jobs' && history && <BackupTokenSection />}
     </>
   )
 }

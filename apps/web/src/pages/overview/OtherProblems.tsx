@@ -1,7 +1,8 @@
 import type { DiagnosisStatus } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
 import { type Problem, ruleInputLabel, useClusterId, useFindings } from '../../cluster/index.ts'
-import { useT } from '../../messages/index.ts'
+import { formatDateTime } from '../../format/index.ts'
+import { useT, localeOf } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { Badge, ButtonLink, DotSeparated, UntrustedText } from '../../ui/index.ts'
 import { FindingFrame, ProblemList } from '../findings/index.ts'
@@ -38,7 +39,7 @@ export function UncheckedInputs({ unchecked }: { unchecked: DiagnosisStatus['unc
   if (unchecked.length === 0) return null
   return (
     <OverviewColumn label={t('overview:notChecked')}>
-      {unchecked.map(({ part: inputName, reason, message, rules }) => (
+      {unchecked.map(({ part: inputName, reason, message, rules, since }) => (
         <FindingFrame
           key={inputName}
           flag={<Badge kind="unknown">{t('overview:flag-unknown')}</Badge>}
@@ -47,14 +48,25 @@ export function UncheckedInputs({ unchecked }: { unchecked: DiagnosisStatus['unc
           detail={
             <DotSeparated>
               {[
-                t(reason === 'no-right' ? 'findings:why-no-right' : 'findings:why-read-failed'),
+                t(
+                  reason === 'no-right' || reason === 'needs-sign-in'
+                    ? `findings:why-${reason}`
+                    : 'findings:why-read-failed',
+                ),
+                since !== undefined && t('findings:lastRead', { time: formatDateTime(since, localeOf(t)) }),
                 t('findings:rulesIn', { count: rules }),
                 message !== '' && <UntrustedText text={message} max={160} mono />,
               ]}
             </DotSeparated>
           }
           action={
-            <ButtonLink {...(reason === 'no-right' ? paths.permissions(cluster) : paths.rules(cluster))}>
+            <ButtonLink
+              {...(reason === 'no-right'
+                ? paths.permissions(cluster)
+                : reason === 'needs-sign-in'
+                  ? paths.backups(cluster)
+                  : paths.rules(cluster))}
+            >
               {t(reason === 'no-right' ? 'overview:to-permissions' : 'findings:rules')}
             </ButtonLink>
           }

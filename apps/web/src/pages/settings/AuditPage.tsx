@@ -43,6 +43,8 @@ const known = [
   'reading-by-sign-in',
   'reader-made',
   'token-pasted',
+  'backup-token-created',
+  'backup-token-removed',
   'rules-changed',
   'backup-file-download',
   'finding-snoozed',

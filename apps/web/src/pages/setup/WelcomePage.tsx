@@ -5,9 +5,10 @@ import { apiQuery, useIsClusterAdmin } from '../../api/index.ts'
 import { useClusterId, useNodes } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
+import { BackupTokenSection } from '../../runs/index.ts'
 import { ButtonLink, PageHead, Section, StatusLabel } from '../../ui/index.ts'
 
-/** The end of the first set-up: two optional additions. */
+/** The end of the first set-up: the optional additions. */
 export function WelcomePage() {
   const t = useT()
   const cluster = useClusterId()
@@ -37,6 +38,7 @@ export function WelcomePage() {
       />
       <Offer name="ssh" to={paths.nodeShell(cluster)} isDone={hasSsh} />
       <Offer name="notifications" to={paths.notifications()} isDone={hasTarget} />
+      <BackupTokenSection />
     </>
   )
 }

@@ -93,7 +93,7 @@ testUndoGuard('group-create', 'create', office({ groupid: 'staff' }), [
 const dependent = (kind: AccessDependent['kind']): Situation => ({
   'access.dependents': [{ kind, id: '1', holder: 'mia@pve!app', pool: 'family', params: { name: 'web' } }],
 })
-const kinds = ['reader', 'schedule', 'change', 'board', 'restore-tests', 'ups'] as const
+const kinds = ['reader', 'schedule', 'change', 'board', 'restore-tests', 'backups', 'ups'] as const
 const disableMia = office({ userid: mia, enable: false })
 testWarnings(
   'user-edit',

@@ -158,6 +158,8 @@ export const access = {
   'access.stops-run': 'The running change {{name}} stops before its next step',
   'access.stops-share-end': '{{holder}} keeps access to {{path}} unless another user takes over {{name}}',
   'access.stops-board': 'The buttons of the board {{name}} stop working',
+  'access.stops-backups':
+    'Steward lists backups with {{name}}, and then only checks them while an administrator is signed in',
   'access.stops-ups': 'The automatic shutdown on battery uses {{name}}, and stops working',
   'access.stops-restore-tests': 'Restore tests use {{name}}, and stop working',
   'access.still-ends':
@@ -168,6 +170,7 @@ export const access = {
   'access.limits-schedule': 'The schedule “{{action}}: {{name}}” loses privileges on {{names}}, and may stop',
   'access.limits-change': 'The scheduled change {{name}} loses privileges on {{names}}, and may not start',
   'access.limits-board': 'The buttons of the board {{name}} stop working for {{names}}',
+  'access.limits-backups': 'Steward may no longer see the backups of {{names}}, and report them as missing',
   'access.limits-ups': 'The automatic shutdown on battery loses privileges on {{names}}, and may fail',
   'access.limits-restore-tests': 'Restore tests lose privileges on {{names}}, and may fail',
   'access.unknown': 'Not found in this cluster: {{names}}',

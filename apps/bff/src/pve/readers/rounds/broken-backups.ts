@@ -25,11 +25,15 @@ export const backupServerTargets = ({ clusterState, backupViewerOf }: RoundConte
  * PVE silently leaves out backups that the account may not see (pve-storage: src/PVE/Storage.pm, check_volume_access),
  * so an empty list would look like one without failures.
  */
-export async function listAllBackups({ node, storage }: StorageRow, { api, backupViewerOf, signal }: RoundContext) {
+export async function listAllBackups({ node, storage }: StorageRow, context: RoundContext) {
+  const { api, backupViewerOf, gathered, signal } = context
   const seer = backupViewerOf(storage)
   const permissions = seer ? null : (await api.call('accessPermissions', {}, { signal })).data
   if (permissions && !hasPrivilegeAt(permissions, `/storage/${storage}`, 'Datastore.Allocate'))
-    throw new NotReadableYetError(`waits until somebody with Datastore.Allocate on ${storage} is signed in`)
+    throw new NotReadableYetError(
+      `waits until somebody with Datastore.Allocate on ${storage} is signed in, or for the token for backups`,
+    )
+  if (permissions) gathered.listedByReader.add(storage)
   return (await (seer ?? api).call('storageContent', { node, storage, content: 'backup' }, { signal })).data
 }
 

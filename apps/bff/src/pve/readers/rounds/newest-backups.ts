@@ -16,7 +16,7 @@ export function backupStorages({ storages }: Pick<ClusterState, 'storages'>): Ma
   return found
 }
 
-/** While a user is signed in who may see its backups, a storage is due at once, and again after each backup. */
+/** While a user or token may see its backups, a storage is due at once, and again after each backup. */
 export function backupStorageTargets({ clusterState, backupViewerOf }: RoundContext): PollTarget[] {
   const backups = [...clusterState.tasks.values()].filter(({ type }) => type === 'vzdump')
   return [...backupStorages(clusterState)].flatMap(([id, row]): PollTarget[] => {

@@ -2,6 +2,7 @@ import type { LastBackup } from '@steward/contracts'
 import type { ClusterState } from '@steward/cluster-state'
 import { isGoodBackupEntry, isMissingInput } from '@steward/diagnostics'
 import { backupResultsOf, type BackupResults } from '../../backup-results/backup-results.ts'
+import { clusterWideKey } from '../reading-store.ts'
 import type { FinishedBackupTask, RoundResults } from '../round-results.ts'
 import { backupStorages } from '../rounds/newest-backups.ts'
 
@@ -22,7 +23,7 @@ export type BackupEvidence = {
   damagedAt?: readonly number[]
 }
 
-/** Archives are the better evidence, but only a signed-in user sees them. */
+/** Archives are the better evidence, but the reading token does not see them. */
 export function lastBackupOf({
   archivedAt,
   listedAt,
@@ -64,18 +65,22 @@ export function createLastBackups({
   const stored = new Map([...(restored?.guests.values() ?? [])].map(({ id, lastBackup }) => [id, lastBackup]))
   const results = new Map<string, { since: number; backup: LastBackup | null }>()
   let judged: BackupResults | null = null
+  let configVersion = 0
   let archives = new Map<string, number>()
   let listing: { storages: unknown; at: number | null } = { storages: null, at: null }
 
   function update(): BackupResults {
     const current = backupResultsOf(gathered, clusterState())
     const { storages } = clusterState()
-    if (current === judged && storages === listing.storages) return current
+    if (current === judged && storages === listing.storages && store.storageConfig.version === configVersion)
+      return current
     const times = [...backupStorages({ storages }).keys()].map((id) => store.newestBackups.read.get(id)?.readAt ?? 0)
     // An account that sees no backup storage may only lack the permission.
     const at = times.length === 0 || times.includes(0) ? null : Math.min(...times)
-    if (current !== judged || at !== listing.at) results.clear()
-    if (current !== judged) archives = newestArchives(gathered)
+    const isOutdated = current !== judged || store.storageConfig.version !== configVersion
+    if (isOutdated || at !== listing.at) results.clear()
+    if (isOutdated) archives = newestArchives(gathered)
+    configVersion = store.storageConfig.version
     judged = current
     listing = { storages, at }
     return current
@@ -89,7 +94,7 @@ export function createLastBackups({
     const backup = lastBackupOf({
       archivedAt: archives.get(vmid) ?? null,
       listedAt: listing.at,
-      runs: tasks.byGuest.get(vmid) ?? [],
+      runs: (tasks.byGuest.get(vmid) ?? []).filter(({ storage }) => !isStorageRemoved(storage, gathered)),
       hasFailure: failures.has(vmid) || (isMissingInput(ruleInput) ? null : false),
       stored: stored.get(vmid) ?? null,
       since: from,
@@ -102,10 +107,18 @@ export function createLastBackups({
   }
 }
 
-function newestArchives({ inputs }: RoundResults): Map<string, number> {
+/** The backups of a removed storage cannot be restored, although their files may still exist. */
+export function isStorageRemoved(storage: string | null, { inputs }: RoundResults): boolean {
+  const all = inputs.storageConfig.read.get(clusterWideKey)?.value
+  return storage !== null && all !== undefined && !all.some((config) => config.storage === storage)
+}
+
+function newestArchives(gathered: RoundResults): Map<string, number> {
   const archives = new Map<string, number>()
-  for (const { value } of inputs.newestBackups.read.values())
-    for (const { vmid, takenAt } of value.filter(isGoodBackupEntry))
+  for (const [id, { value }] of gathered.inputs.newestBackups.read)
+    for (const { vmid, takenAt } of isStorageRemoved(id.replace(/.*\//, ''), gathered)
+      ? []
+      : value.filter(isGoodBackupEntry))
       archives.set(String(vmid), Math.max(takenAt, archives.get(String(vmid)) ?? 0))
   return archives
 }

@@ -129,6 +129,8 @@ export const settings = {
   'action-certificate-confirmed': 'certificate confirmed',
   'action-reading-by-sign-in': 'access by user sign-ins',
   'action-reader-made': 'API token created',
+  'action-backup-token-created': 'API token for backups created',
+  'action-backup-token-removed': 'API token for backups removed',
   'action-token-pasted': 'API token added',
   auditSearch: 'User, guest, R-12, path',
   auditSearchLabel: 'Search audit log',

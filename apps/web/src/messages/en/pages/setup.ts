@@ -46,7 +46,7 @@ export const setup = {
   planTitle: 'Changes in PVE',
   planLead: 'You can also run these commands yourself and add the token',
   welcomeTitle: 'Steward is set up',
-  welcomeLead: 'These two are optional. You can skip them, and add them later.',
+  welcomeLead: 'These are optional. You can skip them, and add them later.',
   welcomeSkip: 'Go to overview',
   offerDone: 'Done',
   'offer-ssh': 'SSH access',

@@ -89,6 +89,8 @@ export const findings = {
   'rule-off': 'disabled',
   'why-not-read-yet': 'not loaded yet',
   'why-no-right': 'Steward’s account has no permission',
+  'why-needs-sign-in': 'only checked while an administrator is signed in',
+  lastRead: 'last read {{time}}',
   'why-read-failed': 'loading failed',
   'why-not-in-this-version': 'not supported by this PVE version',
   'why-crashed': 'error in the rule',

@@ -127,6 +127,8 @@ export const settings = translationOf<typeof english>()({
   'action-certificate-confirmed': '确认证书',
   'action-reading-by-sign-in': '改用用户登录访问',
   'action-reader-made': '创建 API 令牌',
+  'action-backup-token-created': '创建备份用的 API 令牌',
+  'action-backup-token-removed': '移除备份用的 API 令牌',
   'action-token-pasted': '添加 API 令牌',
   auditSearch: '用户、客户机、R-12、路径',
   auditSearchLabel: '搜索审计日志',

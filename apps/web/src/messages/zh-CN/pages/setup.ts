@@ -45,7 +45,7 @@ export const setup = translationOf<typeof english>()({
   planTitle: '在 PVE 中的更改',
   planLead: '你也可以自行执行这些命令，然后添加令牌',
   welcomeTitle: 'Steward 已设置完成',
-  welcomeLead: '以下两项是可选的。你可以跳过，以后再添加。',
+  welcomeLead: '以下各项是可选的。你可以跳过，以后再添加。',
   welcomeSkip: '前往总览',
   offerDone: '已完成',
   'offer-ssh': 'SSH 访问',

@@ -89,6 +89,8 @@ export const findings = translationOf<typeof english>()({
   'rule-off': '已禁用',
   'why-not-read-yet': '尚未加载',
   'why-no-right': 'Steward 的账户没有权限',
+  'why-needs-sign-in': '仅在管理员登录期间检查',
+  lastRead: '上次读取于 {{time}}',
   'why-read-failed': '加载失败',
   'why-not-in-this-version': '该 PVE 版本不支持',
   'why-crashed': '规则出错',
