@@ -25,6 +25,8 @@ import type { Step } from '../step.ts'
 import { output, text, type Output, type OutputLookup } from '../text.ts'
 import type { DesiredGuestRequest } from './schema.ts'
 import { readDesiredState, settingsChecks, settingsSteps, type DesiredStateReadings } from './settings.ts'
+import { receiptPermission } from '../channel/receipt.ts'
+import { containerKeysStep } from '../guest/ssh-keys/container-step.ts'
 
 /** The part of a clone's input that a document can set, as plain JSON. */
 type StoredClone = Pick<CloneInput, 'vmid' | 'newid' | 'name' | 'lines' | 'start' | 'wait'> & {
@@ -41,6 +43,8 @@ export type Creation = {
   vmid: VmidReadings | null
   checks: Omit<RunCheck, 'instead' | 'waysOut'>[]
   effects: readonly Effect[]
+  /** What is done inside a new container after its start. */
+  inside?: { keys: string[]; renewsHostKeys: boolean }
 }
 
 /** Plans the clone, and compares the document with the guest that it will be; null without a template. */
@@ -88,7 +92,8 @@ async function planClone(
     vmidReferences: (vmids) => pve.cluster.vmidReferences(vmids, { unlessInBatch: true }),
   }
   const readings = await guestClones.read(request, { ...pve, cluster })
-  const first: unknown = guestClones.batch?.(request, readings).runs[0]
+  const runs = guestClones.batch?.(request, readings).runs ?? []
+  const first: unknown = runs[0]
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the wizard's first child run is a clone
   const { input, forecast } = (first ?? {}) as { input: StoredClone; forecast: CloneReadings }
   return {
@@ -99,6 +104,9 @@ async function planClone(
     vmid: await readVmid(vmid, { ...pve, cluster }),
     checks: guestClones.checks({ ...request, ...(bytes && { gib: bytes / 1024 ** 3 }) }, readings),
     effects: guestClones.effects?.(request, readings) ?? [],
+    ...(runs.some(({ runbook }) => runbook === 'container-clone-keys') && {
+      inside: { keys: clone?.keys ?? [], renewsHostKeys: !clone?.keepHostKeys },
+    }),
   }
 }
 
@@ -122,14 +130,19 @@ export const creationChecks = (
     vmidChecks(vmid, creation.vmid, creation.template.kind),
     creation.checks,
     (clone?.keys ?? []).length > 0 &&
+      !creation.inside &&
       !hasCloudInitDrive(creation.source.config) &&
       block('clone.keys', say('wanted.no-cloud-init')),
     settingsChecks(readings).filter(({ level }) => level !== 'ok'),
   )
 
 /** In a pool, the pool's permissions apply to the new guest. */
-export const creationPermissions = ({ input, source }: Creation, forSettings: readonly Permission[]): Permission[] => [
+export const creationPermissions = (
+  { template, input, source, inside }: Creation,
+  forSettings: readonly Permission[],
+): Permission[] => [
   ...clonePermissions(input, source),
+  ...(inside ? [receiptPermission(input.target ?? template.node)] : []),
   ...forSettings.map((need) =>
     input.pool && need.path === `/vms/${input.newid}` ? { ...need, orOn: `/pool/${input.pool}` } : need,
   ),
@@ -137,7 +150,7 @@ export const creationPermissions = ({ input, source }: Creation, forSettings: re
 
 /** The settings come before the start, because cloud-init only applies some of them on the first boot. */
 export function creationSteps(
-  { input, source }: Creation,
+  { template, input, source, inside }: Creation,
   readings: DesiredStateReadings,
   known: OutputLookup,
 ): Step[] {
@@ -156,6 +169,16 @@ export function creationSteps(
     // Undoing the clone removes the guest with all its settings.
     ...settings.map((step): Step => ({ ...step, undo: 'nothing-to-undo' })),
     ...guestClone.steps({ ...input, lines: {} }, { ...source, config }, known).filter(({ id }) => id === 'start'),
+    ...(inside
+      ? [
+          containerKeysStep({
+            ...inside,
+            node: input.target ?? template.node,
+            guests: [{ vmid: input.newid, name: input.name }],
+            user: 'root',
+          }),
+        ]
+      : []),
   ]
 }
 

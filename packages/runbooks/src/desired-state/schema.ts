@@ -145,7 +145,12 @@ const Clone = z.strictObject({
   copy: oneOf('linked', 'full').optional().describe('Default: `linked` if the template allows it, otherwise `full`.'),
   storage: storageId().optional().describe('Makes a full copy on this storage. Default: that of the template.'),
   pool: option(pool()).optional().describe('The resource pool of the new guest.'),
-  keys: option(sshKeys()).optional().describe('Public SSH keys for cloud-init. Default: those of the template.'),
+  keys: option(sshKeys())
+    .optional()
+    .describe('Public SSH keys for cloud-init, or for root in a container. Default: those of the template.'),
+  keepHostKeys: flag()
+    .optional()
+    .describe('A container keeps the SSH host keys of the template. Default: false, which takes a manual step.'),
   start: flag().optional().describe('Starts the new guest once it has its settings. Default: true.'),
 })
 

@@ -193,6 +193,9 @@ export const ClonesInput = z
         },
       })
       .optional(),
+    keepHostKeys: field
+      .toggle({ label: 'clone.keep-host-keys', help: 'clone.keep-host-keys-why', shown: isContainer })
+      .optional(),
     password: field.secret({ min: 5, ...access, shown: takesAccess }).optional(),
     ip: field.address({ prefix: true, label: 'clone.ip', help: 'clone.ip-why', shown: takesAddress }).optional(),
     gateway: field

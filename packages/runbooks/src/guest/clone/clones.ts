@@ -59,7 +59,7 @@ type Readings = CloneReadings & {
   fixes: CloneFixes
   /** The clones' names that other guests have already, as when a script runs twice. */
   takenNames?: readonly string[]
-  /** The clones are containers, which get the keys after their start. Missing in the runs of earlier releases. */
+  /** The clones are containers, which get keys or host keys after their start. Missing in the runs of earlier releases. */
   addsKeysInside?: true
 }
 
@@ -74,7 +74,18 @@ export const guestClones = defineRunbook<Wanted, Readings>({
     steps: [
       {
         title: 'clone.step-what',
-        fields: ['vmid', 'name', 'count', 'firstNumber', 'spread', 'target', 'keys', 'user', 'password'],
+        fields: [
+          'vmid',
+          'name',
+          'count',
+          'firstNumber',
+          'spread',
+          'target',
+          'keys',
+          'keepHostKeys',
+          'user',
+          'password',
+        ],
       },
       {
         title: 'clone.step-machine',
@@ -119,7 +130,7 @@ export const guestClones = defineRunbook<Wanted, Readings>({
     const taken = (await pve.backup.guests()).flatMap(({ name }) => (names.has(name.toLowerCase()) ? name : []))
     return {
       ...readings,
-      ...(guest.kind === 'lxc' && Boolean(wanted.keys?.length) && { addsKeysInside: true }),
+      ...(guest.kind === 'lxc' && (Boolean(wanted.keys?.length) || !wanted.keepHostKeys) && { addsKeysInside: true }),
       takenNames: [...new Set(taken)],
       placement: await readPlacement(wanted, guest, values, pve),
       fixes: wanted.fix
@@ -205,14 +216,19 @@ function childRunsOf(wanted: Wanted, readings: Readings): ChildRun[] {
     forecast: forecastOf(readings),
     lanes,
   }))
-  const { keys } = wanted
-  if (!readings.addsKeysInside || !keys) return copies
+  if (!readings.addsKeysInside) return copies
+  const { keys = [], keepHostKeys } = wanted
   const byNode = Map.groupBy(clones, ({ target }) => target ?? requireGuest(readings).node)
   return [
     ...copies.map((run) => ({ ...run, stage: 0 })),
     ...[...byNode].map(([node, here]): ChildRun => ({
       runbook: 'container-clone-keys',
-      input: { node, keys, guests: here.map(({ newid, name }) => ({ vmid: newid, name })) },
+      input: {
+        node,
+        keys,
+        ...(keepHostKeys && { keepHostKeys }),
+        guests: here.map(({ newid, name }) => ({ vmid: newid, name })),
+      },
       lanes,
       stage: 1,
     })),
@@ -352,7 +368,7 @@ function copyChecks(wanted: Wanted, readings: Readings): RunCheck[] {
     cloneSourceChecks(source, config),
     full && source.kind === 'lxc' && source.status === 'running' && block('runs', say('clone.container-runs')),
     !full && ok('copy', say('clone.is-linked')),
-    !source.template && !readings.addsKeysInside && warn('identity', say('clone.identity', { name: source.name })),
+    !source.template && source.kind === 'qemu' && warn('identity', say('clone.identity', { name: source.name })),
     source.status === 'running' &&
       source.kind === 'qemu' &&
       warn('runs', say(isAgentEnabled(config['agent']) ? 'clone.runs-frozen' : 'clone.runs')),
@@ -364,12 +380,14 @@ function copyChecks(wanted: Wanted, readings: Readings): RunCheck[] {
 }
 
 /** A container has no cloud-init, and PVE would refuse these settings after it has made the clone. */
-const containerAccessChecks = ({ user, password, start }: Wanted, { guest, addsKeysInside }: Readings): RunCheck[] =>
+const containerAccessChecks = (
+  { user, password, start, keepHostKeys }: Wanted,
+  { guest, addsKeysInside }: Readings,
+): RunCheck[] =>
   listChecks(
     (user || password) && block('account', say('clone.container-account')),
     addsKeysInside && !start && block('start', say('clone.keys-need-start')),
-    !addsKeysInside &&
-      guest?.template && { ...warn('no-key', say('clone.container-no-key', { name: guest.name })), advisory: true },
+    keepHostKeys && guest && warn('host-keys', say('clone.host-keys-kept', { name: guest.name })),
   )
 
 /** A guest without any account would be useless. An installed system keeps its accounts. */

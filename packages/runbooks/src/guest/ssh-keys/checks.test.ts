@@ -69,7 +69,18 @@ testChecks('guest-clones', clones, [
   ['it is to get a password', { input: { password } }, 'clone.container-account'],
   ['it is to get a key without a start', { input: { start: false } }, 'clone.keys-need-start'],
 ])
-testWarnings('guest-clones', clones, [['containers get no key', { input: { keys: [] } }, 'clone.container-no-key']])
+testWarnings('guest-clones', clones, [
+  ['containers keep the host keys', { input: { keepHostKeys: true } }, 'clone.host-keys-kept'],
+])
+
+test.for([
+  [{ keys: [] }, /^(?!.*authorized_keys).*ssh-keygen/],
+  [{ keepHostKeys: true }, /^(?!.*ssh-keygen).*authorized_keys/],
+] as const)('container clones get new host keys unless they are to keep them: %o', async ([wanted, commands]) => {
+  const { book, input, plan } = await planIn('guest-clones', { ...clones, input: { ...clones.input, ...wanted } })
+  const child = { ...listed(), input: { ...book.batch?.(input, plan.readings).runs.at(-1)?.input } }
+  expect(JSON.stringify((await plannedStep('container-clone-keys', 'containers-alder', child)).act)).toMatch(commands)
+})
 
 test('container clones get their keys in one later run, and not as a setting', async () => {
   const { book, input, plan } = await planIn('guest-clones', clones)

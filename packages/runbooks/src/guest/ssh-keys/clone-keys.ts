@@ -2,6 +2,7 @@ import * as z from 'zod'
 import { receiptPermission } from '../../channel/receipt.ts'
 import { defineRunbook, noImpact } from '../../define-runbook.ts'
 import * as field from '../../form/fields.ts'
+import { refinementError } from '../../form/form.ts'
 import { say } from '../../say.ts'
 import { joinGuestNames, Vmid } from '../../shared/guest/read-guest.ts'
 import { containerKeysStep, runningContainers, type Container } from './container-step.ts'
@@ -13,13 +14,17 @@ export const CloneKeysInput = z.object({
     .min(1)
     .max(50)
     .describe('The clones. Those that do not run on the node are left out'),
-  keys: field.sshKeys({ min: 1 }),
+  keys: field.sshKeys(),
+  keepHostKeys: field.toggle({ label: 'clone.keep-host-keys' }).optional(),
 })
 
 /** Gives new container clones on one node the user's keys, and host keys of their own. */
 export const containerCloneKeys = defineRunbook<z.infer<typeof CloneKeysInput>, { guests: Container[] }>({
   id: 'container-clone-keys',
-  input: CloneKeysInput,
+  input: CloneKeysInput.refine(
+    ({ keys, keepHostKeys }) => keys.length > 0 || !keepHostKeys,
+    refinementError(say('rule.wrong'), 'keys'),
+  ),
   locks: ({ node }) => [{ kind: 'node', id: node, shared: true }],
   async read({ node, guests }, pve) {
     // No clone exists while its batch is planned. Later, one that has failed must not keep the key from the others.
@@ -28,8 +33,8 @@ export const containerCloneKeys = defineRunbook<z.infer<typeof CloneKeysInput>, 
   },
   title: ({ guests }) => say('ssh-key.title-clones', { names: joinGuestNames(guests) }),
   checks: () => [],
-  steps: ({ node, keys }, { guests }) => [
-    containerKeysStep({ node, guests, keys, user: 'root', renewsHostKeys: true }),
+  steps: ({ node, keys, keepHostKeys }, { guests }) => [
+    containerKeysStep({ node, guests, keys, user: 'root', renewsHostKeys: !keepHostKeys }),
   ],
   impact: () => noImpact,
   permissions: [{ privilege: 'Sys.Syslog' }, ({ node }) => [receiptPermission(node)]],

@@ -27,7 +27,7 @@ type Wanted = {
   guests: readonly Container[]
   user: string
   keys: readonly string[]
-  renewsHostKeys?: true
+  renewsHostKeys?: boolean
 }
 
 /** Always manual: PVE's API cannot write into a container, and Steward's SSH key must not open guests to anybody. */
@@ -35,10 +35,16 @@ export function containerKeysStep({ node, guests, user, keys, renewsHostKeys }: 
   const vmids = guests.map(({ vmid }) => vmid)
   const [first = 0, ...others] = vmids
   const receipt = `ssh-key-${first}`
-  const commands = [addKeysCommand(user, keys), ...(renewsHostKeys ? [renewHostKeysCommand] : [])]
+  const commands = [
+    ...(keys.length > 0 ? [addKeysCommand(user, keys)] : []),
+    ...(renewsHostKeys ? [renewHostKeysCommand] : []),
+  ]
   return {
     id: `containers-${node}`,
-    title: say(renewsHostKeys ? 'ssh-key.step-clones' : 'ssh-key.step', { user, names: joinGuestNames(guests) }),
+    title: say(keys.length === 0 ? 'ssh-key.step-host-keys' : renewsHostKeys ? 'ssh-key.step-clones' : 'ssh-key.step', {
+      user,
+      names: joinGuestNames(guests),
+    }),
     act: {
       kind: 'person',
       says: say('ssh-key.says', { node }),
