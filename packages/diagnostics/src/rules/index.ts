@@ -49,6 +49,7 @@ import { containerDiskFull } from './guest/disks/container-disk-full.ts'
 import { containerMemoryFull } from './guest/container-memory-full.ts'
 import { containerMountedLong } from './lock/container-mounted-long.ts'
 import { containerPrivileged } from './guest/container-privileged.ts'
+import { containerStartsWithoutShare } from './guest/container-starts-without-share.ts'
 import { corosyncAddressForeign } from './quorum/corosync-address-foreign.ts'
 import { corosyncLinkFlapping } from './quorum/corosync-link-flapping.ts'
 import { corosyncRestarting } from './quorum/corosync-restarting.ts'
@@ -294,6 +295,7 @@ export const rules: readonly AnyRule[] = [
   containerMemoryFull,
   containerMountedLong,
   containerPrivileged,
+  containerStartsWithoutShare,
   corosyncAddressForeign,
   corosyncLinkFlapping,
   corosyncRestarting,

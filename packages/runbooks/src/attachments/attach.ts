@@ -1,7 +1,7 @@
 import { withoutRemark } from '../guest/config/lines-step.ts'
 import type { RunCheck } from '@steward/contracts'
 import type { ConfigValues } from '@steward/pve-format'
-import { attachmentsOf, isMountEntry, isWithin } from '@steward/verdicts/attachments'
+import { attachmentsOf, isMountEntry, isWithin, shareGuard } from '@steward/verdicts/attachments'
 import { receiptPermission } from '../channel/receipt.ts'
 import { block, defineRunbook, inform, listChecks, noImpact, warn, type Permission } from '../define-runbook.ts'
 import { asRootStep, changesNothing, configChangeStep } from '../guest/config/config-change.ts'
@@ -105,7 +105,7 @@ async function readAttaching(input: AttachInput, guest: GuestNow, { next, taken 
 }
 
 async function readRawLines(guest: GuestNow, pve: PveReader): Promise<ConfigValues> {
-  const keys = ['lxc.mount.entry', 'lxc.idmap']
+  const keys = ['lxc.mount.entry', 'lxc.idmap', shareGuard.key]
   const values = await Promise.all(keys.map((key) => pve.guest.lxcValues(guest, key)))
   return Object.fromEntries(keys.flatMap((key, at) => (values[at]?.length ? [[key, values[at].join('\n')]] : [])))
 }

@@ -1,8 +1,18 @@
 import type { StorageConfig } from '@steward/pve-format'
-import { isSmb, isWithin, normalizePath, sharePathOf, shareStoragePrefix } from '@steward/verdicts/attachments'
+import {
+  isSmb,
+  isWithin,
+  normalizePath,
+  sharePathOf,
+  shareStoragePrefix,
+  hasShareGuard,
+  shareGuard,
+  wholeSharesAt,
+} from '@steward/verdicts/attachments'
 import { isStorageOn, storageSetting } from '@steward/verdicts/disks'
 import { block, inform, listChecks } from '../define-runbook.ts'
 import { isWindows } from '../guest/config/slots.ts'
+import { addLineCommand } from '../guest/power/lxc-line-commands.ts'
 import { say } from '../say.ts'
 import { exposesGuests } from '../settings/host-directory.ts'
 import { bindMount, idsOnNode } from './bind-mount.ts'
@@ -10,13 +20,6 @@ import type { AttachInput } from './input.ts'
 import { defineMethod, freeId, lastNameOf, pathInside, type Method, type Request } from './method.ts'
 import { mountInVmChecks, shareMountLines, shareSourceOf, splitAccount, windowsMountLine } from './mount-lines.ts'
 import { readMounts, readNodeAttachments } from './node-report.ts'
-
-/**
- * /run is empty after a boot, and PVE only creates the mount point once the NAS answers. So a container that binds a
- * whole share from there does not start without it. If the NAS answers but refuses the mount, the empty directory is
- * root's and in memory, so the root disk is still safe.
- */
-const wholeSharesAt = '/run/pve-shares'
 
 type Share = Pick<AttachInput, 'protocol' | 'server' | 'share'>
 
@@ -115,8 +118,11 @@ async function shareInContainer(
   const isOnAllNodes = !reused || others.every((node) => isStorageOn(reused, node))
   const mount = await bindMount(request, { source, path: pathInside(request, name), isOnAllNodes })
   const params = { user: user?.label ?? '', storage: id, uid: String(ids.uid) }
+  const needsGuard =
+    input.protocol === 'nfs' && below === '' && isWithin(source, wholeSharesAt) && !hasShareGuard(request.config)
   return defineMethod(name, {
     ...mount,
+    nodeLines: needsGuard ? [addLineCommand(`/etc/pve/lxc/${guest.vmid}.conf`, shareGuard.key, shareGuard.value)] : [],
     storage: { id, settings: reused ? null : settingsOf(input, options, ownPath) },
     how: say(input.protocol === 'nfs' ? 'attach.how-nfs' : 'attach.how-smb', params),
     checks: listChecks(

@@ -1,5 +1,5 @@
 import type { MountedShare } from '@steward/pve-format'
-import { replaceLineCommand } from '../guest/power/lxc-line-commands.ts'
+import { addLineCommand, replaceLineCommand } from '../guest/power/lxc-line-commands.ts'
 import { attachmentsOf, isWithin, sharePathOf } from '@steward/verdicts/attachments'
 import { pveshAct, type Act } from '../acts.ts'
 import { onNodes } from '../channel/manual-step.ts'
@@ -10,7 +10,7 @@ import type { GuestNow, PveReader } from '../pve-reader.ts'
 import { entryStep } from '../resource/entry-step.ts'
 import { say } from '../say.ts'
 import { listNames } from '../shared/list-names.ts'
-import { receiptCommand, shellLine } from '../shell-words.ts'
+import { receiptCommand } from '../shell-words.ts'
 import type { Step } from '../step.ts'
 import { explainAddFailure } from '../storage/config/add.ts'
 import { accessCheckStep } from '../storage/config/node-checks.ts'
@@ -126,7 +126,6 @@ export function mountEntriesStep(entries: readonly string[], guest: GuestNow): S
       ? null
       : say('config.not-so', { keys: key })
   }
-  const putBack = (entry: string) => shellLine(['sed', '-i', `1i ${key}: ${entry.replaceAll('\\', '\\\\')}`, file])
   return {
     id: 'entries',
     title: say('attach.step-entries'),
@@ -134,7 +133,7 @@ export function mountEntriesStep(entries: readonly string[], guest: GuestNow): S
     verify: expectCount(0),
     undo: {
       says: say('attach.undo-entries'),
-      act: () => byHand(entries.toReversed().map(putBack)),
+      act: () => byHand(entries.toReversed().map((entry) => addLineCommand(file, key, entry))),
       verify: expectCount(entries.length),
     },
   }

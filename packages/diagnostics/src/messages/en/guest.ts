@@ -182,6 +182,12 @@ export const guest = {
   'guest-filesystem-full.says': '{{name}}: {{mount}} is {{percent}} % full',
   'guest-filesystem-full.detail': 'The guest agent reports {{free}} GiB free',
   'guest-filesystem-full.cost': 'On a full disk, databases and updates fail',
+  'container-starts-without-share.title': 'Container can start without its share',
+  'container-starts-without-share.says': '{{name}} can start with an empty directory at {{path}}',
+  'container-starts-without-share.detail':
+    'That happens if the NAS answers but refuses the mount, for example while its pool is locked',
+  'container-starts-without-share.cost':
+    'Services see no files, and what they write there is lost at the node’s next boot',
   'guest-attachment-lost.title': 'Share or device lost',
   'guest-attachment-lost.says': '{{name}} has lost {{thing}}',
   'guest-attachment-lost.detail': '{{node}} no longer has {{source}}',

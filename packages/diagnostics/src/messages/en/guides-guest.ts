@@ -122,6 +122,9 @@ export const guidesGuest = {
   'remove-update-backup.title': 'Delete or keep the backup',
   'remove-update-backup.steps':
     'Open the guest’s Backups tab, and find the backup with the note “Steward, before update”.\nRemove its protection and delete it, or press Keep.',
+  'attach-share-again.title': 'Attach the share again',
+  'attach-share-again.steps':
+    'Choose the same share. The plan adds a check that runs before each start, and nothing is rebooted.',
   'restore-attachment.title': 'Bring it back',
   'restore-attachment.steps':
     'Switch the NAS on, mount the disk or plug the device in again.\nThen reboot the guest if it is a container, which keeps what it had at its start.',

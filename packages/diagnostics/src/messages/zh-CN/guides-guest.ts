@@ -116,6 +116,8 @@ export const guidesGuest = {
   'remove-update-backup.title': '删除或保留该备份',
   'remove-update-backup.steps':
     '打开客户机的“备份”标签页，找到备注为“Steward, before update”的备份。\n取消保护并删除它，或点击“保留”。',
+  'attach-share-again.title': '重新添加共享',
+  'attach-share-again.steps': '请选择同一个共享。计划会添加一项每次启动前执行的检查，不会重启。',
   'restore-attachment.title': '恢复共享或设备',
   'restore-attachment.steps':
     '请开启 NAS、挂载磁盘或重新插入设备。\n若客户机是容器，请随后重启，因为它会一直使用启动时获得的内容。',

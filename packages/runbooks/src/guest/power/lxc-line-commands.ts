@@ -11,6 +11,10 @@ export function replaceLineCommand(file: string, key: string, value: string, rep
   return shellLine(['sed', '-i', `1,/^\\[/s/${line}/${escapeReplacement(replacement)}/`, file])
 }
 
+/** Adds a line to the current settings, which come before those of snapshots. */
+export const addLineCommand = (file: string, key: string, value: string): string =>
+  shellLine(['sed', '-i', `1i ${key}: ${value.replaceAll('\\', '\\\\')}`, file])
+
 /** The fourth field of a mount entry has its options, as in fstab. */
 export const asOptionalMount = (entry: string): string => entry.replace(/^(?:\S+\s+){3}\S+/, '$&,optional')
 
