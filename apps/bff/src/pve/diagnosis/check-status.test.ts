@@ -38,6 +38,13 @@ test('a refused reading is named once, with the number of rules that need it', (
   ])
 })
 
+test('one guest whose configuration is refused is unchecked, although the others are read', () => {
+  const unseen = [{ part: 'guestConfigs', key: '101', missing: { reason: 'no-right', message: 'x' } } as const]
+  expect(summarizeMissingInputs([{ rule: 'container-starts-without-share', state: 'ok', unseen }])).toMatchObject([
+    { part: 'guestConfigs', reason: 'no-right' },
+  ])
+})
+
 test.each(['snapshots', 'firewall', 'nodeFirewalls', 'guestFirewalls', 'nodeHosts'])(
   'the first check does not wait for %s, which a large cluster reads much later',
   (name) => {

@@ -1,5 +1,5 @@
 import type { DiagnosisStatus } from '@steward/contracts'
-import { rules, type RuleOutcome } from '@steward/diagnostics'
+import { rules, type MissingInput, type RuleOutcome } from '@steward/diagnostics'
 import { readingDefinitions, readingNames } from '../readers/reading-definitions.ts'
 
 /** The rules that can raise a warning or worse. Inputs that only notices need can wait. */
@@ -29,17 +29,25 @@ export function isCheckComplete(outcomes: Iterable<RuleOutcome>, before: boolean
 /** Data that this version of PVE does not have is not missing. */
 const counted = new Set(['no-right', 'read-failed'])
 
+/** A configuration that PVE refuses hides its guest from these rules for good, however many others are read. */
+function gapOf(outcome: RuleOutcome): { part: string; missing: MissingInput } | undefined {
+  if (outcome.state === 'not-checked') return outcome
+  const unseen = 'unseen' in outcome ? outcome.unseen : []
+  return unseen.find(({ part, missing }) => part === 'guestConfigs' && missing.reason === 'no-right')
+}
+
 /** The missing readings, each once, with the number of rules that need it. */
 export function summarizeMissingInputs(outcomes: Iterable<RuleOutcome>): DiagnosisStatus['unchecked'] {
   const found = new Map<string, DiagnosisStatus['unchecked'][number]>()
   for (const outcome of outcomes) {
-    if (!warnings.has(outcome.rule) || outcome.state !== 'not-checked' || !counted.has(outcome.missing.reason)) continue
-    const { part: inputName } = outcome
+    const gap = warnings.has(outcome.rule) ? gapOf(outcome) : undefined
+    if (!gap || !counted.has(gap.missing.reason)) continue
+    const { part: inputName, missing } = gap
     // The permission for journals is optional.
-    if (inputName === 'nodeJournals' && outcome.missing.reason === 'no-right') continue
+    if (inputName === 'nodeJournals' && missing.reason === 'no-right') continue
     const held = found.get(inputName)
     if (held) held.rules += 1
-    else found.set(inputName, { part: inputName, ...outcome.missing, rules: 1 })
+    else found.set(inputName, { part: inputName, ...missing, rules: 1 })
   }
   return [...found.values()].toSorted((a, b) => (a.part < b.part ? -1 : 1))
 }
