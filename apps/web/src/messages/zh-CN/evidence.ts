@@ -53,6 +53,7 @@ const labels: Readonly<Record<string, string>> = {
   answer: '响应',
   attempts: '尝试次数',
   backup: '备份',
+  'last backup': '最近一次备份',
   believed: '采信',
   changes: '更改',
   clock: '时钟',
