@@ -1,4 +1,27 @@
 const entries = [
+  {
+    version: '0.22.0',
+    steps: [
+      'stepSshScript',
+      'stepBackupToken',
+      'stepSaveSecrets',
+      'stepRollbackChoice',
+      'stepSentSecrets',
+      'stepPageLinks',
+      'stepScriptHostKeys',
+      'stepScriptReplies',
+      'stepScriptRefusals',
+    ],
+    keys: [
+      'newPve93',
+      'newAskedRollbacks',
+      'newGuestIdentity',
+      'newPrivateLogs',
+      'newNoFalseGreen',
+      'newSturdyShutdown',
+      'newSafeContainers',
+    ],
+  },
   { version: '0.21.1', steps: ['stepNode26'], keys: ['newWaitingChanges', 'newSteadySummary', 'newCurrentSaveMethod'] },
   {
     version: '0.21.0',

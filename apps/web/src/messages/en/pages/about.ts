@@ -16,6 +16,22 @@ export const about = {
   newIn: 'What is new in {{version}}',
   afterUpdate: 'After the update',
   stepSshScript: 'If you use SSH access, update its script on the nodes. “Finish the update” does that.',
+  stepBackupToken:
+    'On the Backups page, create the token that lists backups. Without it, they are only checked while a user is signed in.',
+  stepSaveSecrets:
+    'On PVE 9.3, press “Save now” on each node’s System tab as an administrator, so that the saved settings have the guests’ secrets. If you have rebuilt a node on 9.3, look for <redacted> in its guests’ settings, and set those passwords again.',
+  stepRollbackChoice:
+    '“Roll back automatically” is now off for all guests. Turn it on in the Updates tab of each guest that may lose 30 minutes of data.',
+  stepSentSecrets:
+    'Earlier notifications of failed updates may hold a log line with a secret, and a node’s access log the password of a scan for SMB or a Backup Server. Change such secrets.',
+  stepPageLinks:
+    'A confirmed web page is checked even if its line was deleted from the notes in PVE. To end that, remove the link on the guest’s page.',
+  stepScriptHostKeys:
+    'Scripts and documents: a container clone waits for a command that makes new SSH host keys, and must be started for it. Set keepHostKeys to clone as before.',
+  stepScriptReplies:
+    'Scripts: a batch is “paused” while a child waits for a manual step. The problem guest-update-failed has no “log”: read history[].log of the guest’s updates. A failed check’s text is in “output”. A scan takes no account, and no longer lists datastores: name the datastore.',
+  stepScriptRefusals:
+    'Scripts: plans refuse more memory than any node has, a checksum line of another file, and a start that takes the node’s last network card. On PVE 9.3, a rollback that stops or starts the guest needs VM.PowerMgmt.',
   stepNode26:
     'A clone or an installation by npm needs Node 26. On Linux, an older Node still fetches it, if libatomic1 is installed.',
   stepSyslog:
@@ -319,6 +335,20 @@ export const about = {
     'Guest updates scheduled with 0.6 start again, and ignored backup failures stay ignored. Scripts need no confirm for a move to a pool, get params.words of a failed change again, and template as a number in world files. A guest’s recent backups cover all storages.',
   newRebuild:
     'A reinstalled node gets its network, storages, guests, users, jobs and firewall back in one change. A new Steward can begin from a backup file.',
+  newPve93:
+    'PVE 9.3 is supported: a rebuild keeps the secrets that its report hides, and its VMIDs, content types and token policy are understood.',
+  newAskedRollbacks:
+    'An update only rolls back unasked if no other data goes back, or if you chose that for the guest.',
+  newGuestIdentity:
+    'Undo and old results no longer act on a new guest with the same VMID. Offers and checks follow a restore or rollback.',
+  newPrivateLogs:
+    'Guests’ log lines need VM.Console or the right to run commands, and are in no notification. Templates only contacts a vendor after a press.',
+  newNoFalseGreen:
+    'Damaged backups, failing applications and a UPS that protects nothing are problems. A board says “Cannot tell” as soon as the cluster is unreachable.',
+  newSturdyShutdown:
+    '“Shut down everything” works beside hanging shutdowns and stale locks. A node without statistics is no longer called offline.',
+  newSafeContainers:
+    'Container clones get SSH host keys of their own, and a container does not start while its NFS share is missing. Memory is in MiB everywhere.',
   newWaitingChanges: 'A guest’s page no longer counts scheduled changes as running.',
   newSteadySummary: 'The summary of a guest with applications no longer jumps while it loads.',
   newCurrentSaveMethod:

@@ -19,6 +19,19 @@ export const about = translationOf<typeof english>()({
   newIn: '{{version}} 的新功能',
   afterUpdate: '更新之后',
   stepSshScript: '如果使用 SSH 访问，请更新节点上的脚本。“完成更新”会执行此操作。',
+  stepBackupToken: '请在“备份”页创建用于列出备份的令牌。没有它，只有在用户登录期间才会检查备份。',
+  stepSaveSecrets:
+    '在 PVE 9.3 上，请以管理员身份在每个节点的“系统”页点击“立即保存设置”，使已保存的设置包含客户机的机密。如果曾在 9.3 上重建节点，请在其客户机的设置中查找 <redacted>，并重新设置这些密码。',
+  stepRollbackChoice: '所有客户机的“自动回滚”现已关闭。如某个客户机可以丢失 30 分钟的数据，请在其“更新”标签页中开启。',
+  stepSentSecrets:
+    '此前关于更新失败的通知可能包含带有机密的日志行，节点的访问日志中也可能有扫描 SMB 或备份服务器时使用的密码。请更换这些机密。',
+  stepPageLinks: '即使在 PVE 的备注中删除了对应的行，已确认的网页仍会被检查。如需停止，请在客户机页面移除该链接。',
+  stepScriptHostKeys:
+    '脚本和文档：容器克隆会等待一条生成新 SSH 主机密钥的命令，且必须启动。设置 keepHostKeys 可像以前一样克隆。',
+  stepScriptReplies:
+    '脚本：子操作等待手动步骤时，批量操作的状态为“paused”。问题 guest-update-failed 不再有“log”，请读取客户机更新的 history[].log。检查失败的文本位于“output”。扫描不再接受账户，也不再列出数据存储，请直接填写其名称。',
+  stepScriptRefusals:
+    '脚本：计划会拒绝超过任何节点容量的内存、属于其他文件的校验和行，以及会占用节点最后一块网卡的启动。在 PVE 9.3 上，会停止或启动客户机的回滚需要 VM.PowerMgmt。',
   stepNode26:
     '从仓库克隆或通过 npm 安装时需要 Node 26。在 Linux 上，只要已安装 libatomic1，较旧的 Node 仍会自动获取它。',
   stepSyslog:
@@ -266,6 +279,14 @@ export const about = translationOf<typeof english>()({
   newKeptCompatibility:
     '用 0.6 计划的客户机更新可以正常开始，已忽略的备份失败保持忽略。脚本将客户机移入资源池时无需 confirm，失败的操作重新提供 params.words，导出文件中的 template 恢复为数字。客户机的近期备份涵盖所有存储。',
   newRebuild: '重装的节点可通过一次变更恢复网络、存储、客户机、用户、作业和防火墙。新的 Steward 可以从备份文件开始。',
+  newPve93: '支持 PVE 9.3：重建时会保留其报告中隐藏的机密，并能识别其 VMID 规则、内容类型和令牌策略。',
+  newAskedRollbacks: '只有在不会连带回退其他数据，或你为该客户机选择了自动回滚时，更新才会自动回滚。',
+  newGuestIdentity: '撤销和旧的结果不再作用于使用相同 VMID 的新客户机。恢复或回滚后，可选操作和检查会随之更新。',
+  newPrivateLogs:
+    '客户机的日志行需要 VM.Console 或执行命令的权限，且不会出现在通知中。“模板”页只在点击后才联系发行方。',
+  newNoFalseGreen: '损坏的备份、故障的应用以及未提供保护的 UPS 都会成为问题。集群无法访问时，看板立即显示“状态未知”。',
+  newSturdyShutdown: '即使存在卡住的关机任务和残留的锁，“全部关机”也能完成。没有统计数据的节点不再被视为离线。',
+  newSafeContainers: '容器克隆会获得自己的 SSH 主机密钥；NFS 共享缺失时容器不会启动。内存单位统一为 MiB。',
   newWaitingChanges: '客户机页面不再把已计划的操作算作执行中。',
   newSteadySummary: '有应用的客户机，其概要页在加载时不再跳动。',
   newCurrentSaveMethod: '如果客户机现在只能备份，应用的更新计划不再声称会创建快照。',
