@@ -19,7 +19,7 @@ export const system = {
   'pve-ceph': 'Ceph cluster',
   namesAndTime: 'DNS and time',
   servers: 'DNS servers',
-  search: 'Search domain',
+  search: 'Search domains',
   timezone: 'Time zone',
   hosts: 'Hosts file',
   unmanaged_one: '{{count}} guest without HA',
