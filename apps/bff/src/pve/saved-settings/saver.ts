@@ -58,6 +58,11 @@ const reasonOf = (error: unknown): SaveFailure['reason'] =>
       ? 'forbidden'
       : 'failed'
 
+const secretsReaderOf =
+  (cluster: Cluster, signal: AbortSignal): SecretsReaderOf =>
+  ({ kind, vmid }) =>
+    signedInReader(cluster, { path: `/vms/${vmid}`, privilege: secretsPrivilege[kind] }, { signal })
+
 /** Saves the settings of each node once a day, and within the hour when it has gained or lost a guest. */
 export function createSettingsSaver({ clock, log, clusters, nodeFiles }: Deps): SettingsSaver {
   const stop = new AbortController()
@@ -86,11 +91,6 @@ export function createSettingsSaver({ clock, log, clusters, nodeFiles }: Deps): 
     },
   })
 
-  const secretsReaderOf =
-    (cluster: Cluster): SecretsReaderOf =>
-    ({ kind, vmid }) =>
-      signedInReader(cluster, { path: `/vms/${vmid}`, privilege: secretsPrivilege[kind] }, { signal })
-
   const identify = async (cluster: Cluster, node: string) =>
     cluster.installations.identify(
       node,
@@ -116,7 +116,7 @@ export function createSettingsSaver({ clock, log, clusters, nodeFiles }: Deps): 
         pve,
         poller,
         earlier,
-        secretsReaderOf: secretsReaderOf(cluster),
+        secretsReaderOf: secretsReaderOf(cluster, signal),
         copiedFiles: () => readCopiedFiles(installations.copies, node, installation),
         nodeFiles: () => nodeFiles(cluster.record.id, node),
       })
@@ -146,7 +146,7 @@ export function createSettingsSaver({ clock, log, clusters, nodeFiles }: Deps): 
     if (!known || age >= (known.withoutReport ? reportRetryMs : dayMs)) return true
     // The report would hold up the user's next step, such as moving a disk to the new storage.
     if (known.outdatedAt !== undefined) return ageMs(clock, known.outdatedAt * 1000) >= settleMs
-    if (age >= settleMs && known.unreadSecrets?.some(secretsReaderOf(cluster))) return true
+    if (age >= settleMs && known.unreadSecrets?.some(secretsReaderOf(cluster, signal))) return true
     if (age < hourMs) return false
     const present = [...poller.clusterState().guests.values()].filter(({ node }) => node === known.node)
     const saved = new Set(known.guests)
