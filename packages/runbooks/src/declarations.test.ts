@@ -223,10 +223,10 @@ planOf('guest-backup', {
 })
 
 planOf('guest-backup', {
-  input: { vmid, storage: 'nas' },
+  input: { vmid, storage: 'nas', prune: true },
   'GET /nodes/{node}/vzdump/defaults': { 'prune-backups': 'keep-last=1' },
 }).declares({
-  confirm: null,
+  confirm: 'web',
   data: 'old-backups',
   needs: ['VM.Backup /vms/101', 'Datastore.AllocateSpace /storage/nas'],
   effects: ['takes-space alder/nas'],

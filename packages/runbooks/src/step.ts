@@ -20,7 +20,10 @@ type InPlan = {
   /** Details of the effects that `effects/calls` gives the write, such as a size. None can be left out this way. */
   effects?: readonly Effect[]
   change?: readonly { what: string; from: string | null; to: string | null }[]
-  /** Objects that PVE deletes as a side effect. If this list changes, the plan counts as changed. */
+  /**
+   * What is deleted as a side effect, also by a later run of a job. It makes the impact a loss, and if this list changes,
+   * the plan counts as changed.
+   */
   deletes?: readonly string[]
   /** What the user confirms besides the call, such as the values that it overwrites. Part of the plan's hash. */
   assumes?: Json

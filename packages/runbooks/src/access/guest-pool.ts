@@ -11,8 +11,8 @@ import { moveStep, reviewMoves } from './pool-moves.ts'
 
 const Input = z.object({
   vmid: guestField(),
-  /** The new pool. Without one, the guest leaves its pool. */
-  pool: poolField({ none: 'setting.no-pool', suggest: ({ guest }) => guest?.pool ?? '' }).optional(),
+  /** The new pool. With null, the guest leaves its pool. */
+  pool: poolField({ none: 'setting.no-pool', clears: true, suggest: ({ guest }) => guest?.pool ?? '' }).nullable().optional(),
 })
 type Readings = GuestReadings & {
   from: string | null
@@ -27,20 +27,20 @@ export const guestPool = defineRunbook<z.infer<typeof Input>, Readings>({
   id: 'guest-pool',
   input: Input,
   form: { title: 'setting.pool-form' },
-  async read({ vmid, pool }, pve) {
+  async read({ vmid, pool = null }, pve) {
     const readings = await readGuest(vmid, pve)
     const from = readings.guest && (await pve.guest.pool(vmid))
     const jobs = from !== null && from !== pool && pve.may('/', 'Sys.Audit') ? await readEnabledJobs(pve) : []
     return {
       ...readings,
       from,
-      ...(readings.guest && { review: await reviewMoves([{ member: vmid, from, to: pool ?? null }], pve) }),
-      isKnown: pool === undefined || (await pve.cluster.pools()).includes(pool),
+      ...(readings.guest && { review: await reviewMoves([{ member: vmid, from, to: pool }], pve) }),
+      isKnown: pool === null || (await pve.cluster.pools()).includes(pool),
       jobs: jobs.flatMap(({ id, settings }) => (settings['pool'] === from ? [id] : [])),
     }
   },
-  title: ({ vmid, pool }, { guest }) =>
-    say(pool === undefined ? 'setting.pool-leave' : 'setting.pool-join', {
+  title: ({ vmid, pool = null }, { guest }) =>
+    say(pool === null ? 'setting.pool-leave' : 'setting.pool-join', {
       ...guestTitleParams(vmid, guest),
       pool: pool ?? '',
     }),

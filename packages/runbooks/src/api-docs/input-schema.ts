@@ -2,6 +2,7 @@ import * as z from 'zod'
 import type { Runbook } from '../define-runbook.ts'
 import { aliasesOf, apiNamesOf, type Aliases } from '../form/aliases.ts'
 import type { Field } from '../form/field-types.ts'
+import { takesPreset } from '../form/presets.ts'
 import { fieldOf } from '../form/fields.ts'
 import { resources } from '../lists/resources.ts'
 import { describeConditions } from './conditions.ts'
@@ -59,18 +60,26 @@ function addFormRules({ properties = {}, required = [] }: JsonSchema, input: z.Z
   for (const [name, field] of fields) {
     const property = properties[name]
     if (typeof property !== 'object') continue
+    const isPreset = !required.includes(name) && takesPreset(field) && !field.current
+    if (isPreset) delete property.default
     const isUnchanged = field.current && !field.none && !required.includes(name) && !('default' in property)
     const isNullable = property.anyOf?.some(({ type }) => type === 'null')
     property.description = joinSentences([
       // A script cannot leave a field empty as a form can.
       property.description?.replace(/\b(?:Leave e|E)mpty(?::| for)/, isNullable ? '`null`:' : 'Default:'),
       ...describeConditions(field, fields),
+      isPreset && !field.none && describePreset(field),
       isUnchanged && 'Default: the current value',
       isNullable && (field.current ?? field.clears) && '`null` removes the setting',
     ])
     for (const option of property.anyOf ?? []) delete option.description
   }
 }
+
+const describePreset = ({ initial, suggest }: Field): string =>
+  initial && !suggest
+    ? `Default: ${String(initial(0))}`
+    : 'Default: as in the form, which is the current value in an edit. The plan’s `input` shows it'
 
 /** A new entry of a list gets PVE's defaults. */
 function addListDefaults({ properties = {}, required = [] }: JsonSchema, id: string): void {

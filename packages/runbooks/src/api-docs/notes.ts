@@ -39,7 +39,6 @@ const selectionNotes = {
 const startedBy = { by: 'What has started the run. Steward sets it; leave it out' }
 const storageContent = { content: 'PVE’s content types, such as `images`, `rootdir`, `backup`, `iso` and `vztmpl`' }
 const formerLines = 'The former values by key, as `readVersions` lists them. `null` removes a setting'
-const onForNewCard = 'Default: the current value, or true for a new card'
 const cloneStorage = 'The storage for the disks of a full clone. Default: those of the source'
 const cloneFormat = 'The disk format of a full clone. Default: chosen by PVE'
 
@@ -51,7 +50,10 @@ export const inputNotes: Partial<Record<RunbookId, readonly [summary: string, fi
   ],
   'backup-delete': ['Delete one backup'],
   'backup-job-add-guest': ['Add a guest to a backup job', job],
-  'backup-job-create': ['Create a backup job', { time: 'As `HH:MM`', retention: 'Default: `own`' }],
+  'backup-job-create': [
+    'Create a backup job',
+    { time: 'As `HH:MM`', retention: 'Default: `storage` on a Backup Server, otherwise `own`' },
+  ],
   'backup-job-edit': [
     'Edit a backup job. What is left out stays as it is, but the `keep-…` rules are replaced as a whole',
     {
@@ -76,7 +78,7 @@ export const inputNotes: Partial<Record<RunbookId, readonly [summary: string, fi
   'backup-protect': ['Protect a backup from being pruned or deleted', { protected: '`false` ends the protection' }],
   'backup-protect-former': ['Protect the backups of a removed guest whose VMID another guest has now'],
   'backup-prune': [
-    'Delete the backups on a storage that the `keep-…` rules do not keep. At least one rule is required',
+    'Delete the backups on a storage that the `keep-…` rules do not keep',
     {
       node: 'It must have access to the storage',
       which: 'Default: `some` with `vmids`, otherwise `all`',
@@ -176,15 +178,12 @@ export const inputNotes: Partial<Record<RunbookId, readonly [summary: string, fi
       'A template from a cloud image needs `keys` or `password`, unless it has its own; the plan says so. ' +
       'The “current value” of a field is that of the source',
     {
-      copy: 'Default: `linked` if the source is a template that allows it, otherwise `full`',
       nodes: 'With `spread`: the node of each clone. Default: chosen by the plan',
       storage: 'Choosing one makes full clones',
-      firstNumber: 'Default: 1',
       keys: 'For containers, the run waits for one manual step on each node',
       spread: 'Default: false',
       auto6: 'Default: false',
       ip6: 'For IPv6, such as `fd00::10/64`',
-      fix: 'Default: false',
     },
   ],
   'container-clone-keys': [
@@ -233,6 +232,7 @@ export const inputNotes: Partial<Record<RunbookId, readonly [summary: string, fi
   'guest-disk-attach': ['Attach an unused disk of a VM again', unusedDisk],
   'guest-disk-delete': ['Delete an unused disk of a guest, with its data', unusedDisk],
   'guest-disk-options': ['Change the options of a disk or mount point. What is left out stays as it is'],
+  'guest-disk-move': ['Move a disk to another storage', { keepSource: 'Default: true if the source is on ZFS' }],
   'guest-end-task': ['End a running task that locks a guest'],
   'guest-fix': [
     'Fix a problem in the configuration of a guest',
@@ -250,10 +250,7 @@ export const inputNotes: Partial<Record<RunbookId, readonly [summary: string, fi
     },
   ],
   'guest-like-template': ['Copy the hardware settings of its template to a clone that does not boot'],
-  'guest-network': [
-    'Add a network card to a guest, or change one',
-    { vlan: 'Leaving it out removes the tag of an existing card', firewall: onForNewCard, connected: onForNewCard },
-  ],
+  'guest-network': ['Add a network card to a guest, or change one'],
   'guest-notes': ['Replace the notes of a guest'],
   'guest-own-address': [
     'Give a guest its own addresses where it shares them with another',

@@ -29,7 +29,7 @@ test('a prune only names a size where deleting frees it', async () => {
 })
 
 const keepOne: Situation = { 'GET /nodes/{node}/vzdump/defaults': { 'prune-backups': 'keep-last=1' } }
-const backUp: Situation = { input: { vmid: 101, storage: 'nas' } }
+const backUp: Situation = { input: { vmid: 101, storage: 'nas', prune: true } }
 const vzdump = 'POST /nodes/alder/vzdump vmid=101 storage=nas mode=snapshot compress=zstd'
 const mayNotOverrideRules: Situation = { may: (_, privilege) => privilege !== 'Datastore.Allocate' }
 

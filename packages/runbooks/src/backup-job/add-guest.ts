@@ -9,8 +9,8 @@ import { excludedDiskChecks, excludedDisksIn, type ExcludedDisks } from '../shar
 import type { ListedGuest } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { JobId, jobName, optionsOf, selectionOf, storedJobReadings } from './job.ts'
-import { deletionChecks, previewRetention, retentionChecks, type GuestRetention } from './preview.ts'
-import { jobResource, updateJobSteps } from './resource.ts'
+import { deletionChecks, previewNextRun, retentionChecks, type GuestRetention } from './preview.ts'
+import { jobResource, jobUpdate } from './resource.ts'
 import { readSubvolumes, subvolumeChecks, type SubvolumeReadings } from './subvolumes.ts'
 
 const Input = z.object({ id: JobId, vmid: Vmid })
@@ -34,8 +34,7 @@ export const backupJobAddGuest = defineOperation(jobResource, 'edit', {
     const added = guests.find((guest) => guest.vmid === vmid) ?? null
     const config = pve.safety.knownConfigs().find((candidate) => candidate.vmid === vmid)
     const nodes = storages.find(({ storage }) => storage === options['storage'])?.nodes
-    const [at = pve.now()] = (options['schedule'] && (await pve.backup.nextRuns(options['schedule'], 1))) || []
-    const [retention = null] = (added && (await previewRetention(pve, [{ options, guests: [added], at }]))) ?? []
+    const retention = added && (await previewNextRun(pve, options, [added]))
     return {
       ...readings,
       ...(added && (await readSubvolumes(options, [added], pve))),
@@ -50,7 +49,7 @@ export const backupJobAddGuest = defineOperation(jobResource, 'edit', {
     say('job.add-title', { job: jobName(input, readings), name: readings.added?.name ?? String(input.vmid) }),
   checks: guestChecks,
   edits: changesOf,
-  steps: updateJobSteps,
+  ...jobUpdate<Input, Readings>(({ retention }) => retention),
 })
 
 function changesOf({ vmid }: Input, readings: Readings): SettingEdits {

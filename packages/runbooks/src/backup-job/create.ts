@@ -2,7 +2,7 @@ import type { RunCheck } from '@steward/contracts'
 import { parseVmidList, suggestCalendarEvent, toAscii, type StoredSettings } from '@steward/pve-format'
 import { acceptsData } from '@steward/verdicts'
 import * as z from 'zod'
-import { block, listChecks, noImpact, ok, warn } from '../define-runbook.ts'
+import { block, listChecks, ok, warn } from '../define-runbook.ts'
 import type { FormContext } from '../form/field-types.ts'
 import { choice, guests, number, storage, text } from '../form/fields.ts'
 import { refinementError } from '../form/form.ts'
@@ -13,7 +13,16 @@ import { excludedDiskChecks, excludedDisksIn, type ExcludedDisks } from '../shar
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { selectedGuests } from './job.ts'
-import { deletionChecks, previewRetention, retentionChecks, scheduleChecks, type GuestRetention } from './preview.ts'
+import {
+  deletedVolumes,
+  deletionChecks,
+  mayDelete,
+  previewRetention,
+  retentionChecks,
+  retentionImpact,
+  scheduleChecks,
+  type GuestRetention,
+} from './preview.ts'
 import { jobResource, readEnabledJobs } from './resource.ts'
 import { readSubvolumes, subvolumeChecks, type SubvolumeReadings } from './subvolumes.ts'
 
@@ -69,6 +78,7 @@ const Input = z
       ],
       {
         label: 'job.keep',
+        ifOmitted: 'planned',
         suggest: (about) =>
           about.storages.some((row) => row.storage === fieldValueOf(about, 'storage') && row.kind === 'pbs')
             ? 'storage'
@@ -90,6 +100,8 @@ type Readings = {
   without: readonly string[]
   same: string | null
   isBackupServer: boolean
+  /** The input has no `retention`, and the storage prunes by itself. */
+  leavesRetention?: true
   /** Guests whose backups will lack disks. */
   partial: readonly (ExcludedDisks & { vmid: number })[]
   preview:
@@ -113,21 +125,30 @@ export const backupJobCreate = defineOperation(jobResource, 'create', {
       pve.storage.settings(),
     ])
     const on = settings.find(({ storage: name }) => name === input.storage)?.nodes ?? null
+    const isBackupServer = nodes.some(({ name }) => pve.storage.kind(name, input.storage) === 'pbs')
+    const leaves = isBackupServer && input.retention === undefined ? { leavesRetention: true as const } : {}
     return {
+      ...leaves,
       content,
       without: on === null ? [] : nodes.map(({ name }) => name).filter((name) => !on.includes(name)),
       same: jobs.find((job) => isSame(job.settings, input))?.id ?? null,
-      isBackupServer: nodes.some(({ name }) => pve.storage.kind(name, input.storage) === 'pbs'),
+      isBackupServer,
       partial: partialOf(input, pve),
-      preview: content?.includes('backup') ? await previewOf(input, pve) : null,
+      preview: content?.includes('backup') ? await previewOf(input, settingsOf(input, leaves), pve) : null,
     }
   },
   stored: { version: 5, added: () => ({ isBackupServer: false, partial: [], preview: null }) },
   title: ({ storage: name }) => say('job.title', { storage: name }),
   checks: (input, readings) => checksOf(input, readings),
-  edits: settingsOf,
-  steps: (_, __, write) => [write({ title: say('job.step'), undoSays: say('job.undo') })],
-  impact: () => ({ ...noImpact, says: say('job.costs') }),
+  edits: (input, readings) => settingsOf(input, readings),
+  steps: (_, { preview }, write) => [
+    write({ title: say('job.step'), undoSays: say('job.undo'), deletes: deletedVolumes(preview?.retention) }),
+  ],
+  impact(_, { preview }) {
+    const impact = retentionImpact(preview?.retention)
+    return { ...impact, says: impact.says ?? say('job.costs') }
+  },
+  confirm: ({ storage: name }, { preview }) => (mayDelete(preview?.retention) ? name : null),
 })
 
 /**
@@ -144,7 +165,10 @@ function freeId(storageName: string, taken: ReadonlySet<string>): string {
 
 const scheduleOf = ({ days, time }: Input) => (days === 'daily' ? time : `${days} ${time}`)
 
-function settingsOf(input: Input): Record<string, string> {
+const setsRetention = ({ retention }: Input, { leavesRetention }: Pick<Readings, 'leavesRetention'>): boolean =>
+  retention !== 'storage' && !leavesRetention
+
+function settingsOf(input: Input, readings: Pick<Readings, 'leavesRetention'>): Record<string, string> {
   const { which, guests: some = [], storage: name, recent, weekly, monthly } = input
   const keep = [
     `keep-daily=${recent}`,
@@ -157,7 +181,7 @@ function settingsOf(input: Input): Record<string, string> {
     schedule: scheduleOf(input),
     mode: 'snapshot',
     compress: 'zstd',
-    ...(input.retention !== 'storage' && { 'prune-backups': keep.join(',') }),
+    ...(setsRetention(input, readings) && { 'prune-backups': keep.join(',') }),
     'notes-template': '{{guestname}}',
     enabled: '1',
   }
@@ -178,8 +202,7 @@ function partialOf({ which, guests: some = [] }: Input, pve: PveReader): NonNull
     .toSorted((a, b) => a.vmid - b.vmid)
 }
 
-async function previewOf(input: Input, pve: PveReader): Promise<Readings['preview']> {
-  const options = settingsOf(input)
+async function previewOf(input: Input, options: StoredSettings, pve: PveReader): Promise<Readings['preview']> {
   const [nextRuns, all] = await Promise.all([pve.backup.nextRuns(scheduleOf(input), 3), pve.backup.guests()])
   const job = { options, guests: selectedGuests(options, all), at: nextRuns?.[0] ?? pve.now() }
   const [retention = null] = (await previewRetention(pve, [job])) ?? []
@@ -197,7 +220,7 @@ function checksOf(input: Input, readings: Readings): RunCheck[] {
       ? ok('storage', say('job.storage-ok', { storage: name }))
       : block('storage', say(content === null ? 'backup.no-storage' : 'backup.no-content', { storage: name })),
     without.length > 0 && warn('nodes', say('job.not-everywhere', { storage: name, nodes: without.join(', ') })),
-    readings.isBackupServer && input.retention !== 'storage' && warn('server-retention', say('job.server-retention')),
+    readings.isBackupServer && setsRetention(input, readings) && warn('server-retention', say('job.server-retention')),
     same !== null && warn('same', say('job.same', { id: same })),
     preview && [
       ...scheduleChecks(scheduleOf(input), preview.nextRuns),

@@ -11,13 +11,15 @@ import { say } from '../say.ts'
 import { fleecingStorageOf, JobId, jobName, optionsOf, selectedGuests, storedJobReadings } from './job.ts'
 import {
   countDeleted,
+  deletionChecks,
   previewRetention,
   printRetention,
   retentionChecks,
   scheduleChecks,
+  withoutUsual,
   type GuestRetention,
 } from './preview.ts'
-import { jobResource, updateJobSteps } from './resource.ts'
+import { jobResource, jobUpdate } from './resource.ts'
 import { readSubvolumes, subvolumeChecks, type SubvolumeReadings } from './subvolumes.ts'
 
 const Count = z.number().int().min(0).max(9999).optional()
@@ -70,6 +72,8 @@ type Readings = EntryReadings &
     unknown: readonly string[]
     retention: readonly GuestRetention[] | null
     usualDeletions: number
+    /** What only the edited job deletes; null if the edit may cause deletions that could not be listed. */
+    newlyDeleted?: readonly GuestRetention[] | null
     /** The new fleecing storage takes no disks, or a node of the job lacks it. */
     cannotFleece?: true
   }
@@ -102,7 +106,7 @@ export const backupJobEdit = defineOperation(jobResource, 'edit', {
   title: (input, readings) => say('job.edit-title', { job: jobName(input, readings) }),
   checks: checksOf,
   edits: changesOf,
-  steps: updateJobSteps,
+  ...jobUpdate<Input, Readings>(({ newlyDeleted }) => newlyDeleted),
 })
 
 async function read(input: Input, pve: PveReader, readings: EntryReadings): Promise<Readings> {
@@ -118,6 +122,9 @@ async function read(input: Input, pve: PveReader, readings: EntryReadings): Prom
       { options, guests, at },
       ...(stays ? [{ options: before, guests: former, at }] : []),
     ])) ?? []
+  const mayDeleteMore =
+    options['prune-backups'] !== 'keep-all=1' &&
+    (!stays || options['prune-backups'] !== before['prune-backups'] || guests.some((guest) => !former.includes(guest)))
   const storages = await pve.storage.settings()
   const settings = storages.find((setting) => setting.storage === options['storage'])
   const nodes = [...new Set(guests.map(({ node }) => node))]
@@ -140,6 +147,7 @@ async function read(input: Input, pve: PveReader, readings: EntryReadings): Prom
       : parseVmidList(options['vmid']).flatMap((vmid) => (existing.has(vmid) ? [] : [String(vmid)])),
     retention,
     usualDeletions: countDeleted(usual),
+    newlyDeleted: retention ? withoutUsual(retention, usual) : mayDeleteMore ? null : [],
     ...(input.fleecingStorage && !canFleece && { cannotFleece: true as const }),
   }
 }
@@ -169,6 +177,9 @@ function checksOf(input: Input, readings: Readings): RunCheck[] {
     input.mode === 'stop' && warn('mode', say('job.stops-guests')),
     subvolumeChecks(readings),
     // What is deleted depends on the time of the next run.
-    !(input.schedule !== undefined && !nextRuns?.length) && retentionChecks(retention, usualDeletions),
+    !(input.schedule !== undefined && !nextRuns?.length) && [
+      ...retentionChecks(retention, usualDeletions),
+      ...deletionChecks(readings.newlyDeleted ?? []),
+    ],
   )
 }

@@ -1,4 +1,4 @@
-import type { RunCheck } from '@steward/contracts'
+import type { RunCheck, RunImpact } from '@steward/contracts'
 import {
   backupLimit,
   backupsToPrune,
@@ -6,11 +6,11 @@ import {
   parseRetentionRules,
   suggestCalendarEvent,
 } from '@steward/pve-format'
-import { block, listChecks, inform, ok, warn } from '../define-runbook.ts'
+import { block, listChecks, inform, noImpact, ok, warn } from '../define-runbook.ts'
 import type { BackupFile, ListedGuest, PveReader } from '../pve-reader.ts'
 import { ReadRefused } from '../reader/errors.ts'
 import { say, timeParameter } from '../say.ts'
-import { readDefaults, withDefaults, type Options } from './job.ts'
+import { readDefaults, selectedGuests, withDefaults, type Options } from './job.ts'
 
 /** What the next run of a job does to the existing backups of a guest. */
 export type GuestRetention = {
@@ -143,6 +143,36 @@ async function listPlaces(pve: PveReader, options: Options, nodes: ReadonlySet<s
 
 export const countDeleted = (guests: readonly GuestRetention[]): number =>
   guests.reduce((sum, { deleted }) => sum + deleted.length, 0)
+
+export const deletedVolumes = (guests: readonly GuestRetention[] | null = null): string[] =>
+  guests?.flatMap(({ deleted }) => deleted) ?? []
+
+/** `guests` is null if the storage could not be listed, which does not rule out a deletion. */
+export const mayDelete = (guests: readonly GuestRetention[] | null = []): boolean =>
+  guests === null || countDeleted(guests) > 0
+
+/** The impact of a change after which a job applies this retention. */
+export const retentionImpact = (guests: readonly GuestRetention[] | null = []): RunImpact =>
+  mayDelete(guests) ? { ...noImpact, data: 'old-backups', says: guests && say('job.deletion-costs') } : noImpact
+
+/** Leaves out the backups that the job would delete as it is now. */
+export function withoutUsual(guests: readonly GuestRetention[], usual: readonly GuestRetention[]): GuestRetention[] {
+  const anyway = new Set(deletedVolumes(usual))
+  return guests
+    .map((guest) => ({ ...guest, deleted: guest.deleted.filter((volid) => !anyway.has(volid)) }))
+    .filter(({ deleted }) => deleted.length > 0)
+}
+
+/** The retention at the next run of one job, for the guests that it selects or for some others. */
+export async function previewNextRun(
+  pve: PveReader,
+  options: Options,
+  guests?: readonly ListedGuest[],
+): Promise<GuestRetention[] | null> {
+  const [at = pve.now()] = (options['schedule'] && (await pve.backup.nextRuns(options['schedule'], 1))) || []
+  const job = { options, guests: guests ?? selectedGuests(options, await pve.backup.guests()), at }
+  return (await previewRetention(pve, [job]))?.[0] ?? null
+}
 
 /** `usual`: how many backups the next run would delete anyway. Only more than that is worth a warning. */
 export function retentionChecks(guests: readonly GuestRetention[] | null, usual = 0): RunCheck[] {

@@ -1,12 +1,15 @@
+import type { RunImpact } from '@steward/contracts'
 import { block } from '../define-runbook.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { defineResource } from '../resource/define-resource.ts'
 import { readEntries, type Entry } from '../resource/entries.ts'
 import { revertibleKeys } from '@steward/pve-format'
 import type { EntryStepOptions } from '../resource/entry-step.ts'
+import type { EntryReadings } from '../resource/operations.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
 import { aclStorageOf, fleecingPermissions, isRootOnlyOption, jobName, needsStorageOption, toJobCall } from './job.ts'
+import { deletedVolumes, mayDelete, retentionImpact, type GuestRetention } from './preview.ts'
 
 export const jobResource = defineResource({
   kind: 'job',
@@ -50,10 +53,23 @@ export const jobResource = defineResource({
   },
 })
 
-/** The `steps` of an edit. Stored runs know the step by this ID. */
-export const updateJobSteps = (_: unknown, __: unknown, write: (options: EntryStepOptions) => Step): Step[] => [
-  write({ id: 'update', title: say('job.update-step') }),
-]
+type Write = (options: EntryStepOptions) => Step
+
+/**
+ * The members of an operation that edits a job. `pruned` is what its next run deletes because of the edit; null if that
+ * is not known.
+ */
+export const jobUpdate = <Input extends { id: string }, Readings extends Partial<EntryReadings>>(
+  pruned: (readings: Readings) => readonly GuestRetention[] | null | undefined,
+) => ({
+  // Stored runs know the step by this ID.
+  steps: (_: Input, readings: Readings, write: Write): Step[] => [
+    write({ id: 'update', title: say('job.update-step'), deletes: deletedVolumes(pruned(readings)) }),
+  ],
+  impact: (_: Input, readings: Readings): RunImpact => retentionImpact(pruned(readings)),
+  confirm: (input: Input, readings: Readings): string | null =>
+    mayDelete(pruned(readings)) ? jobName(input, readings) : null,
+})
 
 export const readEnabledJobs = async (pve: PveReader): Promise<Entry[]> =>
   (await readEntries(jobResource, pve)).filter(({ settings }) => settings['enabled'] !== '0')

@@ -26,7 +26,7 @@ import {
   withDefaults,
   type Options,
 } from './job.ts'
-import { countDeleted, previewRetention, retentionChecks, type GuestRetention } from './preview.ts'
+import { deletionChecks, mayDelete, previewRetention, retentionChecks, type GuestRetention } from './preview.ts'
 import { jobResource } from './resource.ts'
 import { readSubvolumes, subvolumeChecks, type SubvolumeReadings } from './subvolumes.ts'
 
@@ -131,10 +131,11 @@ export const backupJobRun = defineRunbook<Input, Readings>({
       .map((backup) => modeOn(backup, readings))
     return {
       downtime: modes.includes('stop') ? 'restart' : modes.every((mode) => mode === 'snapshot') ? 'none' : 'maybe',
-      data: readings.retention === null || countDeleted(readings.retention) > 0 ? 'old-backups' : 'none',
+      data: mayDelete(readings.retention) ? 'old-backups' : 'none',
       says: say('job.run-costs'),
     }
   },
+  confirm: (input, readings) => (mayDelete(readings.retention) ? jobName(input, readings) : null),
   permissions: [{ privilege: 'Sys.Audit', on: '/' }, { privilege: 'VM.Backup' }, permissionsOf],
 })
 
@@ -178,6 +179,7 @@ function nodeChecks(readings: Readings): RunCheck[] {
     ready(readings).flatMap((backup) => defaultsChecks(backup, optionsOf(readings))),
     subvolumeChecks(readings),
     count !== 0 && retentionChecks(retention),
+    deletionChecks(retention ?? []),
   )
 }
 

@@ -45,7 +45,7 @@ export const customSettingsShape = ({ nodeOf, shown, usesApt, suggestMirror, sug
     pattern: mirrorAddress,
     rule: say('template.mirror-rule'),
     shown: (about) => shown(about) && usesApt(about),
-    ...(suggestMirror && { suggest: suggestMirror }),
+    ...(suggestMirror && { suggest: suggestMirror, ifOmitted: 'not-for-tokens' }),
   }).optional(),
   keepHosts: toggle({ label: 'snippet.keep-hosts', help: 'snippet.keep-hosts-why', shown }).optional(),
   yaml: text({ label: 'snippet.yaml', help: 'snippet.yaml-why', lines: 5, code: true, max: 12_000, shown }).optional(),

@@ -112,8 +112,8 @@ test('each edited value becomes its line in PVE’s configuration, and the rest 
     cores: '8',
     tags: 'web;new',
     agent: '0,fstrim_cloned_disks=1',
-    net0: 'virtio=BC:24:11:00:00:01,bridge=vmbr1,host-managed=1,tag=20',
-    net1: 'virtio,bridge=vmbr0',
+    net0: 'virtio=BC:24:11:00:00:01,bridge=vmbr1,firewall=1,host-managed=1,tag=20',
+    net1: 'virtio,bridge=vmbr0,firewall=1',
     ide2: 'none,media=cdrom',
   })
   expect(change.remove).toEqual(['cpu'])
@@ -204,4 +204,39 @@ test.each([
 
 test('a file of the node is not put into a CD drive', () => {
   expect(edited({ cdroms: { ide2: '/etc/shadow' } }).refused.map(({ at }) => at)).toEqual(['cdroms.ide2'])
+})
+
+const tagged = { ...container, net0: 'name=eth0,bridge=vmbr0,firewall=1,gw=10.0.0.1,ip=10.0.0.2/24,tag=30,type=veth' }
+const inContainer = (wanted: object) => diffDesiredState(ofContainer, tagged, given(wanted))
+
+test('the options that a listed disk or card omits stay as they are', () => {
+  expect(inContainer({ networks: { net0: { bridge: 'vmbr0' } }, disks: { rootfs: {}, mp0: {} } })).toMatchObject(
+    nothing,
+  )
+})
+
+test.each(['null', '~', ''])('%j removes an option', (none) => {
+  const { change } = inContainer({
+    networks: { net0: { tag: none, mtu: none } },
+    disks: { rootfs: {}, mp0: { backup: none } },
+  })
+  expect(change.set).toEqual({ net0: tagged.net0.replace(',tag=30', '') })
+  expect(change.drives).toEqual([{ drive: 'mp0', option: 'backup', value: null }])
+  expect(inContainer({ networks: { net0: { mtu: none } }, disks: { rootfs: { ssd: none }, mp0: {} } })).toMatchObject(
+    nothing,
+  )
+})
+
+test('a card that changes to DHCP loses the gateway of its static address', () => {
+  expect(inContainer({ networks: { net0: { ip: 'dhcp' } } }).change.set['net0']).not.toContain('gw=')
+})
+
+test('a new mount point and a new card get the defaults of their forms', () => {
+  const disk = { storage: 'local-lvm', size: '4G', path: '/data' }
+  const { add, change } = inContainer({
+    networks: { net0: {}, net1: { bridge: 'vmbr1' } },
+    disks: { rootfs: {}, mp0: {}, mp1: disk, mp2: { ...disk, backup: false } },
+  })
+  expect(add.map(({ line }) => line)).toEqual(['local-lvm:4,mp=/data,backup=1', 'local-lvm:4,mp=/data,backup=0'])
+  expect(change.set['net1']?.split(',')).toEqual(expect.arrayContaining(['firewall=1', 'ip=dhcp']))
 })

@@ -12,6 +12,7 @@ import { noChange, type ConfigChange, type ChangeReadings } from '../guest/confi
 import { isDrive } from '../guest/config/config-keys.ts'
 import { applyGuestOptions } from '../guest/config/config-options.ts'
 import { isCdrom, driveOptionOf } from '../shared/guest/drive-line.ts'
+import { defaultCardModel } from '../hardware/network.ts'
 import { say } from '../say.ts'
 import type { DesiredGuest, DesiredDisk, DesiredNetwork } from './schema.ts'
 import { diskOptions, networkOptions, guestDocumentOf } from './state.ts'
@@ -121,16 +122,31 @@ function networkLines(
   return {
     ...Object.fromEntries(gone.map((key) => [key, null])),
     ...Object.fromEntries(
-      Object.entries(wanted).flatMap(([key, network]) =>
-        isEqual(sorted(network), sorted(now[key])) ? [] : [[key, networkLine(kind, key, config[key], network)]],
-      ),
+      Object.entries(wanted).flatMap(([key, listed]) => {
+        const there = now[key]
+        const network = there ? withoutOrphanedGateways(listed) : { ...newCardDefaults(kind, config), ...listed }
+        const isSame = there !== undefined && isEqual(sorted({ ...there, ...network }), sorted(there))
+        return isSame ? [] : [[key, networkLine(kind, key, config[key], network)]]
+      }),
     ),
   }
 }
 
+/** Those of the form for a new card. */
+const newCardDefaults = (kind: GuestKind, config: ConfigValues): DesiredNetwork => ({
+  firewall: true,
+  ...(kind === 'lxc' ? { ip: 'dhcp' } : { model: defaultCardModel(config) }),
+})
+
+/** A gateway belongs to a static address, and would override the one from DHCP. */
+function withoutOrphanedGateways(network: DesiredNetwork): DesiredNetwork {
+  const endsStatic = (ip: string | null | undefined) => ip !== undefined && !ip?.includes('/')
+  return { ...(endsStatic(network.ip) && { gw: null }), ...(endsStatic(network.ip6) && { gw6: null }), ...network }
+}
+
 const sorted = (network: DesiredNetwork | undefined) =>
   Object.entries({ ...network, mac: network?.mac?.toUpperCase() })
-    .filter(([, value]) => value !== undefined)
+    .filter(([, value]) => value !== undefined && value !== null)
     .toSorted(([a], [b]) => (a < b ? -1 : 1))
 
 /**
@@ -147,8 +163,7 @@ function networkLine(kind: GuestKind, key: string, line: string | undefined, wan
   const names = networkOptions.filter((name) => kind === 'lxc' || name !== 'name')
   return names.reduce((made, name) => {
     const value = wanted[name]
-    const isDefault = value === undefined && name === 'name'
-    return isDefault ? made : withOption(made, name, value === undefined ? null : toText(value))
+    return value === undefined ? made : withOption(made, name, toText(value))
   }, base)
 }
 
@@ -160,7 +175,7 @@ function cardLine(now: ReturnType<typeof parseNetwork> | null, mac: string | nul
   )
 }
 
-const toText = (value: string | boolean): string => (typeof value === 'string' ? value : value ? '1' : '0')
+const toText = (value: string | boolean | null): string | null => (typeof value === 'boolean' ? (value ? '1' : '0') : value)
 
 type Drives = NonNullable<DesiredGuest['cdroms']>
 function cdLines(config: ConfigValues, now: Drives, wanted: Drives | undefined): Record<string, string | null> {
@@ -221,11 +236,10 @@ function changedDisk(key: string, now: DesiredDisk, wanted: DesiredDisk): Partia
   }
   return {
     grow: size === null || size === before ? [] : [{ disk: key, gib: size / gibibyte }],
-    drives: diskOptions.flatMap((option) =>
-      wanted[option] === now[option]
-        ? []
-        : [{ drive: key, option, value: wanted[option] === undefined ? null : toText(wanted[option]) }],
-    ),
+    drives: diskOptions.flatMap((option) => {
+      const value = wanted[option]
+      return value === undefined || value === (now[option] ?? null) ? [] : [{ drive: key, option, value: toText(value) }]
+    }),
   }
 }
 
@@ -241,7 +255,12 @@ function newDisk(kind: GuestKind, slot: string, config: ConfigValues, disk: Desi
   if (bytes % gibibyte !== 0) return refuse('.size', say('wanted.whole-gib'))
   if (kind === 'lxc' && !disk.path?.startsWith('/')) return refuse('', say('hardware.path-rule'))
   const gib = bytes / gibibyte
-  const options = diskOptions.flatMap((name) => (disk[name] === undefined ? [] : [[name, toText(disk[name])]]))
+  // PVE leaves a mount point out of backups by default.
+  const given = { ...(kind === 'lxc' && { backup: true }), ...disk }
+  const options = diskOptions.flatMap((name) => {
+    const text = toText(given[name] ?? null)
+    return text === null ? [] : [[name, text]]
+  })
   const line = printProperty({
     first: `${disk.storage}:${gib}`,
     options: { ...(kind === 'lxc' && { mp: disk.path ?? '' }), ...Object.fromEntries(options) },

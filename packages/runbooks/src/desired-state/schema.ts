@@ -92,6 +92,10 @@ const size = () =>
     return (parseSize(plain) ?? 0) > 0 ? plain : undefined
   }, say('wanted.size'))
 
+/** An option of a card or disk. null removes it, in any of YAML's spellings, whereas one that is left out stays. */
+const removable = <Schema extends z.ZodType>(schema: Schema) =>
+  z.preprocess((given) => (typeof given === 'string' && /^(null|~|)$/i.test(given) ? null : given), schema.nullable())
+
 const Network = z
   .strictObject({
     /** Only for VMs. */
@@ -99,18 +103,20 @@ const Network = z
     mac: matching(/^([0-9a-f]{2}:){5}[0-9a-f]{2}$/i, say('wanted.mac')),
     /** Only for containers: the name of the interface inside. */
     name: matching(/^[\w.-]{1,64}$/, say('rule.wrong')),
-    bridge: matching(bridgeName, say('rule.wrong')),
-    tag: matching(/^([1-9]\d{0,2}|[1-3]\d{3}|40[0-8]\d|409[0-4])$/, say('rule.number', { min: 1, max: 4094 })),
-    firewall: flag(),
-    link_down: flag(),
-    rate: part(),
-    mtu: part(),
-    queues: part(),
-    trunks: part(),
-    ip: part(),
-    gw: part(),
-    ip6: part(),
-    gw6: part(),
+    bridge: removable(matching(bridgeName, say('rule.wrong'))),
+    tag: removable(
+      matching(/^([1-9]\d{0,2}|[1-3]\d{3}|40[0-8]\d|409[0-4])$/, say('rule.number', { min: 1, max: 4094 })),
+    ),
+    firewall: removable(flag()),
+    link_down: removable(flag()),
+    rate: removable(part()),
+    mtu: removable(part()),
+    queues: removable(part()),
+    trunks: removable(part()),
+    ip: removable(part()),
+    gw: removable(part()),
+    ip6: removable(part()),
+    gw6: removable(part()),
   })
   .partial()
 export type DesiredNetwork = z.output<typeof Network>
@@ -123,12 +129,12 @@ const Disk = z
     size: size(),
     /** Mount path inside the container. */
     path: matching(/^[^,\p{Cc}]{1,4096}$/u, say('hardware.path-rule')),
-    discard: oneOf('on', 'ignore'),
-    ssd: flag(),
-    iothread: flag(),
-    cache: oneOf('none', 'writethrough', 'writeback', 'directsync', 'unsafe'),
-    backup: flag(),
-    replicate: flag(),
+    discard: removable(oneOf('on', 'ignore')),
+    ssd: removable(flag()),
+    iothread: removable(flag()),
+    cache: removable(oneOf('none', 'writethrough', 'writeback', 'directsync', 'unsafe')),
+    backup: removable(flag()),
+    replicate: removable(flag()),
   })
   .partial()
 export type DesiredDisk = z.output<typeof Disk>

@@ -102,7 +102,7 @@ export const detachedDisksOf = ({ wanted, before }: DesiredStateReadings): strin
 const listedOptions: ReadonlySet<string> = new Set([...networkOptions, ...diskOptions])
 const nameOf = (option: string): string => option.replace(/=.*/, '')
 
-/** Names what a document removes by leaving it out, which its author may have meant to keep. */
+/** Names the cards and options that a document removes, which are easily overlooked in their lines. */
 function omissionChecks({ wanted, before }: DesiredStateReadings): RunCheck[] {
   const cards = Object.keys(wanted).filter((key) => /^net\d+$/.test(key))
   const removed = cards.filter((key) => wanted[key] === null)

@@ -35,16 +35,16 @@ testWarnings('guest-wanted', wanted({ memory: 2048 }), [
   ['a disk is left out', wanted({ disks: {} }), 'wanted.detached'],
   ['a card is left out', wanted({ networks: { net1: { bridge: 'vmbr0' } } }), 'wanted.cards-removed'],
   [
-    'a card’s firewall is left out',
+    'a card’s firewall is removed',
     {
-      ...wanted({ networks: { net0: { bridge: 'vmbr0', tag: 20 } } }),
+      ...wanted({ networks: { net0: { bridge: 'vmbr0', tag: 20, firewall: null } } }),
       config: { net0: `${vmConfig.net0},firewall=1` },
     },
     'wanted.options-removed',
   ],
   [
-    'a disk’s option is left out',
-    { ...wanted({ disks: { scsi0: {} } }), config: { scsi0: `${vmConfig.scsi0},backup=0` } },
+    'a disk’s option is removed',
+    { ...wanted({ disks: { scsi0: { backup: null } } }), config: { scsi0: `${vmConfig.scsi0},backup=0` } },
     'wanted.options-removed',
   ],
   [

@@ -54,8 +54,14 @@ export async function checkDiskMove(effect: MovesDisks, context: SafetyContext):
   const { pve } = context
   const { guest } = effect
   const values = (await pve.safety.config(guest)) ?? {}
-  if ('key' in effect)
-    return checkForeignSnapshots(await storedDisks(values, context, ({ key }) => key === effect.key), guest, pve)
+  if ('key' in effect) {
+    const moved = await storedDisks(values, context, ({ key }) => key === effect.key)
+    const result = await checkForeignSnapshots(moved, guest, pve)
+    // Nobody expects a move to lose anything, so snapshots that cannot be ruled out count as lost.
+    const isUnlisted = result.checks.some(({ unchecked }) => unchecked)
+    const impact = { downtime: 'none', data: 'lost', says: say('safety.zfs-may-cost') } as const
+    return { ...(isUnlisted && { confirm: guest.name, impact }), ...result }
+  }
   const local = (await storedDisks(values, context, isInSnapshot)).filter(({ traits }) => traits?.kind === 'zfspool')
   // A replicated volume stays behind as the new replica.
   const isReplicated =

@@ -17,7 +17,7 @@ const onZfs: Situation = {
   input: { vmid: 101 },
   ...listing('monday', 'friday'),
 }
-const move = combine(onZfs, { input: { disk: 'scsi0', storage: 'nas' } })
+const move = combine(onZfs, { input: { disk: 'scsi0', storage: 'nas', keepSource: false } })
 const detached = { scsi0: null, unused0: disk }
 
 describe.each<[Parameters<typeof planIn>[0], Situation]>([
@@ -52,10 +52,10 @@ test.each<[string, Situation, string[]]>([
   ],
   ['the source is kept', { input: { keepSource: true }, 'guest.snapshots': [snapshot('own')] }, []],
   ['only another disk is on ZFS', { config: { scsi0: 'local:101/vm-101-disk-1.raw,size=1G', scsi1: disk } }, []],
-])('a move needs no confirmation if %s', async (_, change, keys) => {
+])('a move only needs a confirmation for what it cannot rule out: %s', async (_, change, keys) => {
   const { plan } = await planIn('guest-disk-move', combine(move, change))
   expect(plan.checks.flatMap(({ level, says }) => (level === 'ok' ? [] : says.key))).toEqual(keys)
-  expect(plan.confirm).toBeNull()
+  expect(plan.confirm).toBe(keys.length > 0 ? 'web' : null)
 })
 
 test.each([

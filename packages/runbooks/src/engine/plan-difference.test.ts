@@ -8,7 +8,7 @@ import { planDifference } from './plan-difference.ts'
 const memory: Situation = { input: { vmid: 101, memory: 2048 } }
 const restore: Situation = { input: { vmid: 101, archive, from: 'alder', over: true } }
 const backUp: Situation = {
-  input: { vmid: 101, storage: 'nas' },
+  input: { vmid: 101, storage: 'nas', prune: true },
   'GET /nodes/{node}/vzdump/defaults': { 'prune-backups': 'keep-last=1' },
 }
 

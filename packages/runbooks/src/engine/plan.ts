@@ -23,6 +23,7 @@ import type { Assumptions, GuestNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
 import { isSecret, type Json } from '../text.ts'
+import { deletedBy, withDeletions } from './deletions.ts'
 import { outputLookupFor } from './record.ts'
 import { findAffected } from '../effects/affected.ts'
 import { withAssumptions } from '../ways-out/assumptions.ts'
@@ -150,7 +151,7 @@ export function planFromReadings(
   const comparison = book.compare?.(input, readings) ?? []
   const application = book.application?.(input, readings)
   const saves = blocked ? [] : [...(book.savePointGuests?.(input, readings) ?? [])]
-  return {
+  const plan: BuiltPlan = {
     runbook: book.id,
     subject: book.subject(input),
     title: book.title(input, readings),
@@ -182,6 +183,7 @@ export function planFromReadings(
       ...(rollback ? [rollback] : []),
     ]),
   }
+  return withDeletions(plan, steps)
 }
 
 /** A choice is added at the end of the input, but comes back in the order of its schema. */
@@ -199,8 +201,6 @@ const manualNotices = (steps: readonly Step[], wayOf: ShellModeOf): RunCheck[] =
       ? [{ ...warn(`manual-${id}`, act.manualNotice), advisory: true }]
       : [],
   )
-
-const deletedBy = (steps: readonly Step[]): string[] => steps.flatMap(({ deletes = [] }) => deletes)
 
 type Dated = { readonly today: string; readonly [key: string]: Json }
 const isDated = (readings: Json): readings is Dated =>

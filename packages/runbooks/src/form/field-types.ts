@@ -132,8 +132,16 @@ type CommonOptions = {
   none?: RunMessageKey
   /** Initial value, if the schema has no default; `now` is in milliseconds. */
   initial?: (now: number) => FieldValue
-  /** Suggests a value from earlier fields, until the user enters something else. Returns null for no suggestion. */
+  /**
+   * Suggests a value from earlier fields, until the user enters something else. Returns null for no suggestion. Like
+   * `initial`, it is also the default of a request that omits an optional field, so one that may be emptied `clears`.
+   */
   suggest?: (about: FormContext) => string | boolean | null
+  /**
+   * Why the server does not fill in the preset. `planned`: the plan finds the same value from fresh data.
+   * `not-for-tokens`: the preset needs a shell command, which a token cannot run.
+   */
+  ifOmitted?: 'planned' | 'not-for-tokens'
   /** The page that links to the form has already chosen the value. */
   given?: boolean
   /** Rarely changed: the field is in "all settings". */

@@ -156,7 +156,7 @@ export function parseForm(form: RunForm, context: FormContext): ParsedForm {
   const leaks: [string, TranslatableMessage][] = []
   const input = Object.fromEntries(
     shown.flatMap((field) => {
-      const value = read(field, about)
+      const value = readField(field, about)
       const isPrivate = field.kind === 'keys' && containsPrivateKey(String(about.typed[field.name] ?? ''))
       if (isPrivate && value !== undefined) leaks.push([field.name, say('rule.private-key')])
       return isPrivate || value === undefined ? [] : [[field.name, value]]
@@ -179,11 +179,13 @@ export function parseForm(form: RunForm, context: FormContext): ParsedForm {
 }
 
 /** Parses the typed value of one field. Returns `undefined` if the field is left out. */
-function read(field: FormField, { typed, config }: FormContext): unknown {
+export function readField(field: FormField, about: FormContext): unknown {
+  const { typed, config } = about
   const value = typed[field.name]
   if (value === undefined) return undefined
   if (field.current && config) {
-    if (String(field.current(config)) === String(value)) return undefined
+    // If it were left out, the server would use the suggestion that the user has declined.
+    if (String(field.current(config)) === String(value) && !field.suggest?.(about)) return undefined
     // An emptied field removes the setting from the configuration.
     if (value === '') return null
   }

@@ -51,13 +51,11 @@ export const guestUpdate = defineRunbook<UpdateInput, UpdateReadings>({
   },
   impact: (_, readings) => ({
     downtime: 'maybe',
-    data: rollsBackPackages(readings) ? 'if-rolled-back' : 'none',
+    data: rollsBackPackages(readings) ? 'if-rolled-back' : removesPackages(readings) ? 'settings' : 'none',
     says: say('guest-update.costs'),
   }),
-  confirm: ({ vmid, by }, { guest, count }) =>
-    by === 'user' && count && (count.removals.length > 0 || count.newRelease !== null)
-      ? displayName(vmid, guest)
-      : null,
+  confirm: ({ vmid, by }, readings) =>
+    by === 'user' && removesPackages(readings) ? displayName(vmid, readings.guest) : null,
   permissions: updatePermissions,
   next: (_, readings, remarks) => [
     ...(remarks.has('guest-update.result-needs-reboot') || remarks.has('guest-update.result-outdated')
@@ -89,6 +87,9 @@ export const guestUpdate = defineRunbook<UpdateInput, UpdateReadings>({
     at: readAt + keepDays * 86_400,
   }),
 })
+
+const removesPackages = ({ count }: UpdateReadings): boolean =>
+  count !== null && (count.removals.length > 0 || count.newRelease !== null)
 
 function rebootRun(readings: UpdateReadings): NextRun {
   const guest = requireGuest(readings)

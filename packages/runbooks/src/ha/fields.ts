@@ -46,6 +46,7 @@ export function nodeFields(verb: 'create' | 'edit', shown: (about: FormContext) 
       label: 'ha-rule.strict',
       help: 'ha-rule.strict-help',
       shown,
+      ...(verb === 'create' && { initial: () => false }),
       ...editing((settings) => parseRule('', settings).isStrict),
     }).optional(),
   }

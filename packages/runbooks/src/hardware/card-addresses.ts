@@ -37,6 +37,7 @@ const mode = (version: Version) =>
 const fixed = (version: Version, part: 'ip' | 'gateway') =>
   address({
     prefix: part === 'ip',
+    ...(part === 'gateway' && { clears: true }),
     label: part === 'ip' ? `setting.address${version}` : `setting.gateway${version}`,
     shown: (about) => isContainer(about) && fieldValueOf(about, `ipv${version}`) === 'static',
     suggest: (about) =>
@@ -49,18 +50,18 @@ const fixed = (version: Version, part: 'ip' | 'gateway') =>
         : text.includes(':') === (version === 6)
           ? null
           : say('setting.family-rule'),
-  }).optional()
+  })
 
 /** A container gets its addresses from its network card. Without a mode, they do not change. */
 export const cardAddressShape = {
   ipv4: mode(4),
-  address4: fixed(4, 'ip'),
-  gateway4: fixed(4, 'gateway'),
+  address4: fixed(4, 'ip').optional(),
+  gateway4: fixed(4, 'gateway').nullable().optional(),
   ipv6: mode(6),
-  address6: fixed(6, 'ip'),
-  gateway6: fixed(6, 'gateway'),
+  address6: fixed(6, 'ip').optional(),
+  gateway6: fixed(6, 'gateway').nullable().optional(),
 }
-export type CardAddresses = { [Name in keyof typeof cardAddressShape]?: string | undefined }
+export type CardAddresses = { [Name in keyof typeof cardAddressShape]?: string | null | undefined }
 
 export const hasRequiredAddresses = (requested: CardAddresses): boolean =>
   ([4, 6] as const).every(

@@ -41,6 +41,7 @@ const Input = z.object({
     label: 'hardware.keep-source',
     why: (_, about) => (isOnZfs(about) ? say('hardware.keep-source-why') : null),
     suggest: isOnZfs,
+    ifOmitted: 'planned',
   }).optional(),
 })
 type Input = z.infer<typeof Input>
@@ -50,6 +51,8 @@ type Readings = GuestReadings & {
   from: string | null
   /** The path of a physical disk or a bind mount. */
   hostPath?: string
+  /** Set if the disk is on ZFS, where deleting it also deletes the snapshots of other tools. */
+  isOnZfs?: true
   /** Set if other nodes can use the disk where it is now. */
   isShared?: true
   /** Set if a container's disk leaves a storage with snapshots for one on which it becomes a raw file. */
@@ -83,6 +86,7 @@ export const guestDiskMove = defineRunbook<Input, Readings>({
     return {
       ...readings,
       ...(isShared && { isShared }),
+      ...(storages.some((row) => row.storage === from && isZfsStorage(row.kind)) && { isOnZfs: true }),
       ...(guest.kind === 'lxc' &&
         to &&
         hasContainerSnapshots(storages.find((row) => row.storage === from)) &&
@@ -120,7 +124,11 @@ export const guestDiskMove = defineRunbook<Input, Readings>({
 export const hasContainerSnapshots = (storage?: Pick<StorageNow, 'kind'>): boolean =>
   ['zfspool', 'lvmthin', 'rbd', 'btrfs'].includes(storage?.kind ?? '')
 
-function moveChecks({ disk, storage, keepSource }: Input, readings: Readings, guest: GuestNow): RunCheck[] {
+const keepsSource = ({ keepSource }: Input, readings: Readings): boolean => keepSource ?? readings.isOnZfs ?? false
+
+function moveChecks(input: Input, readings: Readings, guest: GuestNow): RunCheck[] {
+  const { disk, storage } = input
+  const keepSource = keepsSource(input, readings)
   const { from, hostPath, snapshots, to } = readings
   if (hostPath !== undefined) return [block('disk', say('hardware.host-path', { disk, path: hostPath }))]
   if (from === null) return [block('disk', say('disk.missing', { disk }))]
@@ -141,7 +149,8 @@ function moveChecks({ disk, storage, keepSource }: Input, readings: Readings, gu
   )
 }
 
-function moveStep({ disk, storage, keepSource = false }: Input, readings: Readings): Step {
+function moveStep(input: Input, readings: Readings): Step {
+  const { disk, storage } = input
   const guest = requireGuest(readings)
   const converts = isConversion(disk, readings)
   // The step is proven by what it changes: the format, or else the storage.
@@ -161,7 +170,7 @@ function moveStep({ disk, storage, keepSource = false }: Input, readings: Readin
       storage,
       format: formatFor(disk, readings.to?.kind ?? null),
       digest: readings.digest,
-      keepSource,
+      keepSource: keepsSource(input, readings),
     }),
     effects: [{ ...takesSpace({ node: guest.node, storage }, 'disk', readings.size), diskOf: guest }],
     change: [{ what: disk, from, to }],

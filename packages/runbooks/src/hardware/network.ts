@@ -23,6 +23,9 @@ import { cardAddressOptions, cardAddressShape, formCardSettings, hasRequiredAddr
 import { cardDependentChecks, readCardDependents, type CardDependents } from './network-dependents.ts'
 import { reachabilityRollback, withReachabilityCheck } from './reachability-steps.ts'
 
+/** Windows has no VirtIO driver of its own. */
+export const defaultCardModel = ({ ostype = '' }: ConfigValues): 'e1000' | 'virtio' => (isWindows(ostype) ? 'e1000' : 'virtio')
+
 const Input = z
   .object({
     vmid: guestField({ fits: ({ template }) => !template }),
@@ -36,8 +39,9 @@ const Input = z
       max: 4094,
       label: 'hardware.vlan',
       help: 'hardware.vlan-why',
+      clears: true,
       suggest: (about) => formCardSettings(about)?.options['tag'] ?? '',
-    }).optional(),
+    }).nullable().optional(),
     model: choice(
       [
         { value: 'virtio', label: 'hardware.model-virtio' },
@@ -48,7 +52,7 @@ const Input = z
         label: 'hardware.model',
         advanced: true,
         shown: (about) => about.guest?.kind !== 'lxc' && formCardSettings(about) === null,
-        suggest: ({ config }) => (isWindows(config?.['ostype'] ?? '') ? 'e1000' : 'virtio'),
+        suggest: ({ config }) => defaultCardModel(config ?? {}),
       },
     ).default('virtio'),
     firewall: toggle({
@@ -156,7 +160,7 @@ function lineFor(
   const before = config[key]
   const options = {
     bridge,
-    tag: vlan === undefined ? null : String(vlan),
+    tag: numberAsOption(vlan ?? null),
     // Settings that are left out do not change.
     ...((firewall !== undefined || before === undefined) && { firewall: firewall === false ? null : '1' }),
     ...(connected !== undefined && { link_down: connected ? null : '1' }),

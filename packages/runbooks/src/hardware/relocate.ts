@@ -32,7 +32,8 @@ function moveStep({ guest, to }: Relocation, { key, volume, size }: Relocation['
     act: moveAct(guest, { disk: key, storage, format: formatFor(key, to.kind), keepSource: false }),
     effects: [{ ...takesSpace({ node: guest.node, storage }, 'disk', size), diskOf: guest }],
     change: [{ what: `${guest.name} ${key}`, from: volume, to: storage }],
-    deletes: [volume],
+    // The source has to go, because freeing its storage is the purpose. Its data is in the copy.
+    assumes: volume,
     isAlreadyDone: hasArrived,
     guard: async (pve) => ((await isAsBefore(pve)) ? null : say('config.changed')),
     stopTask: (upid) => stopTaskAct(guest.node, upid),

@@ -106,7 +106,7 @@ export const settingsRevert = defineRunbook<Input, Readings>({
   checks: checksOf,
   compare: (input, readings) =>
     resourceOf(input).compare?.(changeOf(input, readings), readings) ?? readings.review?.comparison ?? [],
-  confirm: (_, { review }) => review?.confirm ?? null,
+  confirm: ({ id }, { review, shorter }) => review?.confirm ?? (shorter === undefined ? null : id),
   steps(input, readings) {
     const change = changeOf(input, readings)
     const { id, from, to } = change

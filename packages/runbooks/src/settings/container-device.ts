@@ -52,8 +52,9 @@ const Input = z.object({
     max: 65_535,
     label: 'setting.device-group',
     help: 'setting.device-group-why',
+    clears: true,
     suggest: (about) => deviceIn(about)?.options['gid'] ?? '',
-  }).optional(),
+  }).nullable().optional(),
   readOnly: toggle({
     label: 'setting.read-only',
     advanced: true,

@@ -1,4 +1,5 @@
 import type { RunCheck } from '@steward/contracts'
+import { deletionChecks, retentionChecks } from '../backup-job/preview.ts'
 import { block, inform, listChecks, warn } from '../define-runbook.ts'
 import { hasContainerSnapshots } from '../hardware/move-disk.ts'
 import { contentFor, needsRestart } from '../hardware/relocate.ts'
@@ -66,6 +67,11 @@ function userChecks(
   )
 }
 
+const pruningChecks = ({ id, retention = [] }: Readings['jobs'][number]): RunCheck[] =>
+  [...retentionChecks(retention), ...deletionChecks(retention ?? [])]
+    .filter(({ level }) => level !== 'ok')
+    .map((check) => ({ ...check, id: `job-${id}-${check.id}` }))
+
 function jobChecks({ storage, backupStorage: target = '' }: Input, readings: Readings): RunCheck[] {
   const { jobs, fleecing, backupContent, lackingNodes } = readings
   const names = listNames(jobs.map(({ name }) => name))
@@ -79,6 +85,7 @@ function jobChecks({ storage, backupStorage: target = '' }: Input, readings: Rea
             inform('jobs', say('storage-retire.jobs', { target, names })),
             inheriting.length > 0 &&
               warn('retention', say('storage-retire.retention', { target, names: listNames(inheriting) })),
+            jobs.flatMap(pruningChecks),
           )
   return listChecks(
     fleecing.length > 0 && block('fleecing', say('storage-retire.job', { storage, names: listNames(fleecing) })),

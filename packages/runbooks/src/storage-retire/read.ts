@@ -1,6 +1,7 @@
 import { isPveTrue, parseDisks, parseProperty, type ConfigValues, type Disk } from '@steward/pve-format'
 import * as z from 'zod'
 import { jobName } from '../backup-job/job.ts'
+import { previewNextRun, type GuestRetention } from '../backup-job/preview.ts'
 import { jobResource } from '../backup-job/resource.ts'
 import { storage as storageField, toggle } from '../form/fields.ts'
 import { fieldValueOf } from '../form/suggest.ts'
@@ -55,7 +56,8 @@ export type Readings = {
   unreadable: string[]
   /** The guests that mount a directory inside it. */
   mounting: string[]
-  jobs: (Entry & { name: string })[]
+  /** `retention`: what its next run does to the backups that are on its new storage; null if they cannot be listed. */
+  jobs: (Entry & { name: string; retention?: GuestRetention[] | null })[]
   /** The jobs that keep a copy of written blocks there. */
   fleecing: string[]
   backupContent: readonly string[] | null
@@ -157,7 +159,11 @@ async function readJobs({ storage, backupStorage }: Input, pve: PveReader): Prom
     ...job,
     name: jobName(job, { entry: job.settings }),
   }))
-  const jobs = all.filter(({ id }) => writing.includes(id))
+  const jobs: Readings['jobs'] = []
+  for (const job of all.filter(({ id }) => writing.includes(id))) {
+    const moved = backupStorage !== undefined && { ...job.settings, storage: backupStorage }
+    jobs.push({ ...job, ...(moved && { retention: await previewNextRun(pve, moved) }) })
+  }
   const lackingNodes: string[] = []
   for (const { name, isMember } of backupStorage === undefined ? [] : await pve.cluster.nodes()) {
     if (!isMember || !jobs.some(({ settings }) => (settings['node'] ?? name) === name)) continue

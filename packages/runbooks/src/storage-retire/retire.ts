@@ -1,7 +1,9 @@
 import type { RunLock, TranslatableMessage } from '@steward/contracts'
 import { parseDisk } from '@steward/pve-format'
+import { deletedVolumes, retentionImpact } from '../backup-job/preview.ts'
 import { jobResource } from '../backup-job/resource.ts'
 import { defineRunbook, type Permission } from '../define-runbook.ts'
+import { worstImpact } from '../effects/impact.ts'
 import { writeConfigAct } from '../guest/config/config-change.ts'
 import { needsRestart, relocationPermissions, relocationSteps, type Relocation } from '../hardware/relocate.ts'
 import type { GuestNow, PveReader } from '../pve-reader.ts'
@@ -91,6 +93,7 @@ export const storageRetire = defineRunbook<Input, Readings>({
         entryStep(jobResource, change, {
           id: `job-${change.id}`,
           title: say('storage-retire.job-step', { job: name, target: input.backupStorage ?? '' }),
+          deletes: deletedVolumes(readings.jobs.find(({ id }) => id === change.id)?.retention),
         }),
       ),
       ...readings.users.flatMap(({ guest, disks, drives, snapshots, to }) => [
@@ -110,11 +113,11 @@ export const storageRetire = defineRunbook<Input, Readings>({
   impact({ storage }, readings) {
     const { data, says } = storageRemove.impact({ storage }, readings.removal)
     const deletes = readings.users.some(({ snapshots }) => snapshots.length > 0)
-    return {
+    return worstImpact({
       downtime: relocationsOf(readings).some(needsRestart) ? 'restart' : 'none',
       data: deletes ? 'lost' : data,
       says: deletes && data !== 'lost' ? say('storage-retire.costs') : says,
-    }
+    }, ...readings.jobs.map(({ retention }) => retentionImpact(retention)))
   },
   next: (_, { jobs }) =>
     jobs.map(({ id, name }) => ({

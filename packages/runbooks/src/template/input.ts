@@ -179,8 +179,8 @@ export const TemplateInput = z
       label: 'template.agent',
       help: 'template.agent-why',
       shown: (about) => canInstallAgent(fieldValueOf(about, 'image')) && !hasOwnFiles(about),
-      // Scripts have to ask for it, because a token cannot run the shell command.
       initial: () => true,
+      ifOmitted: 'not-for-tokens',
     }).default(false),
     ...customSettingsShape({
       nodeOf: (about) => fieldValueOf(about, 'node'),

@@ -28,7 +28,7 @@ import { maskRunReply, maskRunRow } from './masking.ts'
 import { createReadCache, type ReadCache } from './reader/read-cache.ts'
 
 type ClientRequest = PlanRequest & {
-  /** Set for requests over HTTP. Only those are checked for ignored fields, so that stored inputs keep working. */
+  /** Set for requests over HTTP. Only those get presets and are checked for ignored fields, so that stored inputs keep working. */
   unknownFields?: readonly IgnoredField[]
 }
 export type StartRequest = ClientRequest & {
@@ -88,7 +88,8 @@ export function createRunService(deps: Deps): RunService {
   }
 
   /** Reads again if another run has changed the objects during the reading. */
-  async function planNow(actor: Actor, { unknownFields, ...wanted }: ClientRequest): Promise<PreparedPlan> {
+  async function planNow(actor: Actor, { unknownFields, ...request }: ClientRequest): Promise<PreparedPlan> {
+    const wanted = { ...request, withPresets: unknownFields !== undefined }
     const made = await makePlan(actor, wanted).catch(throwUnavailable)
     const other = await store.touchedBy(actor.cluster.record.id, made.locks, made.since)
     if (other !== null) wanted.cache?.clear()

@@ -43,7 +43,7 @@ test('every example matches its schema and can be planned, without ignored field
 test('both names of a field give the same plan, also in a batch', async () => {
   const place = { storage: 'nas', node: 'ash' }
   const planOf = (input: object) =>
-    admin.plan('many', { runs: [{ runbook: 'backup-prune', input: { ...place, ...input } }] })
+    admin.plan('many', { runs: [{ runbook: 'backup-prune', input: { ...place, daily: 0, weekly: 0, ...input } }] })
   const { hash, input } = await planOf({ guests: [101], last: 2 })
   expect(await planOf({ vmids: [101], 'keep-last': 2 })).toMatchObject({ hash, input, blocked: false })
 })

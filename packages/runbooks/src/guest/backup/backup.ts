@@ -15,7 +15,7 @@ import { formerBackupChecks } from '../../backup-job/preview.ts'
 import { unmountableSnapshots } from '../../backup-job/subvolumes.ts'
 import { block, defineRunbook, inform, listChecks, ok, warn } from '../../define-runbook.ts'
 import { takesSpace } from '../../effect.ts'
-import { choice, guest, storage } from '../../form/fields.ts'
+import { choice, guest, storage, toggle } from '../../form/fields.ts'
 import { bestStorage } from '../../form/suggest.ts'
 import { guestAclPath } from '../../permissions.ts'
 import type { GuestNow, LiveTask, StorageNow, PveReader } from '../../pve-reader.ts'
@@ -50,6 +50,7 @@ const Input = z.object({
     ],
     { label: 'backup.mode' },
   ).default('snapshot'),
+  prune: toggle({ label: 'backup.prune', help: 'backup.prune-why' }).default(false),
 })
 type Retention = {
   /** Those of the deleted backups that belong to a former guest with this VMID. */
@@ -64,6 +65,11 @@ type Retention = {
    * the user may override the storage's rules for this backup.
    */
   refusedPruning?: 'skipped' | 'fails'
+  /**
+   * The storage is at its limit, and the user has not asked for pruning. `forbidden`: the user may not override its
+   * rules, so PVE would delete a backup.
+   */
+  overLimit?: 'allowed' | 'forbidden'
   timeZone?: string | null
 }
 type Readings = GuestReadings & {
@@ -100,7 +106,7 @@ export const guestBackup = defineRunbook<z.infer<typeof Input>, Readings>({
   changes: ['backups'],
   input: Input,
   form: { title: 'backup.title' },
-  async read({ vmid, storage, mode }, pve) {
+  async read({ vmid, storage, mode, prune }, pve) {
     const readings = await readGuest(vmid, pve)
     const { guest } = readings
     if (!guest) return { ...readings, ...unread, storage: null, running: null }
@@ -116,7 +122,7 @@ export const guestBackup = defineRunbook<z.infer<typeof Input>, Readings>({
     const isReady = found?.active === true && found.content.includes('backup')
     return {
       ...readings,
-      kept: isReady ? await readKept(guest, storage, pve) : null,
+      kept: isReady ? await readKept(guest, { storage, prune }, pve) : null,
       storage: found ? { ...found, content: [...found.content] } : null,
       running: running ?? null,
       isSame: own.includes(storage),
@@ -159,7 +165,7 @@ export const guestBackup = defineRunbook<z.infer<typeof Input>, Readings>({
     // By default PVE deletes older backups by the storage's rules, even if there is space for another one.
     const isFull = kept !== null && isAtLimit(kept)
     const keep =
-      kept?.refusedPruning === 'skipped'
+      kept?.refusedPruning === 'skipped' || kept?.overLimit === 'allowed'
         ? { remove: '0', 'prune-backups': 'keep-all=1' }
         : kept === null || isFull
           ? {}
@@ -222,7 +228,7 @@ export async function fallsBackToSuspend(guest: GuestNow, values: ConfigValues, 
   return unable.length > 0
 }
 
-async function readKept({ vmid, node, kind }: GuestNow, storage: string, pve: PveReader): Promise<Retention> {
+async function readKept({ vmid, node, kind }: GuestNow, { storage, prune }: { storage: string; prune: boolean }, pve: PveReader): Promise<Retention> {
   const [rules, files] = await Promise.all([
     pve
       .get('/nodes/{node}/vzdump/defaults', { node, storage })
@@ -237,7 +243,11 @@ async function readKept({ vmid, node, kind }: GuestNow, storage: string, pve: Pv
   const timeZone = pve.backup.timeZone(node)
   const isFull = isAtLimit({ most, count })
   const isRefused = isFull && (await pve.backup.refusesPruning({ node, storage, vmid }))
-  const deletes = isFull && !isRefused ? backupsToPrune(rules, finished, pve.now(), timeZone) : []
+  const pruned = isFull && !isRefused ? backupsToPrune(rules, finished, pve.now(), timeZone) : []
+  const deletes = prune ? pruned : []
+  // pve-manager: PVE/API2/VZDump.pm, assert_param_permission_vzdump
+  const mayOverride = pve.may(`/storage/${storage}`, 'Datastore.Allocate')
+  const isOverLimit = !prune && (mayOverride ? isFull && !isRefused : pruned.length > 0)
   const former = deletes.filter((volid) => own.some((file) => file.volid === volid && file.former))
   return {
     timeZone,
@@ -246,7 +256,8 @@ async function readKept({ vmid, node, kind }: GuestNow, storage: string, pve: Pv
     lastBytes:
       pve.storage.kind(node, storage) === 'pbs' ? null : (newest?.bytes ?? (await pve.backup.lastArchiveBytes(vmid))),
     deletes,
-    ...(isRefused && { refusedPruning: pve.may(`/storage/${storage}`, 'Datastore.Allocate') ? 'skipped' : 'fails' }),
+    ...(isRefused && { refusedPruning: mayOverride ? 'skipped' : 'fails' }),
+    ...(isOverLimit && { overLimit: mayOverride ? 'allowed' : 'forbidden' }),
     ...(former.length > 0 && { former }),
   }
 }
@@ -259,7 +270,9 @@ const dayOf = (volid: string, timeZone?: string | null): string =>
 
 function keptChecks(storage: string, { kept }: Readings): RunCheck[] {
   if (!kept || kept.most === 0) return []
-  const { most, count, deletes, refusedPruning } = kept
+  const { most, count, deletes, refusedPruning, overLimit } = kept
+  if (overLimit === 'allowed') return [inform('kept', say('backup.over-limit', { storage, most }))]
+  if (overLimit === 'forbidden') return [block('kept', say('backup.at-limit', { storage, most }))]
   if (refusedPruning === 'skipped') return [inform('kept', say('backup.pruning-skipped', { storage }))]
   if (refusedPruning === 'fails') return [warn('kept', say('backup.pruning-fails', { storage }))]
   if (!isAtLimit(kept)) return [ok('kept', say('backup.room', { storage, count, most }))]

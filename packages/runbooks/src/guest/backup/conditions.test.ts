@@ -46,6 +46,7 @@ test.each<[string, Situation, string]>([
 
 const keepsTwo = (older: Parameters<typeof backup>[1]) =>
   combine(backUp, {
+    input: { prune: true },
     'GET /nodes/{node}/vzdump/defaults': { 'prune-backups': 'keep-last=2' },
     files: [backup(19), backup(18, older)],
   })

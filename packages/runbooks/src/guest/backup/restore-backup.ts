@@ -62,6 +62,7 @@ const Input = z.object({
     label: 'restore.unique',
     help: 'restore.unique-why',
     suggest: (about) => Boolean(originalIn(about)),
+    ifOmitted: 'planned',
   }).optional(),
   start: toggle({ label: 'new.start' }).default(false),
 })

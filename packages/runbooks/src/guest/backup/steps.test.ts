@@ -41,7 +41,7 @@ testCalls('guest-backup', backUp, [
 ])
 
 testWarnings('guest-backup', backUp, [
-  ['an older backup is deleted', keepOne, 'backup.deletes'],
+  ['an older backup is deleted', { ...keepOne, input: { prune: true } }, 'backup.deletes'],
   ['the storage holds the disks too', { config: { scsi0: 'nas:101/vm-101-disk-0.qcow2' } }, 'backup.same-storage'],
 ])
 

@@ -25,6 +25,10 @@ export const backup = {
   'backup.none-deleted': '{{storage}} keeps {{most}} backups of each guest. None is deleted.',
   'backup.deletes_one': '{{storage}} keeps {{most}} per guest. PVE deletes the backup of {{days}}.',
   'backup.deletes_other': '{{storage}} keeps {{most}} per guest. PVE deletes {{count}} backups: {{days}}',
+  'backup.over-limit':
+    'No backup is deleted now. {{storage}} keeps {{most}} per guest, so a later backup job may delete those that you have not protected.',
+  'backup.at-limit':
+    '{{storage}} keeps {{most}} per guest, so this backup would replace an older one. Keeping both needs Datastore.Allocate on the storage.',
   'backup.limit-reached':
     '{{storage}} has reached its backup limit for this guest. Start again to see which one would be deleted.',
   'backup.pruning-skipped': 'None is deleted: {{storage}} has retention rules, but its account may not prune',
@@ -108,6 +112,7 @@ export const backup = {
   'job.retention-unknown': 'Could not check which backups the job deletes: its storage cannot be listed',
   'job.pruning-refused':
     'The Backup Server does not let this storage’s account prune. Each run makes its backups, deletes none, and is reported as failed. Let the job keep all backups, and prune on the server.',
+  'job.deletion-costs': 'The job’s next run deletes the named backups. Protect those that you want to keep.',
   'job.retention-none': 'The next run deletes no backup',
   'job.retention_one': 'The next run deletes {{count}} existing backup, and keeps {{kept}} in addition to the new ones',
   'job.retention': 'The next run deletes {{count}} existing backups, and keeps {{kept}} in addition to the new ones',

@@ -12,7 +12,7 @@ export const wanted = {
     '{{name}} was changed after this document was exported. Export it again, or remove its digest to apply the document anyway.',
   'wanted.later': 'Applied at the next shutdown and start: {{keys}}',
   'wanted.cards-removed': 'Network cards that are not in the document will be removed: {{cards}}',
-  'wanted.options-removed': 'Options that are not in the document will be removed: {{options}}',
+  'wanted.options-removed': 'These options will be removed: {{options}}',
   'wanted.detached': 'Not in the document, will be detached and kept as unused disks: {{disks}}',
   'wanted.template': 'Use the VMID of a template, such as 9000',
   'wanted.no-template': 'No template with VMID {{vmid}} was found',

@@ -145,7 +145,7 @@ export const disks = {
   'storage-retire.mounted':
     'A directory inside {{storage}} is mounted in {{names}}. It is not moved, and PVE no longer mounts a removed share after a reboot.',
   'storage-retire.still-used': '{{storage}} is still used by {{names}}, so it was not removed',
-  'storage-retire.costs': 'The named snapshots are deleted. Backups and other files stay where they are.',
+  'storage-retire.costs': 'The named snapshots are deleted. Backups and other files on the retired storage stay there.',
   'storage-retire.rest': 'Plan the rest again',
   'done.storage-retire.title': 'Storage {{storage}} was retired',
   'zfs.missing': 'ZFS pool {{pool}} not found on {{node}}',

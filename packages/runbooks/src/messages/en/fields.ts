@@ -75,6 +75,8 @@ export const fields = {
   'option.down': 'Shutdown timeout',
   'option.down-why': 'Time until PVE stops a guest that does not shut down',
   'config.none': 'No changes',
+  'backup.prune': 'Delete older backups',
+  'backup.prune-why': 'Only if the storage’s limit for this guest is reached. The plan names them.',
   'backup.mode': 'Mode',
   'backup.mode-snapshot': 'Snapshot',
   'backup.mode-snapshot-why': 'No downtime (default)',

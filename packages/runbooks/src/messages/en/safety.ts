@@ -32,6 +32,7 @@ export const safety = {
     'ZFS snapshot {{snapshot}} has a hold, so it cannot be deleted. A replication tool may still need it; otherwise release it with “zfs release”.',
   'safety.growth-too-much':
     'This disk is not thin provisioned: it needs {{size}} more at once, but {{storage}} has only {{free}} free',
+  'safety.zfs-may-cost': 'If other tools have taken ZFS snapshots of a moved disk, they are deleted with its source',
   'safety.zfs-costs': 'Files that exist only in the deleted ZFS snapshots are lost',
   'safety.zfs-unlisted':
     'PVE does not list ZFS snapshots of other tools on {{storages}}. If there is a newer one, PVE refuses the rollback.',

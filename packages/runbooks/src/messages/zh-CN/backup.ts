@@ -23,6 +23,8 @@ export const backup = translationOf<typeof english>()({
   'backup.room': '{{storage}} 上有该客户机的 {{count}} 个备份，最多保留 {{most}} 个。不会删除任何备份。',
   'backup.none-deleted': '{{storage}} 为每台客户机保留 {{most}} 个备份。不会删除任何备份。',
   'backup.deletes_other': '{{storage}} 为每台客户机保留 {{most}} 个备份。PVE 会删除 {{count}} 个：{{days}}',
+  'backup.over-limit': '现在不会删除任何备份。{{storage}} 为每台客户机保留 {{most}} 个，之后的备份作业可能会删除未受保护的备份。',
+  'backup.at-limit': '{{storage}} 为每台客户机保留 {{most}} 个备份，此次备份会取代较旧的备份。要同时保留，需要该存储上的 Datastore.Allocate 权限。',
   'backup.limit-reached': '{{storage}} 不再保留该客户机的更多备份。请重新开始，查看会删除哪个备份。',
   'backup.pruning-skipped': '不会删除任何备份：{{storage}} 设有保留规则，但其账户无权清理',
   'backup.pruning-fails': '备份会完成，但 PVE 会将其报告为失败：{{storage}} 设有保留规则，而其账户无权清理',
@@ -96,6 +98,7 @@ export const backup = translationOf<typeof english>()({
   'job.retention-unknown': '无法检查作业会删除哪些备份：无法列出其存储的内容',
   'job.pruning-refused':
     '备份服务器不允许此存储的账户清理备份。每次运行都会完成备份，但不会删除任何备份，并被报告为失败。请让作业保留全部备份，并在服务器上清理。',
+  'job.deletion-costs': '该作业下次运行时会删除列出的备份。请先保护要保留的备份。',
   'job.retention-none': '下次运行不会删除备份',
   'job.retention': '下次运行将删除 {{count}} 个现有备份，除新备份外另保留 {{kept}} 个',
   'job.replaces': '{{name}} 的新备份将取代 {{count}} 个旧备份：{{days}}',

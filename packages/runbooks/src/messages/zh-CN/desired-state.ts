@@ -10,7 +10,7 @@ export const wanted = translationOf<typeof english>()({
   'wanted.old': '导出此文档后 {{name}} 已被更改。请重新导出，或删除其 digest 以仍然应用文档。',
   'wanted.later': '下次关机并启动后生效：{{keys}}',
   'wanted.cards-removed': '文档中没有的网卡将被移除：{{cards}}',
-  'wanted.options-removed': '文档中没有的选项将被移除：{{options}}',
+  'wanted.options-removed': '以下选项将被移除：{{options}}',
   'wanted.detached': '文档中没有，将被分离并保留为未使用的磁盘：{{disks}}',
   'wanted.template': '请填写模板的 VMID，例如 9000',
   'wanted.no-template': '找不到 VMID 为 {{vmid}} 的模板',

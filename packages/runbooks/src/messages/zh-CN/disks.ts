@@ -120,7 +120,7 @@ export const disks = {
   'storage-retire.mounted':
     '{{names}} 挂载了 {{storage}} 内的目录。该目录不会被移动，且重启后 PVE 不再挂载已删除的共享。',
   'storage-retire.still-used': '{{storage}} 仍被 {{names}} 使用，因此未删除',
-  'storage-retire.costs': '列出的快照会被删除。备份和其他文件会留在原处。',
+  'storage-retire.costs': '列出的快照会被删除。被停用存储上的备份和其他文件会留在原处。',
   'storage-retire.rest': '重新计划剩余部分',
   'done.storage-retire.title': '存储 {{storage}} 已停用',
   'zfs.missing': '在 {{node}} 上未找到 ZFS 池 {{pool}}',

@@ -77,6 +77,8 @@ export const fields = translationOf<typeof english>()({
   'option.down': '关机超时',
   'option.down-why': '客户机未能关机时，PVE 强制停止前等待的时间',
   'config.none': '没有更改',
+  'backup.prune': '删除较旧的备份',
+  'backup.prune-why': '仅在达到该存储对此客户机的数量上限时删除。计划会逐一列出。',
   'backup.mode': '模式',
   'backup.mode-snapshot': '快照',
   'backup.mode-snapshot-why': '不中断运行（默认）',

@@ -27,6 +27,7 @@ export const safety = translationOf<typeof english>()({
   'safety.zfs-held':
     'ZFS 快照 {{snapshot}} 设有保留（hold），无法删除。复制工具可能仍需要它；否则请用“zfs release”解除。',
   'safety.growth-too-much': '此磁盘不是精简置备：需要立即多占用 {{size}}，但 {{storage}} 仅剩 {{free}}',
+  'safety.zfs-may-cost': '如果其他工具为被移动的磁盘创建过 ZFS 快照，这些快照会随源磁盘一起删除',
   'safety.zfs-costs': '仅存在于被删除的 ZFS 快照中的文件将丢失',
   'safety.zfs-unlisted':
     'PVE 不会列出其他工具在 {{storages}} 上创建的 ZFS 快照。如果存在较新的此类快照，PVE 会拒绝回滚。',

@@ -139,7 +139,7 @@ export const storageEdit = defineOperation(storageResource, 'edit', {
   stored: { version: 2, added: (old: { current: StoredSettings | null }) => ({ entry: old.current }) },
   title: ({ storage }) => say('storage-edit.title', { storage }),
   checks: checksOf,
-  confirm: ({ storage }, { replacedKey }) => (replacedKey ? storage : null),
+  confirm: ({ storage }, { replacedKey, shorter }) => (replacedKey || shorter ? storage : null),
   declaration: (_, { replacedKey: key }) => (key ? say('storage-remove.declaration', { key }) : null),
   edits: (input, { entry }) => editsOf(input, entry ?? {}),
   steps: (input, { id, entry, nodes, replacedKey }, write) => [

@@ -28,6 +28,7 @@ import {
 export const backups = {
   'backup-file.not-found': [missing],
   'backup-file.protected': [unprotectBackup, page('backups')],
+  'backup.at-limit': [otherStorage, field('prune')],
   'backup.inactive': [otherStorage, page('storages')],
   'backup.no-content': [otherStorage, editStorage],
   'backup.no-stop-ha': [field('mode')],

@@ -31,7 +31,9 @@ test('a change names the problems that it adds, and not those that the guest has
 test('clones are made without the faults that are safe to fix, and the plan names the others', async () => {
   const input = { vmid, name: 'web', first: 300, gib: 8, password: 'correct horse', start: false }
   const fixable = ['cloud-init-on-ide-with-ovmf', 'cloud-init-serial-missing']
-  expect(rulesIn(await world.plan('guest-clones', input), 'new')).toEqual(expect.arrayContaining(fixable))
+  expect(rulesIn(await world.plan('guest-clones', { ...input, fix: false }), 'new')).toEqual(
+    expect.arrayContaining(fixable),
+  )
   const plan = await world.plan('guest-clones', { ...input, fix: true })
   expect(rulesIn(plan, 'fixed')).toEqual(fixable)
   expect(rulesIn(plan, 'new')).toEqual(['efi-disk-missing', 'guest-agent-off'])

@@ -32,13 +32,13 @@ import { canStart, smallBatchSize, planBatch } from '../batch/plan-batch.ts'
 import { createSharedGuests, type SharedGuests } from '../reader/guest/shared-guests.ts'
 import { findMissingPermissions } from './missing-permissions.ts'
 import { withOverrideOffer, assertMayOverride, withOverrideKeys } from './override.ts'
-import { parseInput } from './parse-input.ts'
+import { parseInput, presetsFor } from './parse-input.ts'
 import { createPlanReader, type PlanReaderDeps } from './plan-reader.ts'
 import { planUnread } from './unread.ts'
 import { withOptionalConfirm } from './start-conditions.ts'
 import { createShownReferences } from './shown-references.ts'
 import { asSequence } from '../batch/sequence.ts'
-import type { ReadCache } from '../reader/read-cache.ts'
+import { createReadCache, type ReadCache } from '../reader/read-cache.ts'
 
 /**
  * `override`: keys of the blocks that the user overrides. `keepsBusy`: a batch includes the guests that are locked or
@@ -51,6 +51,8 @@ export type PlanRequest = {
   keepsBusy?: boolean
   /** A batch names the guests of an offline node as blocked. A schedule gets the error, and waits for the node. */
   skipsOffline?: boolean | undefined
+  /** A client's omitted fields get their form's presets. Stored inputs and a wizard's child runs stay as they are. */
+  withPresets?: boolean | undefined
   /** The user has seen this plan, and now starts it. */
   isConfirmation?: boolean
   /** Shares this plan's replies with another one. */
@@ -87,7 +89,7 @@ type PlanOptions = Pick<PlanRequest, 'skipsOffline'> & {
   hasSiblings?: boolean
   assumes?: ChildRun['assumes']
 }
-type ChildOptions = Pick<PlanRequest, 'override' | 'skipsOffline'> & {
+type ChildOptions = Pick<PlanRequest, 'override' | 'skipsOffline' | 'withPresets'> & {
   siblings: readonly string[]
   shared: SharedGuests
 }
@@ -122,13 +124,18 @@ export function createPlanner(deps: Deps): Planner {
 
   async function planOne(
     actor: Actor,
-    { runbook, input, override: overrides = [], isConfirmation = false, cache }: PlanRequest,
+    { runbook, input, override: overrides = [], isConfirmation = false, withPresets, cache = createReadCache(clock) }: PlanRequest,
     { shared, skipsOffline, ...options }: PlanOptions,
   ): Promise<Omit<PreparedPlan, 'since'>> {
     const { cluster, user } = actor
     const book = bookOf(runbook)
     const owner = { cluster: cluster.record.id, user }
-    const parsed = await secrets.seal(owner, parseInput(book, await withNotificationKey(deps, actor, book, input)))
+    const early = withPresets && book.form && (await createPlanReader(deps, actor, null, { shared, cache }))
+    const reading = early ? presetsFor(book, input, actor, early.pve) : Promise.resolve({})
+    // A failed read is reported below, like one of the plan's own.
+    const presets = await reading.catch(() => ({}))
+    const sent = await withNotificationKey(deps, actor, book, input)
+    const parsed = await secrets.seal(owner, parseInput(book, sent, presets))
     await secrets.check(owner, parsed)
     if (book.id === 'restore-test') {
       const { made, runner } = await planRestoreTest(
@@ -145,11 +152,11 @@ export function createPlanner(deps: Deps): Planner {
     // A hidden guest looks missing to the user.
     const find = () => Promise.resolve(null)
     const seen = kind === 'guest' && isGuestHidden(actor, id) ? { ...pve, guest: { ...pve.guest, find } } : pve
-    const made = await makePlan(book, parsed, seen, {
+    const made = await reading.then(() => makePlan(book, parsed, seen, {
       readWays: () => waysFor(deps, actor),
       overrides,
       ...options,
-    }).catch((error: unknown) => planUnread(book, parsed, { error, pve: seen, skipsOffline }))
+    })).catch((error: unknown) => planUnread(book, parsed, { error, pve: seen, skipsOffline }))
     const settled: Json = JSON.parse(JSON.stringify(made.settled))
     const plan = await finish(actor, book, { made, shared, input: settled })
     for (const { act } of plan.steps) if (act.kind === 'pve' && act.at && 'cluster' in act.at) await reach(act.at)
@@ -161,7 +168,7 @@ export function createPlanner(deps: Deps): Planner {
   async function planChild(
     actor: Actor,
     child: ChildRun,
-    { siblings, shared, override, skipsOffline }: ChildOptions,
+    { siblings, shared, override, skipsOffline, withPresets }: ChildOptions,
   ): Promise<PreparedChild> {
     const book = bookOf(child.runbook)
     if (book.batch)
@@ -171,7 +178,7 @@ export function createPlanner(deps: Deps): Planner {
     if (child.forecast === undefined)
       return planOne(
         actor,
-        { ...child, override },
+        { ...child, override, withPresets },
         { shared, skipsOffline, hasSiblings: siblings.length > 1, assumes: child.assumes },
       )
     const input = await secrets.seal(
@@ -202,7 +209,7 @@ export function createPlanner(deps: Deps): Planner {
     const together = runs.length > smallBatchSize && !isSequence ? all : { ...all, guest: null, isHandful: true }
     const names = runs.map(({ id }, at) => id ?? String(at))
     const queue = new PQueue({ concurrency: childPlansAtOnce })
-    const options = { siblings: names, shared: together, override: wanted.override, skipsOffline: wanted.skipsOffline }
+    const options = { siblings: names, shared: together, override: wanted.override, skipsOffline: wanted.skipsOffline, withPresets: wanted.withPresets && book.id === batchRunbookId }
     const children = await queue
       .addAll(runs.map((child) => async () => ({ child, ...(await planChild(actor, child, options)) })))
       .finally(() => queue.clear())

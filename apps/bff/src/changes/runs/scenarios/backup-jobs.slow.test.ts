@@ -15,6 +15,7 @@ async function jobs() {
 }
 const backupsOf = async (vmid: number) =>
   (await world.root.call('listBackups', { params: { cluster, vmid: String(vmid) } })).rows.map(({ volid }) => volid)
+const nameFor = async (input: object) => (await world.plan('backup-job-run', input)).confirm
 async function undo(run: number) {
   await world.root.call('decideRun', { params: { cluster, run: String(run) }, body: { what: 'undo' } })
   await eventually(async () => (await world.read(run)).state === 'undone', 'the undo')
@@ -41,7 +42,7 @@ test.each([
   [{ storage: 'local-lvm' }, ['block backup.no-content']],
   [{ pool: 'none' }, ['warning job.dropped', 'block job.no-pool']],
   [{ guests: [101, 102, 999] }, ['warning job.unknown-guests']],
-  [{ keep: { 'keep-last': 2 } }, ['warning job.retention']],
+  [{ keep: { 'keep-last': 2 } }, ['warning job.retention', 'warning job.replaces', 'warning job.replaces']],
   [{ id: 'other', comment: 'x' }, ['block job.not-found']],
 ])('the plan of the edit %j has %j', async (input, checks) => {
   expect(failedChecksOf(await world.plan('backup-job-edit', { id, ...input }))).toEqual(checks)
@@ -55,7 +56,7 @@ test('the effect of a new retention is unknown while the storage is off', async 
 
 test('a job runs with its own options, and deletes the backup that its plan counts', async () => {
   const before = await backupsOf(101)
-  const { plan, id: run } = await world.start('backup-job-run', { id })
+  const { plan, id: run } = await world.start('backup-job-run', { id }, { confirm: await nameFor({ id }) })
   expect(plan.checks.find((check) => check.id === 'retention')?.says.params).toEqual({ count: 1, kept: 8 })
   expect(plan.steps[0]?.act).toMatchObject({
     parameters: { vmid: '101,102', 'prune-backups': 'keep-last=5', performance: 'max-workers=2' },
@@ -73,8 +74,8 @@ test('a job without a mode, storage or retention runs with those of vzdump.conf'
   const vzdumpDefaults = { mode: 'stop', storage: 'nas', 'prune-backups': 'keep-last=5' }
   await reopen({ node: { vzdumpDefaults }, job: { storage: null, mode: null, more: {} } })
   expect(failedChecksOf(await world.plan('backup-job-edit', { id, comment: 'files' }))).toEqual([])
-  const { plan, id: run } = await world.start('backup-job-run', { id })
-  expect(failedChecksOf(plan)).toEqual(['warning job.stops-guests', 'warning job.retention'])
+  const { plan, id: run } = await world.start('backup-job-run', { id }, { confirm: await nameFor({ id }) })
+  expect(failedChecksOf(plan)).toEqual(['warning job.stops-guests', 'warning job.retention', 'warning job.replaces'])
   expect(plan.steps[0]?.act).toMatchObject({ parameters: { mode: 'stop', storage: 'nas' } })
   expect(await world.settled(run)).toMatchObject({ state: 'succeeded' })
   expect(await backupsOf(101)).toHaveLength(5)
@@ -107,7 +108,7 @@ test('running a job with fleecing needs space on the fleecing storage', async ()
 test('a job is run without its option to stop running backups', async () => {
   await reopen({ job: { more: { stop: 1 } } })
   expect(await jobs()).toMatchObject([{ stop: 1 }])
-  const { plan, id: run } = await world.start('backup-job-run', { id })
+  const { plan, id: run } = await world.start('backup-job-run', { id }, { confirm: await nameFor({ id }) })
   expect(plan.steps).toHaveLength(1)
   expect(plan.steps[0]?.act).not.toHaveProperty('parameters.stop')
   expect(await world.settled(run)).toMatchObject({ state: 'succeeded' })
@@ -119,7 +120,7 @@ test('a prune deletes only what its plan has shown, and nothing that is protecte
   await world.run('backup-protect', oldest)
   expect(failedChecksOf(await world.plan('backup-delete', oldest))).toEqual(['block backup-file.protected'])
 
-  const input = { node: 'pve', storage: 'nas', guests: [101], last: 2 }
+  const input = { node: 'pve', storage: 'nas', guests: [101], last: 2, daily: 0, weekly: 0 }
   const { hash, confirm } = await world.plan('backup-prune', input)
   expect(confirm).toBe('nas')
   await callAsRoot(world.simulator, { method: 'POST', path: '/nodes/pve/vzdump', args: { vmid: 101, storage: 'nas' } })
@@ -135,7 +136,7 @@ test('a prune deletes only what its plan has shown, and nothing that is protecte
 test('the owner of one guest can prune its backups only, and cannot change jobs', async () => {
   const tom = world.steward.browser()
   await tom.signIn(cluster, 'tom@pve')
-  const prune = await world.plan('backup-prune', { node: 'pve', storage: 'nas', last: 1 }, tom)
+  const prune = await world.plan('backup-prune', { node: 'pve', storage: 'nas', last: 1, daily: 0, weekly: 0 }, tom)
   expect(prune.steps.map((step) => step.id)).toEqual(['delete-102-1', 'delete-102-2', 'delete-102-3'])
   expect(JSON.stringify(prune)).not.toContain('qemu-101')
   const [volid] = await backupsOf(101)

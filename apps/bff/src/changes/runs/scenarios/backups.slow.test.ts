@@ -91,15 +91,19 @@ test('a backup deletes no other while there is space, and otherwise names the on
   const before = await backupsOn('four')
   expect(before).toHaveLength(4)
 
-  const full = await world.plan('guest-backup', { vmid: 101, storage: 'four' })
+  const pruning = { vmid: 101, storage: 'four', prune: true }
+  const full = await world.plan('guest-backup', pruning)
   expect(parametersOf(full)[0]).not.toHaveProperty('remove')
   expect(full.impact.data).toBe('old-backups')
   expect(levels(full.checks)).toMatchObject({ kept: 'warning' })
-  expect(await world.run('guest-backup', { vmid: 101, storage: 'four' })).toMatchObject({ state: 'succeeded' })
+  expect(await world.run('guest-backup', pruning, { confirm: full.confirm })).toMatchObject({ state: 'succeeded' })
   const after = await backupsOn('four')
   expect(after).toHaveLength(4)
   const oldest = before.toSorted()[0] ?? ''
   expect(before.filter((volid) => !after.includes(volid))).toEqual([oldest])
+
+  expect(await world.run('guest-backup', { vmid: 101, storage: 'four' })).toMatchObject({ state: 'succeeded' })
+  expect(await backupsOn('four')).toHaveLength(5)
   const named = full.checks.find(({ id }) => id === 'kept')?.says.params?.['days']
   expect(oldest.replaceAll(/[_-]/g, '')).toContain(String(named).replaceAll(/[- :]/g, ''))
 })

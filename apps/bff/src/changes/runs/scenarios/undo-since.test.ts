@@ -69,7 +69,7 @@ test('a later change by Steward also causes the question; other settings do not'
 
 test('a backup job that was edited later is not removed without a question', async () => {
   const job = { which: 'all', storage: 'nas', time: '04:15' }
-  const { id, steps } = await world.run('backup-job-create', job)
+  const { id, steps } = await world.run('backup-job-create', job, { confirm: 'nas' })
   expect(steps[0]?.act).toMatchObject({ parameters: { id: 'backup-nas' } })
   await callAsRoot(world.simulator, { method: 'PUT', path: '/cluster/backup/backup-nas', args: { schedule: '05:00' } })
   const waiting = await decide(id, 'undo', asks)

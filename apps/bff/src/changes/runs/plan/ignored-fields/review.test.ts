@@ -8,7 +8,7 @@ afterAll(() => world.end())
 
 const ignored = ({ checks }: { checks: readonly RunCheck[] }) =>
   checks.flatMap(({ id, level }) => (id.startsWith('ignored-field:') ? `${level} ${id.split(':')[1]}` : []))
-const prune = { storage: 'nas', node: 'alder', last: 2 }
+const prune = { storage: 'nas', node: 'alder', last: 2, daily: 0, weekly: 0 }
 const job = { storage: 'nas', time: '04:10' }
 
 test.each([

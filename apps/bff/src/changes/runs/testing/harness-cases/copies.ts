@@ -51,7 +51,11 @@ export const copyCases: readonly HarnessCase[] = [
     prepare: [{ type: 'former-backup-add', storage: 'nas', vmid: 101 }],
   },
   { runbook: 'backup-delete', scenario: 'healthy', input: {}, withBackup: ofGuest101 },
-  { runbook: 'backup-prune', scenario: 'healthy', input: { node: 'ash', storage: 'nas', guests: [101], last: 5 } },
+  {
+    runbook: 'backup-prune',
+    scenario: 'healthy',
+    input: { node: 'ash', storage: 'nas', guests: [101], last: 5, daily: 0, weekly: 0 },
+  },
   { runbook: 'guest-backup', scenario: 'healthy', input: { vmid: 101, storage: 'nas' } },
   {
     runbook: 'guest-restore',
