@@ -1,4 +1,11 @@
-import { isDataDisk, isSettingEnabled, normalizeAddress, parseDisks, parseStartup } from '@steward/pve-format'
+import {
+  isDataDisk,
+  isSettingEnabled,
+  normalizeAddress,
+  parseDisks,
+  parseStartup,
+  type ConfigValues,
+} from '@steward/pve-format'
 import type { GuestService } from '@steward/verdicts/dependencies'
 import { canOverrule, isOwnTask, isWaitingTask } from '../../guest/power/waiting-tasks.ts'
 import type { LiveTask, PveReader } from '../../pve-reader.ts'
@@ -9,6 +16,10 @@ import type { GuestRef, OnlineNode, Readings, RunningGuest } from './readings.ts
 
 /** PVE's own default (pve-manager: PVE/API2/Nodes.pm, stopall). */
 export const defaultTimeoutSec = 180
+/** Reading hundreds of configurations would take minutes. */
+const maxFreshConfigs = 50
+
+type Configs = ReadonlyMap<number, ConfigValues>
 
 export async function readBeforeShutdown(pve: PveReader, { skipsSilentNodes = false } = {}): Promise<Readings> {
   const all = await pve.cluster.nodes({ fresh: true })
@@ -33,7 +44,8 @@ export async function readBeforeShutdown(pve: PveReader, { skipsSilentNodes = fa
   const listed = (await Promise.all(names.map((name) => listGuests(name, pve)))).flat()
   const guests = listed.toSorted((a, b) => a.vmid - b.vmid)
   const shared = storages.filter(({ shared: isShared }) => isShared).map(({ storage }) => storage)
-  const running = await readRunning(guests, { managed, shared, pve })
+  const configs = await readConfigs(guests, pve)
+  const running = await readRunning(guests, { managed, shared, configs, pve })
   const hasNasGuest = running.some(({ serves }) => serves.some(({ service }) => service === 'nas'))
   return {
     name: status.find(({ type }) => type === 'cluster')?.name ?? names[0] ?? '',
@@ -42,9 +54,13 @@ export async function readBeforeShutdown(pve: PveReader, { skipsSilentNodes = fa
     offline: all.flatMap(({ name }) => (names.includes(name) ? [] : name)).toSorted(),
     running,
     // Armed HA starts nothing at boot that is requested to be stopped, and may move it before the flag is set again.
-    held: await readHeld(ha?.state === 'fixed' ? guests.filter(({ vmid }) => !managed.has(vmid)) : guests, pve),
+    held: await readHeld(
+      ha?.state === 'fixed' ? guests.filter(({ vmid }) => !managed.has(vmid)) : guests,
+      configs,
+      pve,
+    ),
     restoresHeld: true,
-    resumed: readResumed(guests, pve),
+    resumed: readResumed(guests, configs),
     ha,
     ceph,
     self: { ...pve.self, needs: await readOwnNeeds(names, pve) },
@@ -98,19 +114,38 @@ async function readCeph(
 
 const refOf = ({ vmid, kind, node, name }: GuestRef): GuestRef => ({ vmid, kind, node, name })
 
-type Known = { managed: ReadonlySet<number>; shared: readonly string[]; pve: PveReader }
+/** Users set start at boot and the order just before a shutdown, so the polled configurations are only a fallback. */
+async function readConfigs(guests: readonly GuestRef[], pve: PveReader): Promise<Configs> {
+  const configs = new Map(pve.safety.knownConfigs().map(({ vmid, values }) => [vmid, values]))
+  const perNode = Map.groupBy(guests.length <= maxFreshConfigs ? guests : [], ({ node }) => node)
+  await Promise.all(
+    [...perNode.values()].map(async (own) => {
+      for (const guest of own) {
+        const config = await pve.guest.config(guest).catch(nullIfFailed)
+        // A node that has stopped answering must not cost a timeout for each of its guests.
+        if (!config) return
+        configs.set(guest.vmid, config.values)
+      }
+    }),
+  )
+  return configs
+}
 
-async function readRunning(guests: readonly ListedGuest[], { managed, shared, pve }: Known): Promise<RunningGuest[]> {
+type Known = { managed: ReadonlySet<number>; shared: readonly string[]; configs: Configs; pve: PveReader }
+
+async function readRunning(
+  guests: readonly ListedGuest[],
+  { managed, shared, configs, pve }: Known,
+): Promise<RunningGuest[]> {
   const running = guests.filter(({ isRunning }) => isRunning)
   const durations = await readShutdownDurations(running, pve)
-  const polled = new Map(pve.safety.knownConfigs().map(({ vmid, values }) => [vmid, values]))
   const nodes = [...new Set(running.map(({ node }) => node))]
   const tasks = await Promise.all(nodes.map((node) => pve.node.activeTasks(node).catch(nullIfFailed)))
   const found: RunningGuest[] = []
   for (const guest of running) {
     const { vmid } = guest
-    // Reading hundreds of configurations would take minutes. Only Steward's own decides whether anything comes back.
-    const values = (vmid !== pve.self.vmid && polled.get(vmid)) || (await pve.guest.config(guest)).values
+    // Steward's own configuration decides whether anything comes back.
+    const values = (vmid !== pve.self.vmid && configs.get(vmid)) || (await pve.guest.config(guest)).values
     const { order, down } = parseStartup(values['startup'])
     const disks = parseDisks(values).filter(isDataDisk)
     const webPage = pve.guestUpdate.workingWebPage(vmid)
@@ -150,11 +185,10 @@ async function readObstacle(
   }
 }
 
-function readResumed(guests: readonly ListedGuest[], pve: PveReader): GuestRef[] {
-  const atBoot = pve.safety
-    .knownConfigs()
-    .flatMap(({ vmid, values }) => (isSettingEnabled(values, 'onboot') ? vmid : []))
-  return guests.filter(({ vmid, lock }) => lock === 'suspended' && atBoot.includes(vmid)).map(refOf)
+function readResumed(guests: readonly ListedGuest[], configs: Configs): GuestRef[] {
+  return guests
+    .filter(({ vmid, lock }) => lock === 'suspended' && isSettingEnabled(configs.get(vmid) ?? {}, 'onboot'))
+    .map(refOf)
 }
 
 async function readShutdownDurations(guests: readonly GuestRef[], pve: PveReader): Promise<Map<number, number>> {
@@ -182,11 +216,10 @@ async function readShutdownDurations(guests: readonly GuestRef[], pve: PveReader
 }
 
 /** PVE refuses to edit a locked guest, such as a hibernated one. */
-async function readHeld(guests: readonly ListedGuest[], pve: PveReader): Promise<GuestRef[]> {
-  const polled = new Map(pve.safety.knownConfigs().map(({ vmid, values }) => [vmid, values]))
+async function readHeld(guests: readonly ListedGuest[], configs: Configs, pve: PveReader): Promise<GuestRef[]> {
   const held: GuestRef[] = []
   for (const guest of guests.filter(({ isRunning, lock }) => !isRunning && lock === null)) {
-    const known = polled.get(guest.vmid)
+    const known = configs.get(guest.vmid)
     if (known && !isSettingEnabled(known, 'onboot')) continue
     if (isSettingEnabled((await pve.guest.config(guest)).values, 'onboot')) held.push(refOf(guest))
   }

@@ -177,6 +177,18 @@ test('a guest whose shutdown already hangs is stopped at its timeout, and the no
   expect(steps.find((step) => step.id === 'force-105')).toMatchObject({ problem: { key: 'cluster-shutdown.forced' } })
 })
 
+test('the plan follows settings that were changed in PVE a moment ago', async () => {
+  await open({ ...lab, guests: [...lab.guests, container(105, 'spare', 'pve3', { run: 'stopped' })] })
+  await advanceClocks(world, 60)
+  const set = (vmid: number, args: Record<string, string>) =>
+    callAsRoot(world.simulator, { method: 'PUT', path: `/nodes/pve3/lxc/${vmid}/config`, args })
+  await set(105, { onboot: '1' })
+  await set(103, { startup: 'down=900' })
+  const { steps, shutdown } = await world.plan('cluster-shutdown', {})
+  expect(steps.map(({ id }) => id)).toContain('hold-105')
+  expect(shutdown?.stops.map(({ worstSec }) => worstSec)).toContain(900)
+})
+
 test('start at boot is restored when a node returns after the run was aborted', async () => {
   const id = await begin({ ...lab, nodes: names.map((name) => ({ name })) })
   await untilOff(id)
