@@ -91,6 +91,16 @@ describe('guests', () => {
     })
   })
 
+  test('that are locked are not waited for, but named', async () => {
+    const step = await plannedStep(id, 'stopped-0', clusterWith([on(101, { lock: 'backup' }), on(102)]))
+    const seen = readerFor(clusterWith([on(101, { lock: 'backup' })]))
+    expect(await step.verify(seen, null)).toBeNull()
+    expect(await step.remark?.(seen, null)).toEqual({
+      key: 'cluster-shutdown.left-to-node',
+      params: { names: 'ct101' },
+    })
+  })
+
   test('are not started before a node that has booted has started its own', async () => {
     const step = await plannedStep(id, 'tasks', clusterWith([]))
     const seen = async (starttime: number, uptime: number) =>

@@ -67,7 +67,9 @@ function waitUntilStopped(guests: readonly RunningGuest[], { stage, byHa, readin
       optional: true,
     }),
     async remark(pve) {
-      const left = (await stillRunning(guests, readings, pve)).filter(({ hang }) => !hang?.endedBy)
+      const left = (await stillRunning(guests, readings, pve, { withLocked: true })).filter(
+        ({ hang }) => !hang?.endedBy,
+      )
       return left.length === 0 ? null : leftToNodeText(left)
     },
     undo,
@@ -108,16 +110,19 @@ const stillRunningText = (guests: readonly RunningGuest[]) =>
 const leftToNodeText = (guests: readonly RunningGuest[]) =>
   say('cluster-shutdown.left-to-node', { names: joinGuestNames(guests) })
 
-/** PVE refuses to shut down a locked guest. Its node ends the backup that usually holds the lock. */
+/** PVE refuses to shut down a locked guest, so it is not waited for. Its node ends the backup that usually holds the lock. */
 async function stillRunning(
   guests: readonly RunningGuest[],
   readings: Readings,
   pve: PveReader,
+  { withLocked = false } = {},
 ): Promise<RunningGuest[]> {
   const perNode = [...Map.groupBy(guests, ({ node }) => node)].map(async ([node, own]) => {
     if (!(await isOnNodeThatIsUp(node, readings, pve))) return []
     const listed = await listGuests(node, pve).catch(nullIfUnreadable)
-    const busy = listed?.flatMap(({ vmid, isRunning, lock }) => (isRunning && lock === null ? vmid : []))
+    const busy = listed?.flatMap(({ vmid, isRunning, lock }) =>
+      isRunning && (withLocked || lock === null) ? vmid : [],
+    )
     return own.filter(({ vmid }) => busy?.includes(vmid) ?? true)
   })
   return (await Promise.all(perNode)).flat()
