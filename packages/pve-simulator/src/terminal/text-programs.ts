@@ -46,9 +46,15 @@ function editLine(original: string, scripts: readonly string[]): string[] {
 const sed: Program = async (args, session) => {
   const operands = operandsOf(args)
   const scripts = operands.slice(0, Math.max(1, args.filter((word) => word === '-e').length))
-  const path = operands[scripts.length]
+  // The links of a node to its own guests' files.
+  const path = operands[scripts.length]?.replace(
+    /^\/etc\/pve\/(lxc|qemu-server)\//,
+    `/etc/pve/nodes/${session.node.name}/$1/`,
+  )
   const before = path === undefined ? session.input : readFile(session, path)
-  const after = toText(toLines(before).flatMap((line) => editLine(line, scripts)))
+  const inserted = /^1i (.*)$/.exec(scripts[0] ?? '')?.[1]?.replaceAll('\\\\', '\\')
+  const lines = toLines(before)
+  const after = toText(inserted === undefined ? lines.flatMap((line) => editLine(line, scripts)) : [inserted, ...lines])
   const suffix = args.find((word) => word.startsWith('-i'))?.slice(2)
   if (suffix === undefined || path === undefined) return after
   if (suffix !== '') await writeFile(session, path + suffix, before)

@@ -216,11 +216,11 @@ test.each([
   const access = accessFilterOf('mia@pve', { '/vms/101': { 'VM.Audit': 1, [privilege]: 1 } }, new Set())
   const row = {
     subject: { kind: 'guest', id: '101' },
-    params: { packages: 'openssl', log: 'openssl' },
+    params: { packages: 'openssl' },
     evidence: ['openssl'],
   }
   expect(access.row.findings(row as never)).toMatchObject({
-    params: { packages, log: packages },
+    params: { packages },
     evidence: packages === '…' ? [] : ['openssl'],
   })
 })

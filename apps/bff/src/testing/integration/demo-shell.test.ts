@@ -88,8 +88,8 @@ test('every command of a guide is understood', async () => {
   }
   const lines = [...Object.values(en.guides), ...Object.values(en.stuck)]
     .flatMap((text) => text.split('\n'))
-    // apk is for a guest with Alpine.
-    .filter((line) => line.startsWith('$ ') && !line.startsWith('$ apk '))
+    // apk and docker run inside guests.
+    .filter((line) => line.startsWith('$ ') && !/^\$ (?:apk|docker) /.test(line))
     .map((line) =>
       line
         .slice(2)
