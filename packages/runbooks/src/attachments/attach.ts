@@ -27,7 +27,7 @@ import { AttachInput } from './input.ts'
 import { findUser, inputOfUser, readInside, readTestAbility, testAbilityChecks, type TestAbility } from './inside.ts'
 import { defineMethod, type AttachUser, type Method, type Request } from './method.ts'
 import { planShare } from './share.ts'
-import { guestMountStep, mappingStep, mountEntriesStep, nodeStep, storageSteps } from './steps.ts'
+import { guestMountStep, mappingStep, mountEntriesStep, nodeStep, storageSteps, shareGuardStep } from './steps.ts'
 import { testStep } from './test-step.ts'
 import { planVmDevice } from './vm-device.ts'
 
@@ -128,7 +128,7 @@ function ownChecks(readings: Readings, guest: GuestNow): RunCheck[] {
       !method.setting && { ...block('lines', say('attach.only-lines', { name: guest.name })), command: lines },
     isUnseen &&
       method.setting && { ...inform('lines', say('attach.lines-afterwards', { name: guest.name })), command: lines },
-    [...method.nodeLines, ...method.mountEntries].length > 0 &&
+    ([...method.nodeLines, ...method.mountEntries].length > 0 || method.needsGuard === true) &&
       inform('prepare', say('attach.will-prepare', { node: guest.node })),
     guest.status === 'stopped' && inform('starts', say('attach.will-start', { name: guest.name })),
     testAbilityChecks(test),
@@ -162,6 +162,7 @@ function stepsOf({ password }: AttachInput, readings: Readings): Step[] {
     // An undo then has them back before it starts the container.
     method.mountEntries.length > 0 && mountEntriesStep(method.mountEntries, guest),
     setting && changeStep(guest, readings),
+    method.needsGuard ? shareGuardStep(guest) : null,
     // The node's paths are only there after the steps before.
     starts(readings) && reversiblePowerStep('start', guest, { config: { values: after } }),
     guestLines.length > 0 &&

@@ -48,6 +48,8 @@ export type Method = {
   guestLines: string[]
   /** The values of the `lxc.mount.entry` lines that have to go. */
   mountEntries: string[]
+  /** The container lacks the line that refuses its start without the share. */
+  needsGuard?: true
 }
 
 export const defineMethod = (name: string, parts: Partial<Method>): Method => ({

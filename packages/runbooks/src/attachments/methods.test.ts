@@ -52,19 +52,13 @@ test.for<[string, object, string]>([
   expect(setting?.line.split(',')[0]).toBe(source)
 })
 
-test.for<[object, number]>([
-  [{ protocol: 'nfs' }, 1],
-  [{ protocol: 'nfs', directory: 'films' }, 0],
-  [{}, 0],
-])(
-  'only a whole NFS share, whose empty mount point can exist, is checked before the start: %o',
-  async ([input, count]) => {
-    const { nodeLines } = await methodIn(
-      attaching('lxc', { ...smb, ...input, ...('protocol' in input && { share: '/data' }) }),
-    )
-    expect(nodeLines.filter((line) => /lxc.hook.pre-start.*mountpoint/.test(line))).toHaveLength(count)
-  },
-)
+test.for<[object, true | undefined]>([
+  [{ protocol: 'nfs', share: '/data' }, true],
+  [{ protocol: 'nfs', share: '/data', directory: 'films' }, undefined],
+  [{}, undefined],
+])('only a whole NFS share can have an empty mount point, and needs a guard: %o', async ([input, needsGuard]) => {
+  expect((await methodIn(attaching('lxc', { ...smb, ...input }))).needsGuard).toBe(needsGuard)
+})
 
 test('a VM asks for the password itself, and cannot write below an empty mount point', async () => {
   const lines = (await methodIn(attaching('qemu', { ...smb, username: 'lena', password }))).guestLines.join('\n')

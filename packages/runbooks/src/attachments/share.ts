@@ -6,13 +6,11 @@ import {
   sharePathOf,
   shareStoragePrefix,
   hasShareGuard,
-  shareGuard,
   wholeSharesAt,
 } from '@steward/verdicts/attachments'
 import { isStorageOn, storageSetting } from '@steward/verdicts/disks'
 import { block, inform, listChecks } from '../define-runbook.ts'
 import { isWindows } from '../guest/config/slots.ts'
-import { addLineCommand } from '../guest/power/lxc-line-commands.ts'
 import { say } from '../say.ts'
 import { exposesGuests } from '../settings/host-directory.ts'
 import { bindMount, idsOnNode } from './bind-mount.ts'
@@ -122,7 +120,7 @@ async function shareInContainer(
     input.protocol === 'nfs' && below === '' && isWithin(source, wholeSharesAt) && !hasShareGuard(request.config)
   return defineMethod(name, {
     ...mount,
-    nodeLines: needsGuard ? [addLineCommand(`/etc/pve/lxc/${guest.vmid}.conf`, shareGuard.key, shareGuard.value)] : [],
+    ...(needsGuard && { needsGuard }),
     storage: { id, settings: reused ? null : settingsOf(input, options, ownPath) },
     how: say(input.protocol === 'nfs' ? 'attach.how-nfs' : 'attach.how-smb', params),
     checks: listChecks(

@@ -1,6 +1,6 @@
 import type { MountedShare } from '@steward/pve-format'
-import { addLineCommand, replaceLineCommand } from '../guest/power/lxc-line-commands.ts'
-import { attachmentsOf, isWithin, sharePathOf } from '@steward/verdicts/attachments'
+import { addLineCommand, replaceLineCommand, escapePattern } from '../guest/power/lxc-line-commands.ts'
+import { attachmentsOf, isWithin, sharePathOf, shareGuard } from '@steward/verdicts/attachments'
 import { pveshAct, type Act } from '../acts.ts'
 import { onNodes } from '../channel/manual-step.ts'
 import { provenByReceipt } from '../channel/receipt.ts'
@@ -10,7 +10,7 @@ import type { GuestNow, PveReader } from '../pve-reader.ts'
 import { entryStep } from '../resource/entry-step.ts'
 import { say } from '../say.ts'
 import { listNames } from '../shared/list-names.ts'
-import { receiptCommand } from '../shell-words.ts'
+import { receiptCommand, shellLine } from '../shell-words.ts'
 import type { Step } from '../step.ts'
 import { explainAddFailure } from '../storage/config/add.ts'
 import { accessCheckStep } from '../storage/config/node-checks.ts'
@@ -136,6 +136,31 @@ export function mountEntriesStep(entries: readonly string[], guest: GuestNow): S
       act: () => byHand(entries.toReversed().map((entry) => addLineCommand(file, key, entry))),
       verify: expectCount(entries.length),
     },
+  }
+}
+
+/** The line stays after an undo: it names no share, and another may rely on it by then. */
+export function shareGuardStep(guest: GuestNow): Step {
+  const { key, value } = shareGuard
+  const file = `/etc/pve/lxc/${guest.vmid}.conf`
+  // The command may be pasted twice.
+  const lines = [
+    shellLine(['sed', '-i', `/^${escapePattern(`${key}: ${value}`)}$/d`, file]),
+    addLineCommand(file, key, value),
+  ]
+  return {
+    id: 'share-guard',
+    title: say('attach.step-guard'),
+    act: {
+      kind: 'person',
+      says: say('attach.prepare'),
+      commands: [onNodes([guest.node], lines)],
+      touches: [touched.guest(guest)],
+      noEffects: 'stops nothing, and deletes nothing',
+    },
+    verify: async (pve) =>
+      (await pve.guest.lxcValues(guest, key)).includes(value) ? null : say('config.not-so', { keys: key }),
+    undo: 'nothing-to-undo',
   }
 }
 

@@ -11,7 +11,7 @@ async function listed(signIns: Parameters<typeof fakeRequestAuth>, lines: string
   const requestAuth = fakeRequestAuth(...signIns)
   const rows = lines.map((detail, index) => {
     const [cluster, user] = detail.split(' ')
-    return { seq: lines.length - index, cluster, user, action: '', detail }
+    return { seq: lines.length - index, cluster, user, action: '', detail, calls: [] }
   })
   const { listAudit } = auditHandlers({
     requestAuth,

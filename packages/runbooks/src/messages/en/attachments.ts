@@ -107,6 +107,7 @@ export const attachments = {
   'attach.not-in-backups_container': 'Backups do not include {{path}}',
   'attach.entries-removed':
     'This replaces the lxc.mount.entry lines for {{paths}}, with anything else that they provide',
+  'attach.step-guard': 'Refuse a start without the share',
   'attach.step-entries': 'Remove the old lxc.mount.entry lines',
   'attach.undo-entries': 'Put the lxc.mount.entry lines back',
   'attach.acl-stays': 'All files in {{source}} get the ACL, except private ones. It stays after an undo.',

@@ -102,6 +102,7 @@ export const attachments = translationOf<typeof english>()({
   'attach.test-failed': '{{name}}：{{title}}。{{detail}}{{remedy}}',
   'attach.not-in-backups_container': '其备份不包含 {{path}}',
   'attach.entries-removed': '这会取代 {{paths}} 的 lxc.mount.entry 配置行，这些行提供的其他内容也随之移除',
+  'attach.step-guard': '在共享缺失时拒绝启动',
   'attach.step-entries': '移除旧的 lxc.mount.entry 配置行',
   'attach.undo-entries': '恢复 lxc.mount.entry 配置行',
   'attach.acl-stays': '{{source}} 中除私有文件外的所有文件都会加上 ACL。撤销后 ACL 仍会保留。',

@@ -33,7 +33,7 @@ test('only a node that the cluster has lost blocks a child run, and only on requ
       { vmid: 101, target: 'beech' },
       {
         error: new PveUnreachable('no route', { node: 'alder' }),
-        pve: { cluster: { nodes: async () => [{ name: 'alder', online }] } } as never,
+        pve: { cluster: { nodes: async () => [{ name: 'alder', isMember: online, answers: online }] } } as never,
         skipsOffline,
       },
     )

@@ -127,9 +127,16 @@ test('a container also gets its own address, and never keeps that of its source'
     first: 320,
     ip: '192.168.1.90/24',
     start: false,
+    keepHostKeys: true,
   })
   expect(run, JSON.stringify(run)).toMatchObject({ state: 'succeeded' })
-  const again = await world.run('guest-clones', { vmid: 320, name: 'ct-copy', first: 321, start: false })
+  const again = await world.run('guest-clones', {
+    vmid: 320,
+    name: 'ct-copy',
+    first: 321,
+    start: false,
+    keepHostKeys: true,
+  })
   expect(again, JSON.stringify(again)).toMatchObject({ state: 'succeeded' })
   // The clone may already be in use, so it cannot be removed with one press.
   expect((await world.read(run.runs[0]?.id ?? 0)).may.undo).toBe(false)

@@ -54,7 +54,7 @@ test('a tag is written without a task', async () => {
   expect(await callsOf(tag, /\/102\/config|UPID/)).toEqual(['PUT'])
 })
 
-test('a single clone reads its source for the plan and the start, and not again for its child run', async () => {
+test('a single clone reads its source for the plan, the start and its identity before the write', async () => {
   const clone = () => run('guest-clones', { vmid: 103, name: 'copy', start: false })
-  expect(await callsOf(clone, /\/103\/(pending|clone)/)).toEqual(['GET', 'GET', 'POST'])
+  expect(await callsOf(clone, /\/103\/(pending|clone)/)).toEqual(['GET', 'GET', 'GET', 'POST'])
 })

@@ -31,7 +31,7 @@ test('a guest whose only recent backup is damaged has an old backup', async () =
   const found = await eventually(async () => {
     steward.clock.jump(1)
     const { rows } = await root.call('listFindings', { params: { cluster: 'cluster' } })
-    const old = rows.filter(({ rule }) => rule === 'guest-backup-old')
+    const old = rows.filter(({ rule, params }) => rule === 'guest-backup-old' && 'days' in params)
     return old.length > 0 ? old : undefined
   }, 'the old backup')
   expect(found).toMatchObject([{ subject: { id: '101' }, params: { days: 427 } }])
