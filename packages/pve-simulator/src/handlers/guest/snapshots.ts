@@ -17,6 +17,7 @@ import { registrationOf, withRegistration } from '../../world/guest-uid.ts'
 import { maxMemory, drivesOf, isAgentEnabled, isRunning, nameOf, type Guest, type Snapshot } from '../../world/guest.ts'
 import { isSince } from '../../world/pve-versions.ts'
 import { startGuestTask } from './power-qemu.ts'
+import { keepAsUnusedDisk } from '../../guests/change-config.ts'
 
 type Row = Record<string, unknown>
 type Kind = Guest['type']
@@ -220,7 +221,9 @@ const rollback =
       const kept = Object.entries(guest.config).filter(
         ([key, value]) => isKeptAtRollback(key) && !attached.has(String(value)),
       )
+      const newer = drivesOf(guest.config).filter(({ key, volid }) => !isKeptAtRollback(key) && !attached.has(volid))
       guest.config = withRegistration({ ...Object.fromEntries(kept), ...snapshot.config }, registrationOf(guest.config))
+      for (const { cdrom, volid } of newer) if (!cdrom) keepAsUnusedDisk(guest, volid)
       for (const key of Object.keys(runningState)) delete guest.config[key]
       guest.system = snapshot.system
       guest.pending = {}
