@@ -1,3 +1,4 @@
+import type { FindingRow } from '@steward/contracts'
 import type { Runs } from '../runs/area.ts'
 import type { HouseholdBoardStore } from '../../data/store/tables/boards.ts'
 import type { SettingsAuditor } from '../../data/store/tables/settings-auditor.ts'
@@ -37,6 +38,9 @@ type Deps = {
 /** For the diagnosis of a report. The node of a slow guest often answers slowly too. */
 const limitMs = 60_000
 
+const isFailingApplication = ({ rule, state, severity, params }: FindingRow): boolean =>
+  state === 'open' && 'application' in params && (rule === 'application-failing' || severity === 'critical')
+
 /** Creates the services for household boards: their content, and the actions on their tiles. */
 export function createBoardServices(deps: Deps) {
   const { clock, log, build, store, auditSettings, registry, runs, devices, tokens } = deps
@@ -50,6 +54,11 @@ export function createBoardServices(deps: Deps) {
       readAt: poller.readAt(),
       isUnreadable: unreadableSinceOf(poller.status().connection) !== null,
       isSuspect,
+      hasFailingApplication: (vmid) =>
+        cluster
+          .sharedFindings()
+          ?.values()
+          .some((row) => row.params['guest'] === vmid && isFailingApplication(row)) ?? false,
       downSince: (vmid) => guestsDownIn(cluster.incidents.all()).get(vmid),
     }
   }

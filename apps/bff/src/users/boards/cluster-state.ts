@@ -10,6 +10,8 @@ export type BoardClusterState = {
   isSuspect?: (vmid: string) => boolean
   /** Since when an open incident has the guest as down. */
   downSince?: (vmid: string) => number | undefined
+  /** Whether an application in the guest fails. */
+  hasFailingApplication?: (vmid: string) => boolean
   /** The last attempt to read the cluster has failed. */
   isUnreadable?: boolean
   /** When the cluster was last read (Unix seconds); null: never. */

@@ -18,6 +18,7 @@ function tileAndQuestion(
     isCaredFor?: boolean
     isRebooted?: boolean
     isUnreadable?: boolean
+    hasFailingApplication?: boolean
   } = {},
 ): Parameters<typeof tileStateOf> {
   const { readAt = now - 5, work = null, isCaredFor = false } = more
@@ -39,10 +40,12 @@ function tileAndQuestion(
     nodes: new Map([['ash', { state: 'offline' } as NodeRow]]),
     storages: new Map([
       ['ash/nas', { state: 'unknown' } as StorageRow],
+      ['ash/smb', { state: 'available', unknown: null, used: 100, max: 100 } as StorageRow],
       ['ash/pool', { state: 'available', unknown: null, fault: { reason: 'hangs' } } as StorageRow],
     ]),
     readAt,
     isUnreadable: more.isUnreadable ?? false,
+    hasFailingApplication: () => more.hasFailingApplication ?? false,
     downSince: (vmid: string) => (vmid === '19' ? now - 300 : undefined),
   }
   return [
@@ -69,6 +72,16 @@ test('the web page of a guest is only requested while it is confirmed', () => {
   expect(pageOf('1', 'https://films.example')).toBe('works')
   expect(pageOf('6', 'https://films.example')).toBe('unknown')
   expect(pageOf('1', 'https://former.example')).toBe('unknown')
+})
+
+test('a share without free space does not work', () => {
+  expect(state([of('storage', 'ash/smb')])).toBe('broken')
+})
+
+test('with a failing application, a guest only works for a tile whose own web address answers', () => {
+  const failing = { hasFailingApplication: true }
+  expect(state([of('guest', '1')], failing)).toBe('unknown')
+  expect(state([of('guest', '1'), url('https://films.example')], failing)).toBe('works')
 })
 
 test('a tile follows the verdict of its guest', () => {

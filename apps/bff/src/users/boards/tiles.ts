@@ -1,4 +1,4 @@
-import type { BoardTile, PageCheck, RunImpact, TileCause, TileState, TileSubject } from '@steward/contracts'
+import type { BoardTile, PageCheck, RunImpact, StorageRow, TileCause, TileState, TileSubject } from '@steward/contracts'
 import { guestVerdict, storageVerdict, type GuestVerdict, nodeVerdict } from '@steward/verdicts'
 import {
   isUnreported,
@@ -33,8 +33,16 @@ const worst = ['broken', 'unknown', 'cared-for', 'off', 'works'] as const
 
 type Reason = Omit<TileCause, 'subject'>
 
-const stateOfSubject = (subject: TileSubject, tile: WatchedTile, question: Question): TileState =>
-  subject.kind === 'url' ? stateOfUrl(subject, tile, question) : stateOfOne(subject, question)
+function stateOfSubject(subject: TileSubject, tile: WatchedTile, question: Question): TileState {
+  if (subject.kind === 'url') return stateOfUrl(subject, tile, question)
+  const state = stateOfOne(subject, question)
+  // Only a web address tells which of a guest's applications the tile stands for.
+  const isInDoubt =
+    subject.kind === 'guest' &&
+    !tile.watches.some(({ kind }) => kind === 'url') &&
+    question.seen(subject.cluster)?.hasFailingApplication?.(subject.id)
+  return state === 'works' && isInDoubt ? 'unknown' : state
+}
 
 function worstSubjectOf(tile: WatchedTile, question: Question) {
   return tile.watches
@@ -78,7 +86,7 @@ function failureOf(subject: TileSubject, tile: WatchedTile, { seen, pageCheckOf 
     }
     case 'storage': {
       const storage = cluster?.storages.get(subject.id)
-      return { reason: storage && storageVerdict(storage).state === 'full' ? 'full' : 'unavailable' }
+      return { reason: storage && storageStateOf(storage) === 'full' ? 'full' : 'unavailable' }
     }
     case 'backup':
       return { reason: 'backup' }
@@ -136,6 +144,14 @@ export function tileBackupTimeOf({ watches }: Pick<BoardTile, 'watches'>, backup
       return (kind === 'guest' ? known?.guests.get(id) : known?.jobs.get(id)) ?? { okAt: null }
     }),
   )
+}
+
+/** A file system without free space can still be read, but nothing can be saved on it. */
+function storageStateOf(storage: StorageRow) {
+  const { state } = storageVerdict(storage)
+  const { free, used, max } = storage
+  const isFull = Boolean(max) && (free ?? (max ?? 0) - (used ?? 0)) <= 0
+  return state === 'usable' && isFull ? 'full' : state
 }
 
 const byVerdict: Record<GuestVerdict['state'], TileState> = {
@@ -198,5 +214,5 @@ function stateInCluster({ kind, id }: Pick<TileSubject, 'kind' | 'id'>, cluster:
     return node ? byVerdict[nodeVerdict(node).state] : 'unknown'
   }
   const storage = storages.get(id)
-  return storage ? byStorageVerdict[storageVerdict(storage).state] : 'unknown'
+  return storage ? byStorageVerdict[storageStateOf(storage)] : 'unknown'
 }
