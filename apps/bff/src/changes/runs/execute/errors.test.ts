@@ -1,3 +1,4 @@
+import { PveError } from '@steward/pve-client'
 import { PveUnreachable } from '@steward/runbooks'
 import { expect, test } from 'vitest'
 import { AppError } from '../../../runtime/app-error.ts'
@@ -19,4 +20,12 @@ test('a run waits while calls to its node are paused after a hang, and does not 
 test('other errors remain unchanged', () => {
   const defect = new AppError('internal', 'broken')
   expect(toEngineError(defect)).toBe(defect)
+})
+
+test.each([
+  ['node-unreachable', 'No route to host'],
+  ['failed', "hostname lookup 'pve3' failed - failed to get address info for: pve3: Name or service not known"],
+] as const)('a plan calls a node offline after PVE has answered %s: %s', (kind, reason) => {
+  const error = new PveError({ kind, reason, call: 'lxcStatus', path: '/nodes/pve3/lxc/211/status/current' })
+  expect(() => throwUnavailable(toEngineError(error))).toThrow(expect.objectContaining({ code: 'pve-node-away' }))
 })

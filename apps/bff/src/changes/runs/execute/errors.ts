@@ -48,7 +48,9 @@ export function toEngineError(error: unknown): unknown {
 export function throwUnavailable(error: unknown): never {
   if (error instanceof PveUnreachable) {
     const cause = toAppError(error.cause)
-    throw new AppError(cause?.code ?? 'pve-away', error.message, { node: cause?.node, cause: error })
+    const isUnresolved = error.cause instanceof PveError && unresolvedNodeName(error.cause) !== null
+    const code = isUnresolved ? 'pve-node-away' : (cause?.code ?? 'pve-away')
+    throw new AppError(code, error.message, { node: cause?.node, cause: error })
   }
   if (error instanceof TicketExpired) throw new AppError('signed-out', error.message)
   throw error
