@@ -4,7 +4,9 @@ import { noImpact } from '../define-runbook.ts'
 import { backup, stopped } from '../testing/samples.ts'
 import { combine, type Situation } from '../testing/situation.ts'
 import { planIn, plannedCalls, testChecks } from '../testing/tables.ts'
+import type { Json } from '../text.ts'
 import { outputLookupFor } from './record.ts'
+import { planDifference } from './plan-difference.ts'
 import { planFromReadings } from './plan.ts'
 
 const three: Situation = { files: [backup(19), backup(18), backup(17)] }
@@ -62,7 +64,13 @@ test('a backup beyond the limit of its storage keeps all others', async () => {
 testChecks(
   'guest-backup',
   combine(backUp, { input: { prune: true }, may: (_, privilege) => privilege !== 'Datastore.Allocate' }),
-  [['the user may not exceed the limit, and has not asked for pruning', { input: { prune: false } }, 'backup.at-limit']],
+  [
+    [
+      'the user may not exceed the limit, and has not asked for pruning',
+      { input: { prune: false } },
+      'backup.at-limit',
+    ],
+  ],
 )
 
 test('a step that deletes something is in the impact and needs a name, whatever its runbook declares', async () => {
@@ -93,3 +101,22 @@ test.each<[RunbookId, Situation, string]>([
 ])('%s counts ZFS snapshots that cannot be listed as lost', async (id, situation, confirm) => {
   expect((await planIn(id, situation)).plan).toMatchObject({ confirm, impact: { data: 'lost' } })
 })
+
+const withoutKeys = (readings: Json, keys: readonly string[]): Json =>
+  JSON.parse(JSON.stringify(readings, (key, value) => (keys.includes(key) ? undefined : value)))
+
+test.each<[RunbookId, Situation, string | undefined]>([
+  ['guest-backup', backUp, 'planned.step-differs'],
+  ['guest-backup', { input: { vmid: 101, storage: 'nas' } }, undefined],
+  ['guest-disk-move', move, 'planned.step-differs'],
+  ['guest-disk-move', combine(move, { fast: { kind: 'lvmthin' } }), undefined],
+  ['backup-job-create', combine(create, { nas: { kind: 'pbs' } }), 'planned.step-differs'],
+  ['backup-job-create', combine(create, { input: { recent: 7 } }), undefined],
+])(
+  '%s, scheduled by an earlier release, only stops if its omitted field lost data (%#)',
+  async (id, situation, key) => {
+    const { book, input, plan } = await planIn(id, situation)
+    const earlier = withoutKeys(plan.readings, ['overLimit', 'isOnZfs', 'leavesRetention'])
+    expect(planDifference(book, { input, readings: earlier }, { input, readings: plan.readings })?.key).toBe(key)
+  },
+)

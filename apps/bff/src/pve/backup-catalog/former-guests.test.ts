@@ -81,7 +81,9 @@ test('backups of former guests are listed apart, and survive the job once they a
   expect(await world.run('backup-protect-former', { vmid: 100 })).toMatchObject({ state: 'succeeded' })
   await problemsAre('101')
   expect(await idsOf('backup-job-run', { id: 'nightly' })).not.toContain('former-100')
-  expect(await world.run('backup-job-run', { id: 'nightly' })).toMatchObject({ state: 'succeeded' })
+  expect(await world.run('backup-job-run', { id: 'nightly' }, { confirm: 'nightly' })).toMatchObject({
+    state: 'succeeded',
+  })
   expect(await removed()).toMatchObject([{ vmid: 100, backups: { length: 2 } }])
   expect(await ownBackups('100')).toHaveLength(1)
 })

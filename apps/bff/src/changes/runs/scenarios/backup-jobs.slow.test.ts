@@ -15,7 +15,6 @@ async function jobs() {
 }
 const backupsOf = async (vmid: number) =>
   (await world.root.call('listBackups', { params: { cluster, vmid: String(vmid) } })).rows.map(({ volid }) => volid)
-const nameFor = async (input: object) => (await world.plan('backup-job-run', input)).confirm
 async function undo(run: number) {
   await world.root.call('decideRun', { params: { cluster, run: String(run) }, body: { what: 'undo' } })
   await eventually(async () => (await world.read(run)).state === 'undone', 'the undo')
@@ -56,7 +55,7 @@ test('the effect of a new retention is unknown while the storage is off', async 
 
 test('a job runs with its own options, and deletes the backup that its plan counts', async () => {
   const before = await backupsOf(101)
-  const { plan, id: run } = await world.start('backup-job-run', { id }, { confirm: await nameFor({ id }) })
+  const { plan, id: run } = await world.start('backup-job-run', { id }, { confirm: id })
   expect(plan.checks.find((check) => check.id === 'retention')?.says.params).toEqual({ count: 1, kept: 8 })
   expect(plan.steps[0]?.act).toMatchObject({
     parameters: { vmid: '101,102', 'prune-backups': 'keep-last=5', performance: 'max-workers=2' },
@@ -74,7 +73,7 @@ test('a job without a mode, storage or retention runs with those of vzdump.conf'
   const vzdumpDefaults = { mode: 'stop', storage: 'nas', 'prune-backups': 'keep-last=5' }
   await reopen({ node: { vzdumpDefaults }, job: { storage: null, mode: null, more: {} } })
   expect(failedChecksOf(await world.plan('backup-job-edit', { id, comment: 'files' }))).toEqual([])
-  const { plan, id: run } = await world.start('backup-job-run', { id }, { confirm: await nameFor({ id }) })
+  const { plan, id: run } = await world.start('backup-job-run', { id }, { confirm: id })
   expect(failedChecksOf(plan)).toEqual(['warning job.stops-guests', 'warning job.retention', 'warning job.replaces'])
   expect(plan.steps[0]?.act).toMatchObject({ parameters: { mode: 'stop', storage: 'nas' } })
   expect(await world.settled(run)).toMatchObject({ state: 'succeeded' })
@@ -108,7 +107,7 @@ test('running a job with fleecing needs space on the fleecing storage', async ()
 test('a job is run without its option to stop running backups', async () => {
   await reopen({ job: { more: { stop: 1 } } })
   expect(await jobs()).toMatchObject([{ stop: 1 }])
-  const { plan, id: run } = await world.start('backup-job-run', { id }, { confirm: await nameFor({ id }) })
+  const { plan, id: run } = await world.start('backup-job-run', { id })
   expect(plan.steps).toHaveLength(1)
   expect(plan.steps[0]?.act).not.toHaveProperty('parameters.stop')
   expect(await world.settled(run)).toMatchObject({ state: 'succeeded' })

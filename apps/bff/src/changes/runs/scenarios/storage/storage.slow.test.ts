@@ -161,7 +161,7 @@ test('an edit keeps all other options, and warns of what it breaks', async () =>
   ])
   expect(await warnings({ password })).toEqual(['block storage-edit.unsupported'])
 
-  const run = await world.run('storage-edit', { storage: 'nas', keepDaily: null, keepWeekly: 4 })
+  const run = await world.run('storage-edit', { storage: 'nas', keepDaily: null, keepWeekly: 4 }, { confirm: 'nas' })
   expect(await configOf('nas')).toMatchObject({
     bwlimit: 'restore=5000',
     'prune-backups': 'keep-hourly=2,keep-weekly=4',
