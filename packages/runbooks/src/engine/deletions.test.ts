@@ -1,5 +1,5 @@
 import type { RunbookId } from '@steward/contracts'
-import { assert, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { noImpact } from '../define-runbook.ts'
 import { backup, stopped } from '../testing/samples.ts'
 import { combine, type Situation } from '../testing/situation.ts'
@@ -90,8 +90,7 @@ test('a disk that leaves ZFS keeps its source, but a stored run does what was co
   const { book, input, plan } = await planIn('guest-disk-move', move)
   expect(plan).toMatchObject({ confirm: null, impact: { data: 'none' } })
   expect(plan.steps[0]?.act).not.toHaveProperty('parameters.delete')
-  assert(typeof plan.readings === 'object')
-  const stored = { ...plan.readings, isOnZfs: false }
+  const stored = withoutKeys(plan.readings, ['isOnZfs'])
   expect(book.steps(input, stored, outputLookupFor({ steps: [] }))[0]?.act).toHaveProperty('parameters.delete')
 })
 

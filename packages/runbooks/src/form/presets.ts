@@ -1,10 +1,6 @@
 import * as z from 'zod'
-import type { Runbook } from '../define-runbook.ts'
-import { readGuestConfig } from '../guest/config/config.ts'
-import type { PveReader } from '../pve-reader.ts'
 import type { FieldValue, FormContext } from './field-types.ts'
-import { Vmid } from './fields.ts'
-import { fieldsOf, formOf, initialFieldValues, isShown, needsConfig, readField, toTyped, type FormField, type RunForm } from './form.ts'
+import { fieldsOf, initialFieldValues, isShown, readField, toTyped, type FormField, type RunForm } from './form.ts'
 
 type Input = Readonly<Record<string, unknown>>
 
@@ -42,25 +38,6 @@ export function presetsOf(form: RunForm, input: Input, known: Omit<FormContext, 
   )
 }
 
-const isOpen = (field: FormField, input: Input): boolean =>
+/** Whether `input` leaves this field to its preset. */
+export const isOpen = (field: FormField, input: Input): boolean =>
   field.optional && input[field.name] === undefined && takesPreset(field)
-
-/** `presetsOf` for a client's request, so that an omitted field means the same for a script as in the form. */
-export async function readPresets(
-  book: Runbook,
-  input: Input,
-  cluster: Pick<FormContext, 'guests' | 'nodes' | 'storages'>,
-  pve: PveReader,
-): Promise<Input> {
-  const form = formOf(book)
-  const fields = form ? fieldsOf(form) : []
-  if (!form || !fields.some((field) => isOpen(field, input))) return {}
-  const isOfGuest = fields.some(({ name, kind }) => name === 'vmid' && kind === 'guest')
-  const vmid = isOfGuest ? Vmid.safeParse(input['vmid']).data : undefined
-  const found = vmid !== undefined && needsConfig(form) ? await readGuestConfig(vmid, pve) : null
-  const config = found?.guest ? found.next : null
-  // Such a form edits something other than a guest, whose omitted settings stay, or its guest does not exist.
-  if (needsConfig(form) && config === null) return {}
-  const guest = cluster.guests.find((row) => row.vmid === vmid) ?? null
-  return presetsOf(form, input, { ...cluster, guest, config, inside: null }, pve.now() * 1000)
-}

@@ -100,7 +100,7 @@ test('a removed backup job is a change, and is added again as it was', async () 
   expect(version.settings).toEqual({})
   const input = { kind: 'job', id: job, ...former(version) }
   expect((await world.plan('settings-put-back', input)).impact.data).toBe('old-backups')
-  await succeeds('settings-put-back', input)
+  await succeeds('settings-put-back', input, { confirm: job })
   expect((await newest('job', job)).settings).toEqual(before)
 })
 

@@ -1,17 +1,14 @@
 import {
   aliasesOf,
-  readPresets,
   resolveAliases,
   snapshotRetentionAliases,
   validationMessages,
   type Aliases,
-  type PveReader,
   type Runbook,
 } from '@steward/runbooks'
 import { z } from 'zod'
 import { AppError } from '../../../runtime/app-error.ts'
 import { reasonForIssue } from '../../../runtime/invalid-field.ts'
-import { isGuestHidden, type Actor } from '../../../users/access/actor.ts'
 import { inEnglish } from '../english-messages.ts'
 import { isRecord } from './ignored-fields/unknown.ts'
 
@@ -21,17 +18,6 @@ export function parseInput(book: Runbook, sent: unknown, presets: object = {}): 
   const parsed = book.input.safeParse(isRecord(input) ? { ...presets, ...input } : input)
   if (parsed.success) return parsed.data
   throw invalidInput(book.input, parsed.error, sentNames)
-}
-
-/** The form's presets for the fields that a client has omitted. */
-export async function presetsFor(book: Runbook, sent: unknown, actor: Actor, pve: PveReader): Promise<object> {
-  const { input } = toStoredNames(aliasesOf(book.id), sent)
-  if (!isRecord(input)) return {}
-  const { guests, nodes, storages } = actor.clusterView.poller.clusterState()
-  const visible = [...guests.values()].filter(({ id }) => !isGuestHidden(actor, id))
-  const find = async (vmid: number) => (isGuestHidden(actor, String(vmid)) ? null : pve.guest.find(vmid))
-  const cluster = { guests: visible, nodes: [...nodes.values()], storages: [...storages.values()] }
-  return readPresets(book, input, cluster, { ...pve, guest: { ...pve.guest, find } })
 }
 
 /** The body of a request for a schedule, with the stored names in its action. */

@@ -32,7 +32,8 @@ import { canStart, smallBatchSize, planBatch } from '../batch/plan-batch.ts'
 import { createSharedGuests, type SharedGuests } from '../reader/guest/shared-guests.ts'
 import { findMissingPermissions } from './missing-permissions.ts'
 import { withOverrideOffer, assertMayOverride, withOverrideKeys } from './override.ts'
-import { parseInput, presetsFor } from './parse-input.ts'
+import { parseInput } from './parse-input.ts'
+import { presetsFor } from './presets.ts'
 import { createPlanReader, type PlanReaderDeps } from './plan-reader.ts'
 import { planUnread } from './unread.ts'
 import { withOptionalConfirm } from './start-conditions.ts'
@@ -101,48 +102,34 @@ export function createPlanner(deps: Deps): Planner {
   const { clock, store, secrets, outside, testActorFor } = deps
   const referenceCacheOf = createShownReferences(clock)
 
-  type Making = { made: BuiltPlan; input: Json; shared?: SharedGuests | undefined }
-  /** Adds what currently keeps this user from starting the plan. */
-  async function finish(actor: Actor, book: Runbook, { made, input, shared }: Making): Promise<RunPlan> {
-    const { readings, needs, locks, identity, settled: _, ...shown } = made
-    const missing = await missingIn(actor, needs, shared)
-    // A user can enter root's password for one run, but a token only ever has its own permissions.
-    const lacksRoot = shown.needsRoot && actor.kind === 'token'
-    const rootCheck = block('token-needs-root', say('engine.token-needs-root'))
-    return withOverrideKeys({
-      ...shown,
-      ...describeShutdown({ runbook: book.id, facts: readings }),
-      ...(lacksRoot && { checks: [...shown.checks, rootCheck] }),
-      input,
-      missing,
-      needsRoot: shown.needsRoot && actor.user !== 'root@pam',
-      blocked: shown.blocked || missing.length > 0 || lacksRoot,
-      busyWith: await busyWith(store, actor.cluster.record.id, locks, book),
-      hash: createHash('sha256').update(identity).digest('hex').slice(0, 32),
-    })
-  }
-
   async function planOne(
     actor: Actor,
-    { runbook, input, override: overrides = [], isConfirmation = false, withPresets, cache = createReadCache(clock) }: PlanRequest,
+    {
+      runbook,
+      input,
+      override: overrides = [],
+      isConfirmation = false,
+      withPresets,
+      cache = createReadCache(clock),
+    }: PlanRequest,
     { shared, skipsOffline, ...options }: PlanOptions,
   ): Promise<Omit<PreparedPlan, 'since'>> {
-    const { cluster, user } = actor
     const book = bookOf(runbook)
-    const owner = { cluster: cluster.record.id, user }
-    const early = withPresets && book.form && (await createPlanReader(deps, actor, null, { shared, cache }))
-    const reading = early ? presetsFor(book, input, actor, early.pve) : Promise.resolve({})
+    const owner = ownerOfSecrets(actor)
+    const reading = withPresets ? presetsFor(deps, actor, book, { input, shared, cache }) : Promise.resolve({})
     // A failed read is reported below, like one of the plan's own.
     const presets = await reading.catch(() => ({}))
-    const sent = await withNotificationKey(deps, actor, book, input)
-    const parsed = await secrets.seal(owner, parseInput(book, sent, presets))
+    const parsed = await secrets.seal(
+      owner,
+      parseInput(book, await withNotificationKey(deps, actor, book, input), presets),
+    )
     await secrets.check(owner, parsed)
     if (book.id === 'restore-test') {
       const { made, runner } = await planRestoreTest(
         { actor, book, input: parsed, overrides },
         { clock, outside, testActorFor },
       )
-      const plan = await finish(actor, book, { made, input: parsed })
+      const plan = await finish(store, actor, book, { made, input: parsed })
       const runAs = runner && { user: runner.user, actor: toRunActor(runner) }
       return { plan, readings: made.readings, locks: made.locks, input: parsed, elsewhere: {}, ...(runAs && { runAs }) }
     }
@@ -152,13 +139,17 @@ export function createPlanner(deps: Deps): Planner {
     // A hidden guest looks missing to the user.
     const find = () => Promise.resolve(null)
     const seen = kind === 'guest' && isGuestHidden(actor, id) ? { ...pve, guest: { ...pve.guest, find } } : pve
-    const made = await reading.then(() => makePlan(book, parsed, seen, {
-      readWays: () => waysFor(deps, actor),
-      overrides,
-      ...options,
-    })).catch((error: unknown) => planUnread(book, parsed, { error, pve: seen, skipsOffline }))
+    const made = await reading
+      .then(() =>
+        makePlan(book, parsed, seen, {
+          readWays: () => waysFor(deps, actor),
+          overrides,
+          ...options,
+        }),
+      )
+      .catch((error: unknown) => planUnread(book, parsed, { error, pve: seen, skipsOffline }))
     const settled: Json = JSON.parse(JSON.stringify(made.settled))
-    const plan = await finish(actor, book, { made, shared, input: settled })
+    const plan = await finish(store, actor, book, { made, shared, input: settled })
     for (const { act } of plan.steps) if (act.kind === 'pve' && act.at && 'cluster' in act.at) await reach(act.at)
     const users = Object.fromEntries([...elsewhere].map(([id, there]) => [id, there.user]))
     return { plan, readings: made.readings, locks: made.locks, input: settled, elsewhere: users }
@@ -181,11 +172,8 @@ export function createPlanner(deps: Deps): Planner {
         { ...child, override, withPresets },
         { shared, skipsOffline, hasSiblings: siblings.length > 1, assumes: child.assumes },
       )
-    const input = await secrets.seal(
-      { cluster: actor.cluster.record.id, user: actor.user },
-      parseInput(book, child.input),
-    )
-    const plan = await finish(actor, book, {
+    const input = await secrets.seal(ownerOfSecrets(actor), parseInput(book, child.input))
+    const plan = await finish(store, actor, book, {
       input,
       made: planFromReadings(book, input, child.forecast, { wayOf: await waysFor(deps, actor), siblings }),
       shared,
@@ -209,7 +197,13 @@ export function createPlanner(deps: Deps): Planner {
     const together = runs.length > smallBatchSize && !isSequence ? all : { ...all, guest: null, isHandful: true }
     const names = runs.map(({ id }, at) => id ?? String(at))
     const queue = new PQueue({ concurrency: childPlansAtOnce })
-    const options = { siblings: names, shared: together, override: wanted.override, skipsOffline: wanted.skipsOffline, withPresets: wanted.withPresets && book.id === batchRunbookId }
+    const options = {
+      siblings: names,
+      shared: together,
+      override: wanted.override,
+      skipsOffline: wanted.skipsOffline,
+      withPresets: wanted.withPresets && book.id === batchRunbookId,
+    }
     const children = await queue
       .addAll(runs.map((child) => async () => ({ child, ...(await planChild(actor, child, options)) })))
       .finally(() => queue.clear())
@@ -249,6 +243,29 @@ export function createPlanner(deps: Deps): Planner {
     return { ...made, plan: withOverrideOffer({ ...plan, checks }, actor), since }
   }
 }
+
+type Making = { made: BuiltPlan; input: Json; shared?: SharedGuests | undefined }
+/** Adds what currently keeps this user from starting the plan. */
+async function finish(store: RunStore, actor: Actor, book: Runbook, { made, input, shared }: Making): Promise<RunPlan> {
+  const { readings, needs, locks, identity, settled: _, ...shown } = made
+  const missing = await missingIn(actor, needs, shared)
+  // A user can enter root's password for one run, but a token only ever has its own permissions.
+  const lacksRoot = shown.needsRoot && actor.kind === 'token'
+  const rootCheck = block('token-needs-root', say('engine.token-needs-root'))
+  return withOverrideKeys({
+    ...shown,
+    ...describeShutdown({ runbook: book.id, facts: readings }),
+    ...(lacksRoot && { checks: [...shown.checks, rootCheck] }),
+    input,
+    missing,
+    needsRoot: shown.needsRoot && actor.user !== 'root@pam',
+    blocked: shown.blocked || missing.length > 0 || lacksRoot,
+    busyWith: await busyWith(store, actor.cluster.record.id, locks, book),
+    hash: createHash('sha256').update(identity).digest('hex').slice(0, 32),
+  })
+}
+
+const ownerOfSecrets = ({ cluster, user }: Actor) => ({ cluster: cluster.record.id, user })
 
 const jointWarningsOf = (children: readonly Pick<PreparedPlan, 'plan' | 'readings'>[]) =>
   [...Map.groupBy(children, ({ plan }) => plan.runbook)].flatMap(
