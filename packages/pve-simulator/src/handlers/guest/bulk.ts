@@ -77,21 +77,12 @@ function stopAll(call: ApiCall): string {
       .toSorted((a, b) => b.vmid - a.vmid)
     for (const guest of running) worker.log(`Stopping ${kindOf(guest)} ${guest.vmid} (timeout = ${seconds} seconds)`)
     const options = { seconds, force: call.params['force-stop'] === undefined || call.flag('force-stop') }
-    for (const guest of running) launch(call, guest, 'shutdown', stopper(call.world, guest, options))
-    await worker.until(() => running.every((guest) => !isRunning(guest)), seconds + 30)
+    const tasks = running.map((guest) =>
+      begin(call.world, guest, { verb: 'shutdown', authid: call.authid, body: stopper(call.world, guest, options) }),
+    )
+    // It waits for the tasks, and ends with OK whatever they have achieved (docs/dev/pve-behaviour.md §4.20).
+    await worker.until(() => tasks.every((task) => task?.endtime !== undefined), seconds + 30)
   })
-}
-
-const launch = (call: ApiCall, guest: Guest, verb: string, body: TaskBody): void => {
-  call.world.tasks.start(
-    {
-      node: guest.node,
-      type: (guest.type === 'lxc' ? 'vz' : 'qm') + verb,
-      id: String(guest.vmid),
-      authid: call.authid,
-    },
-    body,
-  )
 }
 
 const pauser =
