@@ -7,13 +7,14 @@ import {
   type RunCheck,
   type RunLock,
   type RunImpact,
+  type RunState,
   type RunSubject,
+  type StepState,
   type TranslatableMessage,
   type ChangeTopic,
 } from '@steward/contracts'
 import type * as z from 'zod'
 import type { Effect } from './effect.ts'
-import type { RunRecord } from './engine/record.ts'
 import type { SourceGuest, FieldValue } from './form/field-types.ts'
 import type { Assumptions, PveReader } from './pve-reader.ts'
 import type { Message, RunMessageKey } from './say.ts'
@@ -150,7 +151,11 @@ type FollowUps<Input, Readings> = {
   isNeedless?(input: Input, readings: Readings): boolean
 }
 
-type EndedRun = Pick<RunRecord, 'state' | 'steps' | 'endedAt'>
+type EndedRun = {
+  state: RunState
+  endedAt: number | null
+  steps: readonly { id: string; state: StepState }[]
+}
 
 /** Converts the readings that an earlier release stored with a run. Called once, when the run is loaded. */
 export type ReadingsUpgrade<Input, Readings> = {

@@ -21,7 +21,7 @@ import type { ActorTokens } from './runs/actor-tokens.ts'
 /** The API token that lists backups while nobody is signed in. PVE hides them from one that can only read. */
 export type BackupToken = {
   /** null unless the cluster has the token. */
-  idIn(cluster: string): string | null
+  idIn: (cluster: string) => string | null
   authIn(cluster: string): PveAuth | null
   /** Drops the token if PVE no longer accepts it, so that Steward says that backups are not checked. */
   checkRefused(cluster: Cluster): Promise<void>

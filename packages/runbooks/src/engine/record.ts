@@ -245,7 +245,7 @@ const pausesWithLocks = new Set<PausedFor | null>(['pve', 'freeze', 'confirmatio
 export const isActive = (run: Pick<RunRecord, 'state' | 'pausedFor'>): boolean =>
   run.state === 'running' || (run.state === 'paused' && pausesWithLocks.has(run.pausedFor))
 
-export const isStepFinished = ({ state }: StepRecord): boolean => state === 'done' || state === 'skipped'
+export const isStepFinished = ({ state }: Pick<StepRecord, 'state'>): boolean => state === 'done' || state === 'skipped'
 
 /** True if the step's write may have reached PVE: a try is counted before it is sent. */
 export const wasSent = (step: StepRecord): boolean => step.tries > 0 || step.changed

@@ -1,3 +1,4 @@
+import type { AuditRow } from '@steward/contracts'
 import { expect, test } from 'vitest'
 import { auditPageSize } from '../../data/store/tables/audit.ts'
 import { auditHandlers } from './audit.ts'
@@ -11,7 +12,7 @@ async function listed(signIns: Parameters<typeof fakeRequestAuth>, lines: string
   const requestAuth = fakeRequestAuth(...signIns)
   const rows = lines.map((detail, index) => {
     const [cluster, user] = detail.split(' ')
-    return { seq: lines.length - index, cluster, user, action: '', detail, calls: [] }
+    return { seq: lines.length - index, cluster, user, action: '', detail, calls: [] as AuditRow['calls'] }
   })
   const { listAudit } = auditHandlers({
     requestAuth,

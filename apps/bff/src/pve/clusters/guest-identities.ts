@@ -213,20 +213,27 @@ export async function createGuestIdentities<Source extends Poller>(
       const { since = 0, lastRun = 0 } = known.get(vmid) ?? {}
       return { since, lastRun: lastRun ?? Infinity }
     },
-    isReplaced(poller, vmid, { seen, now }) {
-      const last = known.get(vmid)
-      const isInDoubt = watches.get(poller)?.doubts.has(vmid) ?? false
-      const removedAt = removalsIn(poller.clusterState().tasks).get(vmid) ?? 0
-      if (Math.max(last?.since ?? 0, last?.removedAt ?? 0, removedAt) >= seen.at) {
-        const present = now ?? (isInDoubt ? undefined : last)
-        return !present || isAnotherGuest(seen, present, 'removed')
-      }
-      const wasFollowed = !isInDoubt && last?.config === now?.config
-      return now !== undefined && isAnotherGuest(seen, now, wasFollowed ? 'changed' : 'unobserved')
-    },
+    isReplaced: (poller, vmid, guests) =>
+      isReplaced(guests, {
+        last: known.get(vmid),
+        isInDoubt: watches.get(poller)?.doubts.has(vmid) ?? false,
+        removedAt: removalsIn(poller.clusterState().tasks).get(vmid) ?? 0,
+      }),
     reused: () => reused,
     save,
   }
+}
+
+function isReplaced(
+  { seen, now }: Parameters<GuestIdentities['isReplaced']>[2],
+  { last, isInDoubt, removedAt }: { last: GuestIdentity | undefined; isInDoubt: boolean; removedAt: number },
+): boolean {
+  if (Math.max(last?.since ?? 0, last?.removedAt ?? 0, removedAt) >= seen.at) {
+    const present = now ?? (isInDoubt ? undefined : last)
+    return !present || isAnotherGuest(seen, present, 'removed')
+  }
+  const wasFollowed = !isInDoubt && last?.config === now?.config
+  return now !== undefined && isAnotherGuest(seen, now, wasFollowed ? 'changed' : 'unobserved')
 }
 
 const removalsByTasks = new WeakMap<object, ReadonlyMap<string, number>>()
