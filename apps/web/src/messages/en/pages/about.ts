@@ -32,6 +32,14 @@ export const about = {
     'Scripts: a batch is “paused” while a child waits for a manual step. The problem guest-update-failed has no “log”: read history[].log of the guest’s updates. A failed check’s text is in “output”. A scan takes no account, and no longer lists datastores: name the datastore.',
   stepScriptRefusals:
     'Scripts: plans refuse more memory than any node has, a checksum line of another file, and a start that takes the node’s last network card. On PVE 9.3, a rollback that stops or starts the guest needs VM.PowerMgmt.',
+  stepScriptPruning:
+    'Scripts: guest-backup only prunes with “prune”, and guest-disk-move only deletes a ZFS source with keepSource: false. These, and every change of a backup job or retention that deletes backups, need --confirm; --yes is not enough.',
+  stepScriptDefaults:
+    'Scripts: an omitted field gets the form’s preset, which the plan’s “input” shows. Send the value to keep the former result: keep-daily and keep-weekly (backup-prune), retention (backup-job-create), undoIfUnreachable (guest-network), fix, copy, firstNumber and gib (guest-clones), system, cores, memory, firmware, agent, kvm, start and onboot (vm-create, disk-import), agent (guest-cloudinit-custom), forAll (guest-container-device), owners (guest-folder).',
+  stepScriptNull:
+    'Scripts and documents: leaving an option out no longer removes it. Send null, as in “tag: null”, also for vlan, gateway4 and gateway6 (guest-network), pool (guest-pool) and group (guest-container-device). A new card or mount point in a document gets the form’s defaults, such as firewall and backup.',
+  stepScheduledChanges:
+    'A change that was scheduled before the update stops and asks you if it would delete backups, a ZFS source or options of a document. Schedule it again.',
   stepNode26:
     'A clone or an installation by npm needs Node 26. On Linux, an older Node still fetches it, if libatomic1 is installed.',
   stepSyslog:
@@ -349,6 +357,8 @@ export const about = {
     '“Shut down everything” works beside hanging shutdowns and stale locks. A node without statistics is no longer called offline.',
   newSafeContainers:
     'Container clones get SSH host keys of their own, and a container does not start while its NFS share is missing. Memory is in MiB everywhere.',
+  newNamedDeletions:
+    '“Back up” deletes no other backup unless you ask for it. Plans name the backups and snapshots that they cause to be deleted, and need the name. Forms, scripts and documents have the same defaults.',
   newWaitingChanges: 'A guest’s page no longer counts scheduled changes as running.',
   newSteadySummary: 'The summary of a guest with applications no longer jumps while it loads.',
   newCurrentSaveMethod:

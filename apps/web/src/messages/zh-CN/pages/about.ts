@@ -32,6 +32,13 @@ export const about = translationOf<typeof english>()({
     '脚本：子操作等待手动步骤时，批量操作的状态为“paused”。问题 guest-update-failed 不再有“log”，请读取客户机更新的 history[].log。检查失败的文本位于“output”。扫描不再接受账户，也不再列出数据存储，请直接填写其名称。',
   stepScriptRefusals:
     '脚本：计划会拒绝超过任何节点容量的内存、属于其他文件的校验和行，以及会占用节点最后一块网卡的启动。在 PVE 9.3 上，会停止或启动客户机的回滚需要 VM.PowerMgmt。',
+  stepScriptPruning:
+    '脚本：guest-backup 只有在指定“prune”时才清理备份，guest-disk-move 只有在 keepSource: false 时才删除 ZFS 源卷。这些操作，以及任何会删除备份的备份作业或保留策略更改，都需要 --confirm，仅有 --yes 不够。',
+  stepScriptDefaults:
+    '脚本：省略的字段会采用表单的预设值，可在计划的“input”中查看。要保持原有结果，请明确发送：keep-daily 和 keep-weekly（backup-prune）、retention（backup-job-create）、undoIfUnreachable（guest-network）、fix、copy、firstNumber 和 gib（guest-clones）、system、cores、memory、firmware、agent、kvm、start 和 onboot（vm-create、disk-import）、agent（guest-cloudinit-custom）、forAll（guest-container-device）、owners（guest-folder）。',
+  stepScriptNull:
+    '脚本和文档：省略选项不再会将其移除。请发送 null（如“tag: null”），vlan、gateway4 和 gateway6（guest-network）、pool（guest-pool）以及 group（guest-container-device）也是如此。文档中的新网卡或挂载点会采用表单的默认值，例如 firewall 和 backup。',
+  stepScheduledChanges: '更新前计划的操作如果会删除备份、ZFS 源卷或文档中的选项，将停下并询问你。请重新计划。',
   stepNode26:
     '从仓库克隆或通过 npm 安装时需要 Node 26。在 Linux 上，只要已安装 libatomic1，较旧的 Node 仍会自动获取它。',
   stepSyslog:
@@ -287,6 +294,8 @@ export const about = translationOf<typeof english>()({
   newNoFalseGreen: '损坏的备份、故障的应用以及未提供保护的 UPS 都会成为问题。集群无法访问时，看板立即显示“状态未知”。',
   newSturdyShutdown: '即使存在卡住的关机任务和残留的锁，“全部关机”也能完成。没有统计数据的节点不再被视为离线。',
   newSafeContainers: '容器克隆会获得自己的 SSH 主机密钥；NFS 共享缺失时容器不会启动。内存单位统一为 MiB。',
+  newNamedDeletions:
+    '除非你明确要求，“备份”不会删除其他备份。计划会列出将被删除的备份和快照，并要求输入名称。表单、脚本和文档使用相同的默认值。',
   newWaitingChanges: '客户机页面不再把已计划的操作算作执行中。',
   newSteadySummary: '有应用的客户机，其概要页在加载时不再跳动。',
   newCurrentSaveMethod: '如果客户机现在只能备份，应用的更新计划不再声称会创建快照。',
