@@ -112,7 +112,7 @@ export const backup = {
   'job.retention-unknown': 'Could not check which backups the job deletes: its storage cannot be listed',
   'job.pruning-refused':
     'The Backup Server does not let this storage’s account prune. Each run makes its backups, deletes none, and is reported as failed. Let the job keep all backups, and prune on the server.',
-  'job.deletion-costs': 'The job’s next run deletes the named backups. Protect those that you want to keep.',
+  'job.deletion-costs': 'The job’s next run deletes the named backups. Protect those that must stay.',
   'job.retention-none': 'The next run deletes no backup',
   'job.retention_one': 'The next run deletes {{count}} existing backup, and keeps {{kept}} in addition to the new ones',
   'job.retention': 'The next run deletes {{count}} existing backups, and keeps {{kept}} in addition to the new ones',

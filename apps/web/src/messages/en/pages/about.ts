@@ -35,7 +35,7 @@ export const about = {
   stepScriptPruning:
     'Scripts: guest-backup only prunes with “prune”, and guest-disk-move only deletes a ZFS source with keepSource: false. These, and every change of a backup job or retention that deletes backups, need --confirm; --yes is not enough.',
   stepScriptDefaults:
-    'Scripts: an omitted field gets the form’s preset, which the plan’s “input” shows. Send the value to keep the former result: keep-daily and keep-weekly (backup-prune), retention (backup-job-create), undoIfUnreachable (guest-network), fix, copy, firstNumber and gib (guest-clones), system, cores, memory, firmware, agent, kvm, start and onboot (vm-create, disk-import), agent (guest-cloudinit-custom), forAll (guest-container-device), owners (guest-folder).',
+    'Scripts: an omitted field gets the form’s preset, which the plan’s “input” shows. Send the value to keep the former result: keep-daily and keep-weekly (backup-prune), retention (backup-job-create), undoIfUnreachable (guest-network), fix, copy, firstNumber and gib (guest-clones), system, cores, memory, firmware, agent, kvm, start and onboot (vm-create, disk-import), agent (guest-cloudinit-custom), forAll (guest-container-device), owners (a bind mount).',
   stepScriptNull:
     'Scripts and documents: leaving an option out no longer removes it. Send null, as in “tag: null”, also for vlan, gateway4 and gateway6 (guest-network), pool (guest-pool) and group (guest-container-device). A new card or mount point in a document gets the form’s defaults, such as firewall and backup.',
   stepScheduledChanges:
