@@ -203,7 +203,7 @@ async function isGone(pve: PveReader, node: string, before: Json) {
   // Steward may have missed the time in between, or have been off with the node.
   if (now !== null)
     return hasBootedSince({ uptime: Number(uptime), at: Number(at) }, { uptime: now, at: pve.now() }) ? null : stillUp
-  const nodes = await pve.cluster.nodes()
+  const nodes = await pve.cluster.nodes({ fresh: true })
   if (nodes.some(({ name, isMember }) => name === node && !isMember)) return null
   if (hasOtherNode(nodes, node)) return stillUp
   // No node is left to report it as offline. A second call distinguishes a slow node from one that is off.
