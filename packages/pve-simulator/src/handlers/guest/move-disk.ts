@@ -30,9 +30,13 @@ function move(call: ApiCall, kind: Guest['type']): string {
     }
     const options = before.options.split(',').filter((part) => part !== '' && !part.startsWith('size='))
     const format = guest.type === 'lxc' ? 'raw' : (call.text('format') ?? formatOfFile(before.volid) ?? 'raw')
-    const change = { [key]: [`${storage}:${gib}`, ...options, `format=${format}`].join(',') }
-    const made = allocateDrives(call, other, change, (line) => worker.log(line))[key]
-    other.config[key] = String(made).replace(/size=[^,]*/, `size=${formatPveSize(before.size)}`)
+    // Only the line of an attached disk allocates a volume.
+    const isUnused = key.startsWith('unused')
+    const slot = isUnused ? 'scsi30' : key
+    const change = { [slot]: [`${storage}:${gib}`, ...options, `format=${format}`].join(',') }
+    const made = allocateDrives(call, other, change, (text) => worker.log(text))[slot]
+    const line = String(made).replace(/size=[^,]*/, `size=${formatPveSize(before.size)}`)
+    other.config[key] = isUnused ? parseDrive(slot, line).volid : line
     if (!call.flag('delete')) keepAsUnusedDisk(other, before.volid)
     call.world.touch()
   })
