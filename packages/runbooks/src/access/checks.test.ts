@@ -192,6 +192,7 @@ testWarnings('guest-share', withOthers, [
 ])
 testWarnings('guest-share', office({ vmid: 101, user: mia }), [
   ['the account expires', withUsers({ [mia]: { expire: now + day } }), 'share.ends'],
+  ['it replaces a role with more rights', withAcl(`${mia} /vms/101 PVEVMAdmin`), 'share.reduces'],
   ['it lifts a ban', withAcl(`${mia} /vms/101 NoAccess`), 'share.lifts-no-access'],
 ])
 

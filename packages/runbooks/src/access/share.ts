@@ -187,11 +187,13 @@ function replacementChecks(
   const roles = removals.map(({ id }) => parsePermissionId(id).role)
   const had = privilegesOf(config, holder, path)
   const endsWithMore = [...privilegesOf(withChanges(config, removals), holder, path)].some((name) => !had.has(name))
+  const isReduced = roles.length > 0 && !had.isSubsetOf(privilegesOf(withChanges(config, changes), holder, path))
   const params = { id: holder, names: listNames(roles) }
   if (endsBySchedule && endsWithMore) return [block('replaced', say('share.ends-with-more', params))]
   return listChecks(
     roles.includes(noAccess) && warn('no-access', say('share.lifts-no-access', { id: holder })),
     endsBySchedule && roles.length > 0 && warn('replaced', say('share.not-restored', params)),
+    !endsBySchedule && isReduced && warn('replaced', say('share.reduces', params)),
   )
 }
 

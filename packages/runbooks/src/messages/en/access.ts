@@ -246,6 +246,7 @@ export const access = {
   'share.ends-with-more':
     'This replaces {{names}}, so after the end date {{id}} would inherit more than they have now. Share it without a date.',
   'share.not-restored': 'This replaces {{names}}, which {{id}} does not get back after the end date',
+  'share.reduces': 'This replaces {{names}}, so {{id}} may do less with this guest than now',
   'share.lifts-no-access': 'This removes the NoAccess that {{id}} has on this guest',
   'share.more-by-pool': '{{id}} keeps further privileges through the pool of this guest',
   'share.role-undo': 'Removes the role {{role}}, unless it is in use',

@@ -234,6 +234,7 @@ export const access = translationOf<typeof english>()({
   'share.too-long': '{{id}} 还有其他权限，而 PVE 只支持整个账户过期。请选择六天内的日期，或选择新用户。',
   'share.ends-with-more': '这会替换 {{names}}，到期后 {{id}} 继承的权限将多于现在。请不设日期进行共享。',
   'share.not-restored': '这会替换 {{names}}，到期后不会为 {{id}} 恢复',
+  'share.reduces': '这会替换 {{names}}，{{id}} 对此客户机的权限将比现在少',
   'share.lifts-no-access': '这会移除 {{id}} 在此客户机上的 NoAccess',
   'share.more-by-pool': '{{id}} 通过此客户机的资源池仍拥有更多特权',
   'share.role-undo': '删除角色 {{role}}（仍在使用时保留）',
