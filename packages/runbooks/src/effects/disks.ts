@@ -7,7 +7,7 @@ import { volumeInUseMessage } from '../shared/volume-in-use.ts'
 import { lastBackupChecks } from './backups.ts'
 import type { DeletesDisks, MovesDisks } from '../effect.ts'
 import type { SafetyContext, EffectResult } from './result.ts'
-import { isInSnapshot, storedDisks } from './stored-disks.ts'
+import { isInSnapshot, storedDisks, type StoredDisk } from './stored-disks.ts'
 import { checkForeignSnapshots } from './zfs-snapshots.ts'
 
 export async function checkDiskDeletion(effect: DeletesDisks, context: SafetyContext): Promise<EffectResult> {
@@ -51,26 +51,24 @@ export async function checkDiskDeletion(effect: DeletesDisks, context: SafetyCon
 }
 
 export async function checkDiskMove(effect: MovesDisks, context: SafetyContext): Promise<EffectResult> {
+  const { guest } = effect
+  const result = await checkForeignSnapshots(await disksFreedBy(effect, context), guest, context.pve)
+  // Nobody expects a move to lose anything, so snapshots that cannot be ruled out count as lost.
+  const isUnlisted = result.checks.some(({ unchecked }) => unchecked)
+  const impact = { downtime: 'none', data: 'lost', says: say('safety.zfs-may-cost') } as const
+  return { ...(isUnlisted && { confirm: guest.name, impact }), ...result }
+}
+
+async function disksFreedBy(effect: MovesDisks, context: SafetyContext): Promise<StoredDisk[]> {
   const { pve } = context
   const { guest } = effect
   const values = (await pve.safety.config(guest)) ?? {}
-  if ('key' in effect) {
-    const moved = await storedDisks(values, context, ({ key }) => key === effect.key)
-    const result = await checkForeignSnapshots(moved, guest, pve)
-    // Nobody expects a move to lose anything, so snapshots that cannot be ruled out count as lost.
-    const isUnlisted = result.checks.some(({ unchecked }) => unchecked)
-    const impact = { downtime: 'none', data: 'lost', says: say('safety.zfs-may-cost') } as const
-    return { ...(isUnlisted && { confirm: guest.name, impact }), ...result }
-  }
+  if ('key' in effect) return storedDisks(values, context, ({ key }) => key === effect.key)
   const local = (await storedDisks(values, context, isInSnapshot)).filter(({ traits }) => traits?.kind === 'zfspool')
   // A replicated volume stays behind as the new replica.
   const isReplicated =
     local.length > 0 && (await pve.guest.replication(guest)).some(({ target }) => target === effect.target)
-  return checkForeignSnapshots(
-    local.filter(({ options }) => !isReplicated || isPveFalse(options['replicate'])),
-    guest,
-    pve,
-  )
+  return local.filter(({ options }) => !isReplicated || isPveFalse(options['replicate']))
 }
 
 /** Without quorum, PVE destroys the disks and then fails at the configuration (docs/dev/pve-behaviour.md §6.3). */

@@ -72,6 +72,7 @@ const replicatedTo = (target: string): Situation => ({ 'guest.replication': [{ i
 
 test.each<[string, 'POST' | 'DELETE', string, Record<string, string>, Situation, boolean]>([
   ['a live migration', 'POST', 'qemu/101/migrate', live, replicatedTo('cedar'), true],
+  ['one whose snapshots cannot be listed', 'POST', 'qemu/101/migrate', live, { 'node.runCommand': null }, true],
   ['one to a replica', 'POST', 'qemu/101/migrate', live, replicatedTo('beech'), false],
   [
     'one of a disk that is not replicated',

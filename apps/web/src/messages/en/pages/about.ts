@@ -33,7 +33,7 @@ export const about = {
   stepScriptRefusals:
     'Scripts: plans refuse more memory than any node has, a checksum line of another file, and a start that takes the node’s last network card. On PVE 9.3, a rollback that stops or starts the guest needs VM.PowerMgmt.',
   stepScriptPruning:
-    'Scripts: guest-backup only prunes with “prune”, and guest-disk-move only deletes a ZFS source with keepSource: false. These, and every change of a backup job or retention that deletes backups, need --confirm; --yes is not enough.',
+    'Scripts: guest-backup only prunes with “prune”, and guest-disk-move only deletes a ZFS source with keepSource: false. These, a live migration off ZFS without a replica, and every change of a backup job or retention that deletes backups, need --confirm; --yes is not enough.',
   stepScriptDefaults:
     'Scripts: an omitted field gets the form’s preset, which the plan’s “input” shows. Send the value to keep the former result: keep-daily and keep-weekly (backup-prune), retention (backup-job-create), undoIfUnreachable (guest-network), fix, copy, firstNumber and gib (guest-clones), system, cores, memory, firmware, agent, kvm, start and onboot (vm-create, disk-import), agent (guest-cloudinit-custom), forAll (guest-container-device), owners (a bind mount).',
   stepScriptNull:

@@ -33,7 +33,7 @@ export const about = translationOf<typeof english>()({
   stepScriptRefusals:
     '脚本：计划会拒绝超过任何节点容量的内存、属于其他文件的校验和行，以及会占用节点最后一块网卡的启动。在 PVE 9.3 上，会停止或启动客户机的回滚需要 VM.PowerMgmt。',
   stepScriptPruning:
-    '脚本：guest-backup 只有在指定“prune”时才清理备份，guest-disk-move 只有在 keepSource: false 时才删除 ZFS 源卷。这些操作，以及任何会删除备份的备份作业或保留策略更改，都需要 --confirm，仅有 --yes 不够。',
+    '脚本：guest-backup 只有在指定“prune”时才清理备份，guest-disk-move 只有在 keepSource: false 时才删除 ZFS 源卷。这些操作、没有副本时从 ZFS 在线迁移，以及任何会删除备份的备份作业或保留策略更改，都需要 --confirm，仅有 --yes 不够。',
   stepScriptDefaults:
     '脚本：省略的字段会采用表单的预设值，可在计划的“input”中查看。要保持原有结果，请明确发送：keep-daily 和 keep-weekly（backup-prune）、retention（backup-job-create）、undoIfUnreachable（guest-network）、fix、copy、firstNumber 和 gib（guest-clones）、system、cores、memory、firmware、agent、kvm、start 和 onboot（vm-create、disk-import）、agent（guest-cloudinit-custom）、forAll（guest-container-device）、owners（绑定挂载）。',
   stepScriptNull:
