@@ -24,6 +24,8 @@ export type RunbookTraits = {
     | 'disk-space'
     /** A share, directory or device, with its test. */
     | 'attachment'
+  /** What it destroys is in a backup of the guest, unlike a detached disk or a snapshot. */
+  backupSaves?: true
 }
 
 /** Kept apart from the runbooks, which the first page does not load. A runbook without a row does not compile. */
@@ -36,7 +38,7 @@ const traits: Readonly<Record<string, RunbookTraits>> = {
   'application-keep': { section: 'updates', result: 'application' },
   'application-recheck': { section: 'updates', result: 'application' },
   'application-restart': { section: 'guests' },
-  'application-rollback': { section: 'updates', result: 'application' },
+  'application-rollback': { section: 'updates', result: 'application', backupSaves: true },
   'application-update': { section: 'updates', result: 'application' },
   'backup-delete': { section: 'backups' },
   'backup-job-add-guest': { section: 'backups' },
@@ -108,7 +110,7 @@ const traits: Readonly<Record<string, RunbookTraits>> = {
   'guest-config': { section: 'guests', result: 'guest-setting' },
   'guest-container-device': { section: 'guests', result: 'guest-setting' },
   'guest-cpu-limit': { section: 'guests', result: 'guest-setting' },
-  'guest-delete': { section: 'guests' },
+  'guest-delete': { section: 'guests', backupSaves: true },
   'guest-device-add': { section: 'guests' },
   'guest-device-remove': { section: 'guests' },
   'guest-discard': { section: 'guests' },
@@ -139,9 +141,9 @@ const traits: Readonly<Record<string, RunbookTraits>> = {
   'guest-repair-network': { section: 'guests' },
   'guest-repair-start': { section: 'guests' },
   'guest-rescue': { section: 'guests' },
-  'guest-restore': { section: 'guests' },
+  'guest-restore': { section: 'guests', backupSaves: true },
   'guest-restore-elsewhere': { section: 'guests', result: 'recovered-guest' },
-  'guest-rollback': { section: 'guests' },
+  'guest-rollback': { section: 'guests', backupSaves: true },
   'guest-secure-boot-certificates': { section: 'guests' },
   'guest-share': { section: 'guests', tab: 'users', result: 'sign-in' },
   'guest-snapshot': { section: 'guests' },

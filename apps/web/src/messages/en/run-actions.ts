@@ -5,8 +5,6 @@ export const runActions = {
   noTemplates: 'The node has no list of templates yet. In its shell, run: pveam update',
   mapping: 'mapping',
   backupFirst: 'Back up first',
-  backupFirstKeeps:
-    '(A new backup can make PVE delete older ones. Check in its plan that the backup to be restored is not one of them.)',
   moreActions: 'More actions',
   backToPlan: 'Back to “{{title}}”',
   fullPlan: 'Full plan',

@@ -7,7 +7,6 @@ export const runActions = translationOf<typeof english>()({
   noTemplates: '该节点还没有模板列表。请在其 shell 中运行：pveam update',
   mapping: '映射',
   backupFirst: '先备份',
-  backupFirstKeeps: '（新备份可能导致 PVE 删除旧备份。请在备份的执行计划中确认要还原的备份不在其中。）',
   moreActions: '更多操作',
   backToPlan: '返回“{{title}}”',
   fullPlan: '完整执行计划',

@@ -171,8 +171,8 @@ function Shown({ view, plan, runRequest, onBack, summary }: Props) {
           plan={{ ...plan, checks: plan.checks.filter((check) => check !== reason) }}
           showsValues={showsValues}
         />
-        {plan.impact.data === 'lost' && plan.subject.kind === 'guest' && (
-          <BackupFirst vmid={plan.subject.id} restores={plan.runbook === 'guest-restore'} />
+        {plan.impact.data === 'lost' && plan.subject.kind === 'guest' && traitsOf(plan.runbook).backupSaves && (
+          <BackupFirst vmid={plan.subject.id} />
         )}
         {plan.saves && <SavePointOffer vmids={plan.saves} title={title} onSaved={view.again} />}
         {plan.runbook === 'many' && <PerNode />}
@@ -253,7 +253,7 @@ const leadOf = ({ blocked, checks, missing }: NonNullable<PlanView['plan']>) => 
 }
 
 /** Offers a backup before a change that destroys data. */
-function BackupFirst({ vmid, restores }: { vmid: string; restores: boolean }) {
+function BackupFirst({ vmid }: { vmid: string }) {
   const t = useT()
   const cluster = useClusterId()
   return (
@@ -261,8 +261,6 @@ function BackupFirst({ vmid, restores }: { vmid: string; restores: boolean }) {
       <Link {...paths.askRun(cluster, { runbook: 'guest-backup', vmid })} className="link">
         {t('run:backupFirst')}
       </Link>
-      {/* With few backups kept, the new one takes the place of the oldest. */}
-      {restores && <span className="text-ink-2"> {t('run:backupFirstKeeps')}</span>}
     </p>
   )
 }

@@ -13,7 +13,7 @@ import * as z from 'zod'
 import { pveAct, type PveAct } from '../../acts.ts'
 import { formerBackupChecks } from '../../backup-job/preview.ts'
 import { unmountableSnapshots } from '../../backup-job/subvolumes.ts'
-import { block, defineRunbook, inform, listChecks, ok, warn } from '../../define-runbook.ts'
+import { block, defineRunbook, inform, listChecks, ok, warn, advise } from '../../define-runbook.ts'
 import { takesSpace } from '../../effect.ts'
 import { choice, guest, storage, toggle } from '../../form/fields.ts'
 import { bestStorage } from '../../form/suggest.ts'
@@ -80,6 +80,8 @@ type Readings = GuestReadings & {
   /** Disks that are excluded, and bind mounts. */
   leftOut: readonly string[]
   bound: readonly string[]
+  /** Detached disks, which no backup holds. */
+  unused?: readonly string[]
   /** PVE uses suspend mode instead of the requested snapshot mode. */
   suspends: boolean | null
   /** The storage also holds the guest's disks. */
@@ -127,6 +129,7 @@ export const guestBackup = defineRunbook<z.infer<typeof Input>, Readings>({
       running: running ?? null,
       isSame: own.includes(storage),
       ...excludedDisksIn(guest, values),
+      unused: parseDisks(values).flatMap(({ key, role }) => (role === 'unused' ? key : [])),
       suspends,
       gone: [
         ...(await readBackupProblems(guest, mode, pve)),
@@ -153,6 +156,8 @@ export const guestBackup = defineRunbook<z.infer<typeof Input>, Readings>({
       readings.refused.length > 0 && block('disks', say('backup.refused', { storages: readings.refused.join(', ') })),
       deviceProblemChecks(readings.gone),
       excludedDiskChecks(readings),
+      readings.unused?.[0] !== undefined &&
+        advise('unused', say('backup.left-out-unused', { disks: readings.unused.join(', ') })),
       readings.isSame && warn('same', say('backup.same-storage', { storage: input.storage })),
       keptChecks(input.storage, readings),
       readings.guest && formerBackupChecks({ ...readings.guest, ...readings.kept }),
@@ -228,7 +233,11 @@ export async function fallsBackToSuspend(guest: GuestNow, values: ConfigValues, 
   return unable.length > 0
 }
 
-async function readKept({ vmid, node, kind }: GuestNow, { storage, prune }: { storage: string; prune: boolean }, pve: PveReader): Promise<Retention> {
+async function readKept(
+  { vmid, node, kind }: GuestNow,
+  { storage, prune }: { storage: string; prune: boolean },
+  pve: PveReader,
+): Promise<Retention> {
   const [rules, files] = await Promise.all([
     pve
       .get('/nodes/{node}/vzdump/defaults', { node, storage })

@@ -61,6 +61,7 @@ testWarnings('guest-restore', over, [
 ])
 
 testWarnings('guest-backup', { ...backUp, guest: { kind: 'lxc' } }, [
+  ['a disk is detached', { config: { unused0: 'fast:vm-101-disk-1' } }, 'backup.left-out-unused'],
   ['a volume is left out', { config: { mp0: 'fast:vm-101-disk-1,mp=/data' } }, 'backup.left-out'],
   ['a bind mount is left out', { config: { mp0: '/srv,mp=/data' } }, 'backup.left-out-bind'],
 ])

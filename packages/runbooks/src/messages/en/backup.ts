@@ -45,6 +45,7 @@ export const backup = {
   'check.backup-other-key': 'No good backup: the one of {{day}} on {{storage}} needs another encryption key',
   'check.backup-damaged': 'No good backup: the one of {{day}} on {{storage}} is damaged',
   'backup.left-out': 'Not in the backup: {{disks}}',
+  'backup.left-out-unused': 'Not in the backup, because they are detached: {{disks}}',
   'backup.left-out-bind': 'Not in the backup, because they are directories of the node (bind mounts): {{disks}}',
   'backup.btrfs-subvolume':
     '{{disk}} is a btrfs subvolume, which PVE cannot back up in snapshot mode. Choose another mode.',

@@ -23,8 +23,10 @@ export const backup = translationOf<typeof english>()({
   'backup.room': '{{storage}} 上有该客户机的 {{count}} 个备份，最多保留 {{most}} 个。不会删除任何备份。',
   'backup.none-deleted': '{{storage}} 为每台客户机保留 {{most}} 个备份。不会删除任何备份。',
   'backup.deletes_other': '{{storage}} 为每台客户机保留 {{most}} 个备份。PVE 会删除 {{count}} 个：{{days}}',
-  'backup.over-limit': '现在不会删除任何备份。{{storage}} 为每台客户机保留 {{most}} 个，之后的备份作业可能会删除未受保护的备份。',
-  'backup.at-limit': '{{storage}} 为每台客户机保留 {{most}} 个备份，此次备份会取代较旧的备份。要同时保留，需要该存储上的 Datastore.Allocate 权限。',
+  'backup.over-limit':
+    '现在不会删除任何备份。{{storage}} 为每台客户机保留 {{most}} 个，之后的备份作业可能会删除未受保护的备份。',
+  'backup.at-limit':
+    '{{storage}} 为每台客户机保留 {{most}} 个备份，此次备份会取代较旧的备份。要同时保留，需要该存储上的 Datastore.Allocate 权限。',
   'backup.limit-reached': '{{storage}} 不再保留该客户机的更多备份。请重新开始，查看会删除哪个备份。',
   'backup.pruning-skipped': '不会删除任何备份：{{storage}} 设有保留规则，但其账户无权清理',
   'backup.pruning-fails': '备份会完成，但 PVE 会将其报告为失败：{{storage}} 设有保留规则，而其账户无权清理',
@@ -38,6 +40,7 @@ export const backup = translationOf<typeof english>()({
   'check.backup-other-key': '没有可用的备份：{{storage}} 上 {{day}} 的备份需要另一个加密密钥',
   'check.backup-damaged': '没有完好的备份：{{storage}} 上 {{day}} 的备份已损坏',
   'backup.left-out': '不在备份中：{{disks}}',
+  'backup.left-out-unused': '以下磁盘已分离，不在备份中：{{disks}}',
   'backup.left-out-bind': '不在备份中，因为是节点上的目录（绑定挂载）：{{disks}}',
   'backup.btrfs-subvolume': '{{disk}} 是 btrfs 子卷，PVE 无法以快照模式备份。请选择其他模式。',
   'backup.suspends': '该容器无法创建快照。PVE 会改为短暂暂停容器，并需要空间存放一份未压缩的副本。',
