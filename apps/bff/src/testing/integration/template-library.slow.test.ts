@@ -29,7 +29,7 @@ test("a template's notes show which image it was made from", async () => {
     unread: null,
   } satisfies Partial<Record<keyof TemplateRow, unknown>>)
   // Its name resembles an image, but its notes do not name one.
-  expect(await rowOf(901)).toMatchObject({ kind: 'lxc', origin: null, createdAt: null })
+  expect(await rowOf(901)).toMatchObject({ kind: 'lxc', origin: null, createdAt: 1_760_000_901 })
 })
 
 test('linked clones, which need the template’s disk, are distinguished from copies', async () => {

@@ -159,7 +159,14 @@ test("several clones wait for PVE's locks, and each starts when its disk has gro
 })
 
 test('after a failure the other clones remain, and the failed one continues from its last step', async () => {
-  const { id } = await world.start('guest-clones', { vmid: 901, name: 'part', count: 3, first: 350, start: false })
+  const { id } = await world.start('guest-clones', {
+    vmid: 901,
+    name: 'part',
+    count: 3,
+    first: 350,
+    start: false,
+    keepHostKeys: true,
+  })
   await eventually(async () => {
     world.steward.clock.jump(1)
     return (await world.read(id)).runs.some(({ state }) => state === 'succeeded')
