@@ -40,8 +40,8 @@ export function guestReader(
     lxcValues: starts.lxcValues,
     runningBeside: starts.runningBeside,
     async find(vmid) {
-      const found = shared?.guest ? shared.guest(vmid) : findGuest(context, guestStatusReader(context, onGuest), vmid)
-      return markDuplicateName(clusterView(), await found)
+      const found = await (shared?.guest?.(vmid) ?? findGuest(context, guestStatusReader(context, onGuest), vmid))
+      return markDuplicateName(clusterView(), found)
     },
     ownerOf: async (vmid, options) => vmids.ownerOf(vmid, options),
     config: async (guest) => readConfig(api(), guest, onConfig),
