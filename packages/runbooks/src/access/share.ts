@@ -187,7 +187,8 @@ function replacementChecks(
   const roles = removals.map(({ id }) => parsePermissionId(id).role)
   const had = privilegesOf(config, holder, path)
   const endsWithMore = [...privilegesOf(withChanges(config, removals), holder, path)].some((name) => !had.has(name))
-  const isReduced = roles.length > 0 && !had.isSubsetOf(privilegesOf(withChanges(config, changes), holder, path))
+  const has = privilegesOf(withChanges(config, changes), holder, path)
+  const isReduced = roles.length > 0 && [...had].some((name) => !has.has(name))
   const params = { id: holder, names: listNames(roles) }
   if (endsBySchedule && endsWithMore) return [block('replaced', say('share.ends-with-more', params))]
   return listChecks(
