@@ -1,3 +1,4 @@
+import { runCommand } from '../locators.ts'
 import { navigate } from '../navigate.ts'
 import { accessibilityViolations } from '../page-checks.ts'
 import { expect, test } from '../world.ts'
@@ -30,6 +31,8 @@ test('a container gets a share and a GPU, each tested as the user of its service
   await navigate(page, '/c/home-lab/guests/104/attach')
   await page.getByRole('radio', { name: /photos/ }).check()
   await add.click()
+  // An NFS share needs the line that refuses a start without it.
+  await runCommand(page).click(soon)
   await expect(headline).toHaveText('paperless can read /mnt/photos, but not write', soon)
   await expect(page.getByText('On the NAS, give user ID 101000 access')).toBeVisible()
 
