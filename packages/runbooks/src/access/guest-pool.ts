@@ -12,7 +12,9 @@ import { moveStep, reviewMoves } from './pool-moves.ts'
 const Input = z.object({
   vmid: guestField(),
   /** The new pool. With null, the guest leaves its pool. */
-  pool: poolField({ none: 'setting.no-pool', clears: true, suggest: ({ guest }) => guest?.pool ?? '' }).nullable().optional(),
+  pool: poolField({ none: 'setting.no-pool', clears: true, suggest: ({ guest }) => guest?.pool ?? '' })
+    .nullable()
+    .optional(),
 })
 type Readings = GuestReadings & {
   from: string | null

@@ -175,7 +175,8 @@ function cardLine(now: ReturnType<typeof parseNetwork> | null, mac: string | nul
   )
 }
 
-const toText = (value: string | boolean | null): string | null => (typeof value === 'boolean' ? (value ? '1' : '0') : value)
+const toText = (value: string | boolean | null): string | null =>
+  typeof value === 'boolean' ? (value ? '1' : '0') : value
 
 type Drives = NonNullable<DesiredGuest['cdroms']>
 function cdLines(config: ConfigValues, now: Drives, wanted: Drives | undefined): Record<string, string | null> {
@@ -238,7 +239,9 @@ function changedDisk(key: string, now: DesiredDisk, wanted: DesiredDisk): Partia
     grow: size === null || size === before ? [] : [{ disk: key, gib: size / gibibyte }],
     drives: diskOptions.flatMap((option) => {
       const value = wanted[option]
-      return value === undefined || value === (now[option] ?? null) ? [] : [{ drive: key, option, value: toText(value) }]
+      return value === undefined || value === (now[option] ?? null)
+        ? []
+        : [{ drive: key, option, value: toText(value) }]
     }),
   }
 }

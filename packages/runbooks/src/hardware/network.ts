@@ -24,7 +24,8 @@ import { cardDependentChecks, readCardDependents, type CardDependents } from './
 import { reachabilityRollback, withReachabilityCheck } from './reachability-steps.ts'
 
 /** Windows has no VirtIO driver of its own. */
-export const defaultCardModel = ({ ostype = '' }: ConfigValues): 'e1000' | 'virtio' => (isWindows(ostype) ? 'e1000' : 'virtio')
+export const defaultCardModel = ({ ostype = '' }: ConfigValues): 'e1000' | 'virtio' =>
+  isWindows(ostype) ? 'e1000' : 'virtio'
 
 const Input = z
   .object({
@@ -41,7 +42,9 @@ const Input = z
       help: 'hardware.vlan-why',
       clears: true,
       suggest: (about) => formCardSettings(about)?.options['tag'] ?? '',
-    }).nullable().optional(),
+    })
+      .nullable()
+      .optional(),
     model: choice(
       [
         { value: 'virtio', label: 'hardware.model-virtio' },

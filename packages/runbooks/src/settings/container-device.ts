@@ -54,7 +54,9 @@ const Input = z.object({
     help: 'setting.device-group-why',
     clears: true,
     suggest: (about) => deviceIn(about)?.options['gid'] ?? '',
-  }).nullable().optional(),
+  })
+    .nullable()
+    .optional(),
   readOnly: toggle({
     label: 'setting.read-only',
     advanced: true,

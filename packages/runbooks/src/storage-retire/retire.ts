@@ -113,11 +113,14 @@ export const storageRetire = defineRunbook<Input, Readings>({
   impact({ storage }, readings) {
     const { data, says } = storageRemove.impact({ storage }, readings.removal)
     const deletes = readings.users.some(({ snapshots }) => snapshots.length > 0)
-    return worstImpact({
-      downtime: relocationsOf(readings).some(needsRestart) ? 'restart' : 'none',
-      data: deletes ? 'lost' : data,
-      says: deletes && data !== 'lost' ? say('storage-retire.costs') : says,
-    }, ...readings.jobs.map(({ retention }) => retentionImpact(retention)))
+    return worstImpact(
+      {
+        downtime: relocationsOf(readings).some(needsRestart) ? 'restart' : 'none',
+        data: deletes ? 'lost' : data,
+        says: deletes && data !== 'lost' ? say('storage-retire.costs') : says,
+      },
+      ...readings.jobs.map(({ retention }) => retentionImpact(retention)),
+    )
   },
   next: (_, { jobs }) =>
     jobs.map(({ id, name }) => ({

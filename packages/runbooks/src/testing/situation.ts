@@ -181,7 +181,15 @@ function guestAnswers({ guest, other, config, pending = {}, tasks = [] }: Situat
   }
 }
 
-const healthyNode = { online: true, memoryFree: 16 * gib, memoryMax: 64 * gib, cpus: 8, version: '9.2.1', maintenance: false, hvm: true }
+const healthyNode = {
+  online: true,
+  memoryFree: 16 * gib,
+  memoryMax: 64 * gib,
+  cpus: 8,
+  version: '9.2.1',
+  maintenance: false,
+  hvm: true,
+}
 
 function nodeAnswers(situation: Situation): Answers {
   const { quorate = true } = situation
