@@ -124,6 +124,15 @@ testGuard('node-rebuild', 'start-guest-101', beforeStart, [
   ['the pool of its directory is not imported', installed(), 'rebuild.not-mounted'],
   ['the disk of its directory is not mounted', { 'storage.whyInactive': 'not mounted' }, 'storage-config.inactive'],
 ])
+const withoutPassword = combine(
+  singleNode,
+  formerly({ config: { scsi0: survivor, cipassword: '<redacted>' } }),
+  withVolumes(survivor),
+)
+const withPassword = combine(isBack, { config: { cipassword: '**********' } })
+testGuard('node-rebuild', 'start-guest-101', { ...withoutPassword, atStep: withPassword }, [
+  ['its backup has not supplied the password', { config: { cipassword: null } }, 'rebuild.hold-secrets'],
+])
 testGuard('node-rebuild', 'start-onboot-101', beforeStart, [
   ['another guest has its VMID', { config: otherIdentity }, 'rebuild.guest-changed'],
 ])

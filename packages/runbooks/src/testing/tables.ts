@@ -92,6 +92,7 @@ const onlyKnownLate = {
   'guest-discard delete.changed': 'the guest can only start once the run has moved it',
   'node-rebuild rebuild.guest-changed': 'the guest can only be read once the run has brought it or its node back',
   'node-rebuild rebuild.hold-copy': 'a copy that was off at the plan may start during the restores',
+  'node-rebuild rebuild.hold-secrets': 'the plan names them, and the run itself adds the storage with the backup',
   'node-rebuild rebuild.no-group': 'the run itself connects the iSCSI target',
   'node-rebuild rebuild.no-room': 'the plan warns, and earlier restores take an unknown part of the room',
   'node-rebuild restore.full': 'the run itself adds the storage, and its restores fill it',
