@@ -170,6 +170,8 @@ export const inputNotes: Partial<Record<RunbookId, readonly [summary: string, fi
       gib: { text: 'The size of the boot disk, in GiB. Default: that of the source', unit: 'GiB' },
       start: 'Starts the clone',
       wait: 'With `start`: waits until the guest agent reports an address',
+      keepHostKeys:
+        'A container keeps the SSH host keys of its source. Default: false, which needs `start` and a manual step',
       recheck: 'Also checks that the VMID and the IP addresses are free',
     },
   ],

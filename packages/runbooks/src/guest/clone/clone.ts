@@ -14,9 +14,11 @@ import {
 } from '@steward/pve-format'
 import * as z from 'zod'
 import { pveAct, type PveAct } from '../../acts.ts'
+import { receiptPermission } from '../../channel/receipt.ts'
+import { containerKeysStep } from '../ssh-keys/container-step.ts'
 import { detachAgentFileSteps } from '../config/detach-agent-file.ts'
 import { DriveMove, moveDrivePermissions, moveDriveSteps } from '../config/move-cloud-init-drive.ts'
-import { defineRunbook, listChecks, noImpact, type Permission } from '../../define-runbook.ts'
+import { block, defineRunbook, listChecks, noImpact, type Permission } from '../../define-runbook.ts'
 import { takesSpace } from '../../effect.ts'
 import { secret, type Secret } from '../../form/fields.ts'
 import type { GuestNow, PveReader, VmidReferences } from '../../pve-reader.ts'
@@ -59,6 +61,7 @@ const Input = z.object({
   start: z.boolean().default(false),
   /** Wait until the guest agent reports an address. */
   wait: z.boolean().default(false),
+  keepHostKeys: z.boolean().optional(),
   /** Checks that its VMID and addresses are still free. The wizard has only done so for its own run. */
   recheck: z.literal(true).optional(),
 })
@@ -68,6 +71,8 @@ export type CloneReadings = GuestReadings & {
   /** Missing in a forecast, and in the runs of earlier releases. */
   references?: VmidReferences
   conflicts?: { vmid: VmidReadings | null; addresses: AddressReadings | null }
+  /** PVE copies the private SSH host keys of a container. */
+  renewsHostKeys?: true
   /** The source's configuration, which the clone starts with. */
   config: Readonly<Record<string, string>>
 }
@@ -78,7 +83,7 @@ export const guestClone = defineRunbook<CloneInput, CloneReadings>({
   input: Input,
   subject: ({ newid }) => ({ kind: 'guest', id: String(newid) }),
   locks: ({ vmid }) => [{ kind: 'guest', id: String(vmid), shared: true }],
-  async read({ vmid, newid, lines, recheck }, pve) {
+  async read({ vmid, newid, lines, recheck, keepHostKeys }, pve) {
     const readings = await readGuest(vmid, pve)
     const config = readings.guest ? (await pve.guest.config(readings.guest)).values : {}
     const references = await pve.cluster.vmidReferences([newid], { unlessInBatch: true })
@@ -94,11 +99,12 @@ export const guestClone = defineRunbook<CloneInput, CloneReadings>({
       config,
       disk: systemDisk(config),
       ...(!isInUse && { references }),
+      ...(readings.guest?.kind === 'lxc' && !keepHostKeys && { renewsHostKeys: true }),
     }
   },
   title: ({ vmid, newid, name }, { guest }) =>
     say('clone.title-one', { source: guestTitleParams(vmid, guest).name, name, vmid: newid }),
-  checks: ({ newid }, { conflicts, ...readings }) =>
+  checks: ({ newid, start }, { conflicts, ...readings }) =>
     listChecks(
       editableGuestChecks(readings),
       qemuRespondsChecks(readings),
@@ -106,6 +112,7 @@ export const guestClone = defineRunbook<CloneInput, CloneReadings>({
         ? vmidChecks(newid, conflicts.vmid, readings.guest?.kind)
         : vmidReferenceChecks(readings.references, readings.guest?.kind ?? 'qemu'),
       conflicts?.addresses && addressChecks(conflicts.addresses),
+      readings.renewsHostKeys && !start && block('start', say('clone.keys-need-start')),
     ),
   steps(wanted, readings) {
     const source = requireGuest(readings)
@@ -123,6 +130,9 @@ export const guestClone = defineRunbook<CloneInput, CloneReadings>({
         ? [growStep(made, { disk, gib: wanted.gib, now: diskGibOf(config[disk]) })]
         : []),
       ...(wanted.start ? [startStep(made, signInLater(wanted, config)), ...addressStep(made, wanted, config)] : []),
+      ...(readings.renewsHostKeys
+        ? [containerKeysStep({ node: made.node, guests: [made], user: 'root', keys: [], renewsHostKeys: true })]
+        : []),
       ...(wanted.detachAgentFile ? detachAgentFileSteps(made) : []),
     ]
   },
@@ -132,7 +142,11 @@ export const guestClone = defineRunbook<CloneInput, CloneReadings>({
       takesSpace({ node: requireGuest(readings).node, storage: full?.storage ?? storage }, 'growth', null),
     ),
   impact: () => noImpact,
-  permissions: [clonePermissions],
+  permissions: [
+    clonePermissions,
+    ({ target }, { guest, renewsHostKeys }) =>
+      renewsHostKeys && guest ? [receiptPermission(target ?? guest.node)] : [],
+  ],
   next: ({ newid, name, lines, start }, { config }) =>
     start && staticIpv4Of({ ...config, ...lines }) !== null && imageIgnoringFirstAddress(config) !== null
       ? [

@@ -268,6 +268,8 @@ function cloneOf(wanted: Wanted, readings: Readings, at: number): CloneInput {
     ...(password && { password }),
     ...(gib !== undefined && { gib }),
     start,
+    // One later step serves all the containers of a node.
+    ...(readings.guest?.kind === 'lxc' && { keepHostKeys: true }),
     // With more clones, each would delay the others.
     wait: wanted.count <= atOnceMost,
   }

@@ -82,11 +82,21 @@ test.for([
   expect(JSON.stringify((await plannedStep('container-clone-keys', 'containers-alder', child)).act)).toMatch(commands)
 })
 
+const oneClone: Situation = { input: { vmid: 101, newid: 102, name: 'web-1', start: true }, guest: clones.guest ?? {} }
+testChecks('guest-clone', oneClone, [
+  ['a container stays off with the host keys of its source', { input: { start: false } }, 'clone.keys-need-start'],
+  ['it is to keep them', { input: { start: false, keepHostKeys: true } }, null],
+])
+
+test('a single clone of a container gets new host keys too', async () => {
+  expect(JSON.stringify((await plannedStep('guest-clone', 'containers-alder', oneClone)).act)).toContain('ssh-keygen')
+})
+
 test('container clones get their keys in one later run, and not as a setting', async () => {
   const { book, input, plan } = await planIn('guest-clones', clones)
   const runs = book.batch?.(input, plan.readings).runs
   expect(runs).toMatchObject([
-    { stage: 0 },
+    { stage: 0, input: { keepHostKeys: true } },
     { stage: 0 },
     { stage: 1, input: { guests: [{ vmid: 102 }, { vmid: 103 }] } },
   ])

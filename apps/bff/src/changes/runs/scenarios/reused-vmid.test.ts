@@ -30,7 +30,13 @@ test.each(['9.3', '9.2'])('on PVE %s, an undo leaves a new guest with the same V
 
 test('old results neither list a new guest nor offer anything for it', async () => {
   world = await openWorldOf({ nodes: [{ name: 'pve1' }], storages: [thin], guests: [container] })
-  const clone = await world.run('guest-clone', { vmid: 101, name: 'copy', newid: 116, full: { storage: null } })
+  const clone = await world.run('guest-clone', {
+    vmid: 101,
+    name: 'copy',
+    newid: 116,
+    full: { storage: null },
+    keepHostKeys: true,
+  })
   const edit = await world.run('guest-config', { vmid: 116, onboot: true })
   await replace(116, { name: 'payroll' })
   await passTime(world, 15)
