@@ -83,7 +83,9 @@ test('the library shows outdated templates and what blocks a removal, and rebuil
     timeout: 60_000,
   })
   await navigate(page, '/c/home-lab/guests/templates')
-  await expect(page.getByRole('row', { name: /debian-13-template-2/ })).toContainText('up to date')
+  const rebuilt = page.getByRole('row', { name: /debian-13-template-2/ })
+  await rebuilt.getByRole('button', { name: 'Ask the vendor' }).click()
+  await expect(rebuilt).toContainText('up to date')
   await expect(page.getByRole('row', { name: /debian-13-template 900/ })).toBeVisible()
   await page.getByRole('link', { name: 'New template' }).click()
   await expect(mirror).toHaveValue('ustc')
