@@ -56,7 +56,8 @@ function Known({ guest }: { guest: GuestRow }) {
 
 /** Why a guest cannot report its addresses. Only a running guest can; a paused or crashed one does not respond. */
 function whyNot({ state }: GuestRow, t: T): string | null {
-  if (state === 'running') return null
+  // A guest without statistics may well answer.
+  if (state === 'running' || state === 'unknown') return null
   return t(state === 'stopped' || state === 'suspended' ? 'guest:agentNo-guestOff' : 'guest:agentNo-standing')
 }
 
