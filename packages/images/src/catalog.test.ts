@@ -118,3 +118,8 @@ test('new notes replace old ones, and keep other text', () => {
   expect(parseTemplateNotes(after)).toMatchObject({ template: 'web', build: null, created: '2026-12-18' })
   expect(replaceTemplateNotes('', notes)).toBe(formatTemplateNotes(notes))
 })
+
+test('notes have no query of a URL, which may be a secret', () => {
+  const text = formatTemplateNotes({ ...notes, source: `${notes.source}?token=hunter2` })
+  expect(parseTemplateNotes(text)).toEqual(notes)
+})

@@ -46,7 +46,8 @@ export const formatTemplateNotes = ({
     ...line('Template', template),
     ...line('Image', image === null ? name : `${name} (${image})`),
     ...line('Build', build),
-    ...line('Source', source),
+    // Everybody who sees the template or a clone reads this, and a signed link has its secret in the query.
+    ...line('Source', source.replace(/\?.*/s, '')),
     ...(sum ? line(sum.algorithm.toUpperCase(), sum.value) : []),
     ...line('User', user),
     ...line('Guest agent', agent === null ? null : agent ? 'installed' : 'not installed'),

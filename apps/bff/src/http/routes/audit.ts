@@ -1,6 +1,6 @@
 import type { AuditLine, AuditRow } from '@steward/contracts'
 import type { FastifyRequest } from 'fastify'
-import { maskGuestSecrets } from '@steward/pve-format'
+import { maskGuestSecrets, maskUrlQueries } from '@steward/pve-format'
 import { withoutGuestReport } from '../../data/store/migrations/remove-guest-logs.ts'
 import { auditPageSize, runIdOfAuditRow, type AuditLog } from '../../data/store/tables/audit.ts'
 import type { RunStore } from '../../data/store/tables/runs.ts'
@@ -39,7 +39,7 @@ export function auditHandlers({
     return async (row) => {
       const viewer = viewers.find(({ cluster }) => cluster.record.id === row.cluster)
       if (row.user === (viewer ?? viewers[0])?.user) return row
-      const masked = maskGuestSecrets(withoutGuestLogs(row))
+      const masked = maskUrlQueries(maskGuestSecrets(withoutGuestLogs(row)), row)
       // A search must not reveal what is masked.
       if (masked !== row && !JSON.stringify(masked).toLowerCase().includes(text.trim().toLowerCase())) return null
       if (!viewer) return viewers.every(({ seesAll }) => seesAll) ? masked : null

@@ -71,6 +71,17 @@ test('the file gets a name that PVE accepts, on a storage that is prepared for i
   expect(refused.missing.map(({ privilege }) => privilege)).toContain('Sys.AccessNetwork')
 })
 
+test('only its owner reads the query of a download’s URL', async () => {
+  const url = 'https://downloads.example.org/signed.qcow2?token=hunter2'
+  const { id } = await world.run('storage-download', { ...place, content: 'import', url })
+  const auditor = world.steward.browser()
+  await auditor.signIn(cluster, 'auditor@pve')
+  const shown = JSON.stringify(await auditor.call('readRun', { params: { cluster, run: String(id) } }))
+  expect(shown).toContain('signed.qcow2')
+  expect(shown).not.toContain('hunter2')
+  expect(JSON.stringify(await world.read(id))).toContain('hunter2')
+})
+
 test('a sign-in page is stored neither as an ISO image nor as a template', async () => {
   const at = (content: string, file: string) =>
     world.plan('storage-download', { ...place, content, url: `https://downloads.example.org/${file}` })
