@@ -1,3 +1,3 @@
 /** Whether Steward has created this user or API token for itself. */
 export const isOwnHolder = (holder: string): boolean =>
-  /^steward(-board|-test)?@pve(!|$)|!steward-(schedule|ups)-/.test(holder)
+  /^steward(-backups|-board|-test)?@pve(!|$)|!steward-(schedule|ups)-/.test(holder)

@@ -20,6 +20,8 @@ import type { ActorTokens } from './runs/actor-tokens.ts'
 
 /** The API token that lists backups while nobody is signed in. PVE hides them from one that can only read. */
 export type BackupToken = {
+  /** It stays the same when the token is replaced. */
+  id: string
   /** null unless the cluster has the token. */
   idIn: (cluster: string) => string | null
   authIn(cluster: string): PveAuth | null
@@ -63,6 +65,7 @@ export async function createBackupToken(database: Database, tokens: ActorTokens)
   }
 
   return {
+    id,
     authIn,
     removalSteps,
     idIn: (cluster) => authIn(cluster) && id,

@@ -76,7 +76,7 @@ export const Reinstallation = z.discriminatedUnion('state', [
 export type Reinstallation = z.infer<typeof Reinstallation>
 
 export const BrokenAccess = z.object({
-  kind: z.enum(['reading', 'restore-test', 'schedule', 'board', 'ups', 'notifications', 'ssh', 'device']),
+  kind: z.enum(['reading', 'restore-test', 'backups', 'schedule', 'board', 'ups', 'notifications', 'ssh', 'device']),
   name: z.string().describe('Of the token, board, node or device.'),
   title: TranslatableMessage.nullable().describe('Of a schedule.'),
   isRenewable: z.boolean().describe('Whether `renewOwnAccess` repairs it.'),

@@ -51,7 +51,7 @@ export const savedSettings = {
     response: (r) => r.OwnAccess,
   },
   renewOwnAccess: {
-    summary: 'Create the lost tokens of schedules, boards and restore tests again',
+    summary: 'Create the lost tokens of schedules, boards, restore tests and the list of backups again',
     access: 'admin',
     params: nodeParams,
     response: (r) => r.OwnAccess,

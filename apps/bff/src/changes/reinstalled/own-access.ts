@@ -57,17 +57,24 @@ const readingToken: Finder = async (_, { cluster }) => {
   return state.state === 'token-refused' ? [{ name: tokenId ?? '' }] : []
 }
 
+/** Steward drops a token when the new certificate is confirmed, so only the former users show that there was one. */
+async function hadToken({ cluster }: Actor, node: string, token: string): Promise<boolean> {
+  const former = await cluster.installations.toRebuild(node, true)
+  const users = former?.replies[savedReplyKey('/access/users', { full: true })]
+  return JSON.stringify(users ?? []).includes(splitTokenId(token).tokenid)
+}
+
 const restoreTestToken: Finder = async ({ runs: { testToken, reinstalledSchedules }, auditSettings }, admin, node) => {
   const name = await testToken.idOf()
-  // Steward drops the token when the new certificate is confirmed, so only the former users show that there was one.
-  const users = (await admin.cluster.installations.toRebuild(node, true))?.replies[
-    savedReplyKey('/access/users', { full: true })
-  ]
-  const wasUsed =
-    JSON.stringify(users ?? []).includes(splitTokenId(name).tokenid) ||
-    reinstalledSchedules.of(admin.cluster).some(isRestoreTest)
+  const wasUsed = (await hadToken(admin, node, name)) || reinstalledSchedules.of(admin.cluster).some(isRestoreTest)
   if (!wasUsed || (await testToken.actorFor(admin))) return []
   return [{ name, renew: async () => audited(auditSettings, admin, name, await testToken.create(admin)) }]
+}
+
+const backupListToken: Finder = async ({ runs: { backupToken }, auditSettings }, admin, node) => {
+  const name = backupToken.id
+  if (backupToken.authIn(admin.cluster.record.id) || !(await hadToken(admin, node, name))) return []
+  return [{ name, renew: async () => audited(auditSettings, admin, name, await backupToken.create(admin)) }]
 }
 
 const scheduleTokens: Finder = async ({ runs: { reinstalledSchedules: schedules }, auditSettings }, admin) => {
@@ -121,6 +128,7 @@ const unpairedDevices: Finder = async ({ ownData }) =>
 const finders: readonly (readonly [BrokenAccess['kind'], Finder])[] = [
   ['reading', readingToken],
   ['restore-test', restoreTestToken],
+  ['backups', backupListToken],
   ['schedule', scheduleTokens],
   ['board', boardTokens],
   ['ups', upsToken],

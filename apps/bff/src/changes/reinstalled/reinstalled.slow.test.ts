@@ -31,6 +31,7 @@ describe('a single node that was reinstalled', () => {
     const { root } = world
     schedule = (await saveHourly(world, { kind: 'start', guests: { all: true } })).id
     await root.call('createRestoreTestToken', { params })
+    await root.call('createBackupToken', { params })
     const address = await world.steward.app.listen({ host: '127.0.0.1', port: 0 })
     await world.run('pve-notifications', { url: `${address}${pveNotificationsPath(cluster)}` })
     const tiles = [testTile('a', 'Home', '100', { actions: ['restart'] })]
@@ -108,7 +109,7 @@ describe('a single node that was reinstalled', () => {
   test('gets Steward’s tokens back, while schedules stay paused until they are resumed', async () => {
     const { broken, paused } = await world.root.call('resumeNodeSchedules', atNode)
     expect([broken.map(({ kind }) => kind), paused.length]).toEqual([
-      ['restore-test', 'schedule', 'board', 'notifications'],
+      ['restore-test', 'backups', 'schedule', 'board', 'notifications'],
       1,
     ])
     expect(await world.root.call('renewOwnAccess', atNode)).toMatchObject({
@@ -116,7 +117,7 @@ describe('a single node that was reinstalled', () => {
       paused,
     })
     const audit = await world.root.call('listAudit', { query: {} })
-    expect(audit.filter(({ action }) => action === 'token-renewed')).toHaveLength(2)
+    expect(audit.filter(({ action }) => action === 'token-renewed')).toHaveLength(3)
     await world.root.call('resumeNodeSchedules', atNode)
     await passTime(world, 10)
     expect((await readSchedule(world, schedule)).paused).toBeNull()

@@ -99,6 +99,7 @@ const pageOf = (kind: BrokenAccess['kind'], cluster: string) =>
   ({
     reading: paths.mendCluster(cluster, 'reading'),
     'restore-test': paths.backups(cluster),
+    backups: paths.backups(cluster),
     schedule: paths.schedules(cluster),
     board: paths.boards(),
     ups: paths.cluster(cluster, 'power'),

@@ -102,7 +102,13 @@ testChecks('user-edit', office({ userid: root, enable: false }), [
 ])
 
 test('Steward’s own accounts and PVE’s own roles are told from similar names', () => {
-  const own = ['steward@pve', 'steward-board@pve!a', 'steward-test@pve', 'mia@pve!steward-schedule-1']
+  const own = [
+    'steward@pve',
+    'steward-board@pve!a',
+    'steward-test@pve',
+    'steward-backups@pve!list-1',
+    'mia@pve!steward-schedule-1',
+  ]
   expect([...own, 'my-steward@pve', 'steward@pve2', app].filter(isOwnHolder)).toEqual(own)
   const builtIn = ['PVEAdmin', 'pveMine', 'Administrator', 'NoAccess']
   expect([...builtIn, 'MyPVE'].filter(isBuiltInRole)).toEqual(builtIn)

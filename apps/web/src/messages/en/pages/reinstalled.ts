@@ -30,6 +30,7 @@ export const reinstalled = {
   allWorks: 'Steward’s own tokens and connections work',
   'broken-reading': 'PVE rejects the API token {{name}}',
   'broken-restore-test': 'Restore tests need a new API token',
+  'broken-backups': 'Listing backups needs a new API token',
   'broken-schedule': 'The schedule “{{name}}” needs a new API token',
   'broken-board': 'The board “{{name}}” needs a new API token',
   'broken-ups': 'The automatic shutdown on battery has to be confirmed again',

@@ -30,6 +30,7 @@ export const reinstalled = translationOf<typeof english>()({
   allWorks: 'Steward 自身的令牌和连接均正常',
   'broken-reading': 'PVE 拒绝了 API 令牌 {{name}}',
   'broken-restore-test': '还原测试需要新的 API 令牌',
+  'broken-backups': '列出备份需要新的 API 令牌',
   'broken-schedule': '计划任务“{{name}}”需要新的 API 令牌',
   'broken-board': '看板“{{name}}”需要新的 API 令牌',
   'broken-ups': '需要重新确认电池供电时的自动关机',
