@@ -4,7 +4,7 @@ import { findRunbook } from '../registry.ts'
 import { noQuorum } from '../testing/rows.ts'
 import { combine, type Situation } from '../testing/situation.ts'
 import { testCalls, testWarnings } from '../testing/step-tables.ts'
-import { plannedStep, testChecks, testGuard, type Row } from '../testing/tables.ts'
+import { planIn, plannedStep, testChecks, testGuard, type Row } from '../testing/tables.ts'
 import { findTimeZone } from './zone-names.ts'
 
 const node = 'alder'
@@ -51,6 +51,13 @@ testCalls('node-dns', dns, [
   ],
 ])
 testChecks('node-dns', combine(dns, twoDomains), [['PVE is older', { alder: { version: '9.2.11' } }, 'dns.one-search']])
+test.each([
+  ['9.2.11', 'dns.impact-one-search'],
+  ['9.3.1', 'dns.impact'],
+])('on PVE %s, the impact of a change to DNS is %s', async (version, key) => {
+  const { plan } = await planIn('node-dns', combine(dns, { ...newDomain, alder: { version } }))
+  expect(plan.impact.says).toMatchObject({ key })
+})
 testGuard('node-dns', 'write', combine(dns, newDomain), [
   ['a server is added', resolver({ dns3: '192.0.2.55' }), 'system.changed'],
 ])

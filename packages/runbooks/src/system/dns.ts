@@ -98,6 +98,9 @@ export const nodeDns = defineRunbook<Input, Readings>({
       noUndo: !now?.['search'] && say('dns.no-undo'),
     }),
   ],
-  impact: () => ({ ...noImpact, says: say('dns.impact') }),
+  impact: (_, { version }) => ({
+    ...noImpact,
+    says: say(version && isVersionAtLeast(version, '9.3') ? 'dns.impact' : 'dns.impact-one-search'),
+  }),
   permissions: [{ privilege: 'Sys.Modify', on: nodeAclPath, beforeReading: true }],
 })

@@ -14,7 +14,8 @@ export const system = {
   'dns.only-guests':
     'Every DNS server is a guest of this cluster ({{names}}), so {{node}} resolves no names until one runs. Add a server outside the cluster.',
   'dns.no-undo': 'PVE cannot remove the search domain again',
-  'dns.impact':
+  'dns.impact': 'Containers without their own DNS settings get these at their next start',
+  'dns.impact-one-search':
     'Containers without their own DNS settings get these at their next start. PVE keeps one search domain: others that were added to the file by hand are lost, also after an undo.',
   'hosts.form': 'Edit hosts file',
   'hosts.title': 'Edit the hosts file of {{node}}',

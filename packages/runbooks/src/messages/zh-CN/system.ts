@@ -17,7 +17,8 @@ export const system = translationOf<typeof english>()({
   'dns.only-guests':
     '所有 DNS 服务器都是此集群的客户机（{{names}}），它们运行之前 {{node}} 无法解析名称。请添加一个集群之外的服务器。',
   'dns.no-undo': 'PVE 无法再删除搜索域',
-  'dns.impact':
+  'dns.impact': '没有单独设置 DNS 的容器将在下次启动时使用这些设置',
+  'dns.impact-one-search':
     '没有单独设置 DNS 的容器将在下次启动时使用这些设置。PVE 只保留一个搜索域：手动添加到文件中的其他搜索域会丢失，撤销也无法恢复。',
   'hosts.form': '编辑 hosts 文件',
   'hosts.title': '编辑 {{node}} 的 hosts 文件',
