@@ -79,10 +79,10 @@ async function readAndCheck(
     overrides,
   })
   safety.checks.push(...(await ownGuestChecks({ steps, effects: ofRun, hasSiblings }, pve)))
-  for (const { act } of steps)
-    safety.checks.push(...(await firewallCardChecks(act, pve)), ...(await memorySizeChecks(act, pve)))
-  const isBlocked = safety.checks.some(({ level }) => level === 'block')
+  for (const { act } of steps) safety.checks.push(...(await firewallCardChecks(act, pve)))
   const allSteps = [...steps, ...(book.childSteps?.(input, readings, outputLookupFor({ steps: [] })) ?? [])]
+  for (const { act } of allSteps) safety.checks.push(...(await memorySizeChecks(act, pve)))
+  const isBlocked = safety.checks.some(({ level }) => level === 'block')
   if (!isBlocked) safety.checks.push(...(await newProblemChecks(allSteps, [...own.checks, ...safety.checks], pve)))
   safety.impacts.push({ ...noImpact, affected: findAffected(steps, ofRun) })
   return withSafety(
