@@ -52,3 +52,28 @@ test('backups on a storage that was removed are not good, and their loss is a pr
   await soon('the problem', () => noBackupLeft().length > 0)
   expect((await guests()).flatMap(({ attempts }) => attempts.filter(({ state }) => state === 'succeeded'))).toEqual([])
 })
+
+test('removing the token also removes its user and role, unless another Steward has a token there', async () => {
+  world = await openWorld('single-node')
+  const leftovers = async () => {
+    const lists = ['users', 'roles', 'acl'].map((list) =>
+      callAsRoot(world.simulator, { method: 'GET', path: `/access/${list}` }),
+    )
+    return new Set(JSON.stringify(await Promise.all(lists)).match(/steward-backups@pve(?:![\w-]+)?|StewardBackupList/g))
+  }
+  await world.root.call('createBackupToken', { params })
+  expect(await world.root.call('removeBackupToken', { params })).toMatchObject({ ok: true })
+  expect(await leftovers()).toEqual(new Set())
+
+  await world.root.call('createBackupToken', { params })
+  await callAsRoot(world.simulator, { method: 'POST', path: '/access/users/steward-backups@pve/token/other' })
+  expect(await world.root.call('removeBackupToken', { params })).toMatchObject({ ok: true })
+  expect(await leftovers()).toEqual(new Set(['steward-backups@pve', 'StewardBackupList']))
+})
+
+test('a token whose user was deleted in PVE can still be removed', async () => {
+  world = await openWorld('single-node')
+  await world.root.call('createBackupToken', { params })
+  await callAsRoot(world.simulator, { method: 'DELETE', path: '/access/users/steward-backups@pve' })
+  expect(await world.root.call('removeBackupToken', { params })).toMatchObject({ ok: true })
+})

@@ -4,7 +4,13 @@ import type { PveAuth } from '@steward/pve-client'
 import type { Database } from '../data/store/database.ts'
 import { jsonSetting } from '../data/store/tables/settings.ts'
 import type { Cluster } from '../pve/clusters/cluster.ts'
-import { createUserStep, runAccountSteps, type AccountStep } from '../pve/connections/reader-account.ts'
+import {
+  createUserStep,
+  removeRoleStep,
+  removeUserStep,
+  runAccountSteps,
+  type AccountStep,
+} from '../pve/connections/reader-account.ts'
 import { readRoles } from '../pve/permissions/grants.ts'
 import type { Actor } from '../users/access/actor.ts'
 import {
@@ -50,7 +56,8 @@ export async function createBackupToken(database: Database, tokens: ActorTokens)
   const id = (await setting.read()) ?? `${user}!list-${randomBytes(4).toString('hex')}`
   const spec = specOf(id)
   const authIn = (cluster: string) => tokens.authOf(cluster, id)
-  const removalSteps = (cluster: string) => (authIn(cluster) ? [removeTokenStep(id, spec.grants)] : [])
+  const removalSteps = (cluster: string) =>
+    authIn(cluster) ? [removeTokenStep(id, spec.grants), removeUserStep(user), removeRoleStep(role)] : []
 
   async function prepare({ cluster, auth }: Actor) {
     const existing = await readRoles(cluster.api(auth))

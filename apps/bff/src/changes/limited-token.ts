@@ -3,7 +3,12 @@ import type { RunCheck, TokenPlan } from '@steward/contracts'
 import { PveError, type PveApi } from '@steward/pve-client'
 import { block, say, shellWord } from '@steward/runbooks'
 import { createOwnToken } from '../pve/connections/create-token.ts'
-import { describeAccountCall, withoutResultMessage, type AccountStep } from '../pve/connections/reader-account.ts'
+import {
+  describeAccountCall,
+  unlessTokenIsGone,
+  withoutResultMessage,
+  type AccountStep,
+} from '../pve/connections/reader-account.ts'
 import type { RolePrivileges } from '../pve/permissions/grants.ts'
 import { AppError } from '../runtime/app-error.ts'
 import { inEnglish } from './runs/english-messages.ts'
@@ -131,11 +136,6 @@ export function removeTokenStep(token: string, grants: readonly Grant[]): Accoun
       return withoutResultMessage(api.call('tokenDelete', { userid, tokenid }).catch(unlessTokenIsGone))
     },
   }
-}
-
-/** A token that was removed in PVE, with or without its user, needs no removal. */
-export function unlessTokenIsGone(error: unknown): void {
-  if (!(error instanceof PveError && /no such (?:token|user)/.test(error.reason))) throw error
 }
 
 /** A role that somebody has edited could give a new token more than its plan shows. */

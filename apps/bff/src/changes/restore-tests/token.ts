@@ -8,6 +8,7 @@ import {
   createUserStep,
   describeAccountCall,
   runAccountSteps,
+  unlessTokenIsGone,
   withoutResultMessage,
   type AccountStep,
 } from '../../pve/connections/reader-account.ts'
@@ -22,7 +23,6 @@ import {
   grantStep,
   permissionsOf,
   splitTokenId,
-  unlessTokenIsGone,
   type TokenSpec,
 } from '../limited-token.ts'
 import { ownerOf, tokenActor, type Actor } from '../../users/access/actor.ts'

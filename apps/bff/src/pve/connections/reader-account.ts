@@ -142,25 +142,29 @@ export function readerAccountRemovalSteps(fullTokenId: string): AccountStep[] {
       ),
       run: async (api) => withoutResultMessage(api.call('tokenDelete', { userid, tokenid })),
     },
-    {
-      planned: describeAccountCall(
-        'remove-user',
-        'DELETE',
-        `/access/users/${userid}`,
-        {},
-        `pveum user delete ${shellWord(userid)}`,
-      ),
-      async run(api) {
-        const left = (await api.call('tokens', { userid })).data
-        if (left.length > 0) return { message: 'kept: another token of this user is in use' }
-        return withoutResultMessage(api.call('userDelete', { userid }))
-      },
-    },
+    removeUserStep(userid),
     ...[role, journalRole].map(removeRoleStep),
   ]
 }
 
-const removeRoleStep = (roleid: string): AccountStep => ({
+/** PVE removes the user's permissions with it. */
+export const removeUserStep = (userid: string): AccountStep => ({
+  planned: describeAccountCall(
+    'remove-user',
+    'DELETE',
+    `/access/users/${userid}`,
+    {},
+    `pveum user delete ${shellWord(userid)}`,
+  ),
+  async run(api) {
+    const left = await api.call('tokens', { userid }).catch(unlessTokenIsGone)
+    if (!left) return { message: 'the user does not exist' }
+    if (left.data.length > 0) return { message: 'kept: another token of this user is in use' }
+    return withoutResultMessage(api.call('userDelete', { userid }))
+  },
+})
+
+export const removeRoleStep = (roleid: string): AccountStep => ({
   planned: describeAccountCall('remove-role', 'DELETE', `/access/roles/${roleid}`, {}, `pveum role delete ${roleid}`),
   async run(api) {
     const isThisRole = (entry: { roleid: string }) => entry.roleid === roleid
@@ -170,6 +174,11 @@ const removeRoleStep = (roleid: string): AccountStep => ({
     return withoutResultMessage(api.call('roleDelete', { roleid }))
   },
 })
+
+/** A token that was removed in PVE, with or without its user, needs no removal. */
+export function unlessTokenIsGone(error: unknown): undefined {
+  if (!(error instanceof PveError && /no such (?:token|user)/.test(error.reason))) throw error
+}
 
 /** Runs the steps in order and stops at the first that fails. An existing user or role is not a failure. */
 export async function runAccountSteps(
