@@ -13,6 +13,15 @@ testChecks('guest-clones', clones, [
   frozen,
   poolFull,
   ['the storage has no space', { fast: { free: 0 } }, 'clone.storage-full'],
+  [
+    'the datacenter forbids the chosen VMID',
+    {
+      input: { first: 102 },
+      'cluster.vmidRange': { lower: 100, upper: 1000 },
+      'cluster.vmidRefusal': 'guest ID 102 was used before',
+    },
+    'vmid.forbidden',
+  ],
   ['the guest uses a disk of the node', { config: { scsi1: '/dev/sdb' } }, 'clone.host-disks'],
   ['it runs with a TPM', { config: { tpmstate0: 'fast:vm-101-disk-1' } }, 'clone.tpm-runs'],
   ['a second address has no card', { input: { ip1: '198.51.100.5/24' } }, 'clone.no-second-card'],

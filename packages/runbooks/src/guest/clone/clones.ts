@@ -39,6 +39,7 @@ import {
 } from './clones-form.ts'
 import { replaceStaticWithDhcp, withAddresses, withSlaac, withSecondAddress } from './fresh-network.ts'
 import { hasUnsharableDisk, linkedStorages, supportsLinkedClones, allStoragesUsed } from './linked.ts'
+import { findForbiddenVmid, type ForbiddenVmid } from './vmid.ts'
 import { vmidReferenceChecks } from './vmid-references.ts'
 import { findCloneFixes, fixChecks, localSnippetRule, noFixes, type CloneFixes } from './inherited-faults.ts'
 import { remainingClones } from './remaining-clones.ts'
@@ -48,6 +49,8 @@ type Readings = CloneReadings & {
   vmids: readonly number[]
   /** Only read if the user has chosen the first VMID. */
   references?: VmidReferences
+  /** The first of the chosen VMIDs that the datacenter forbids. */
+  forbidden?: ForbiddenVmid
   /** The storages of the source's node. */
   storages: Readonly<Record<string, { shared: boolean; linkable: boolean; qcow2: boolean | null }>>
   addresses: AddressReadings
@@ -128,8 +131,10 @@ export const guestClones = defineRunbook<Wanted, Readings>({
     const resized = { ...values, ...(wanted.memory !== undefined && { memory: String(wanted.memory) }) }
     const names = new Set(vmids.map((_, at) => cloneName(wanted, at).toLowerCase()))
     const taken = (await pve.backup.guests()).flatMap(({ name }) => (names.has(name.toLowerCase()) ? name : []))
+    const forbidden = first === undefined ? null : await findForbiddenVmid(vmids, pve)
     return {
       ...readings,
+      ...(forbidden && { forbidden }),
       ...(guest.kind === 'lxc' && (Boolean(wanted.keys?.length) || !wanted.keepHostKeys) && { addsKeysInside: true }),
       takenNames: [...new Set(taken)],
       placement: await readPlacement(wanted, guest, values, pve),
@@ -320,6 +325,7 @@ function checksFor(wanted: Wanted, readings: Readings): RunCheck[] {
     copyChecks(wanted, readings),
     placementChecks(wanted, readings.placement),
     fixChecks(readings.fixes),
+    readings.forbidden && block('first', say('vmid.forbidden', readings.forbidden)),
     vmidReferenceChecks(readings.references, requireGuest(readings).kind),
     takenNames.length > 0 && warn('name', say('clone.names-taken', { names: listNames(takenNames) })),
     wanted.gib !== undefined && inform('disk', say('clone.grows', { gib: wanted.gib })),

@@ -36,6 +36,18 @@ export async function readVmid(vmid: number | undefined, pve: PveReader): Promis
   }
 }
 
+export type ForbiddenVmid = { vmid: number; words: string }
+
+/** PVE is asked about each VMID, so only if the datacenter has rules for them. */
+export async function findForbiddenVmid(vmids: readonly number[], pve: PveReader): Promise<ForbiddenVmid | null> {
+  if ((await pve.cluster.vmidRange()) === null) return null
+  for (const vmid of vmids) {
+    const words = await pve.cluster.vmidRefusal(vmid)
+    if (words !== null) return { vmid, words }
+  }
+  return null
+}
+
 export function vmidChecks(
   vmid: number | undefined,
   readings: VmidReadings | null,
