@@ -1,4 +1,4 @@
-import type { PlannedEffect } from '@steward/contracts'
+import type { GuestKind, PlannedEffect } from '@steward/contracts'
 import type { ConfigValues } from '@steward/pve-format'
 import type { GuestNow } from './reader/guest.ts'
 
@@ -121,6 +121,8 @@ export type TakesSpace = {
   use: SpaceUse
   /** The existing guest that gets a new disk there. */
   diskOf?: EffectGuest
+  /** The type of the new guest that gets its disks there. */
+  newGuest?: GuestKind
   /** The disk that grows. */
   grown?: { guest: EffectGuest; key: string }
 }

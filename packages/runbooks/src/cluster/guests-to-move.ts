@@ -8,7 +8,8 @@ import {
   parseDisks,
 } from '@steward/pve-format'
 import { block, listChecks, inform, warn } from '../define-runbook.ts'
-import { diskContentType, diskStoragesOf, restoreStorageParameters } from '../guest/backup/backup-contents.ts'
+import { diskContentType } from '../shared/guest/disk-content.ts'
+import { diskStoragesOf, restoreStorageParameters } from '../guest/backup/backup-contents.ts'
 import { readBackupProblems } from '../guest/backup/backup-start.ts'
 import type { GuestNow, PveReader, StorageSettings } from '../pve-reader.ts'
 import { say } from '../say.ts'

@@ -3,6 +3,7 @@ import { formatDisplaySize } from '@steward/pve-format'
 import { block, listChecks, ok, warn } from '../define-runbook.ts'
 import type { StorageWithUsage } from '../pve-reader.ts'
 import { say } from '../say.ts'
+import { diskContentType } from '../shared/guest/disk-content.ts'
 import type { SpaceUse, TakesSpace } from '../effect.ts'
 import { thickGrowthChecks } from './reservations.ts'
 import { overridableBlock, type SafetyContext, type EffectResult, type SafetyCheck } from './result.ts'
@@ -46,6 +47,10 @@ export async function checkSpace(effect: TakesSpace, context: SafetyContext): Pr
     ? await context.once('errors', `${node}/${storage}`, () => pve.safety.storageError({ node, storage }))
     : null
   if (error) return { checks: [block(`open-${storage}`, say('safety.storage-error', { storage, node, error }))] }
+  const kind = effect.diskOf?.kind ?? effect.newGuest
+  // Forms only offer storages that fit, but a script can name any.
+  if (row && kind && !row.content.includes(diskContentType(kind)))
+    return { checks: [block(`content-${storage}`, say('migrate.no-content', { storage }))] }
   const result = await checkSpaceOn(row, effect, context)
   if (!row || result.checks.every(({ level }) => level !== 'block')) return result
   const now = (await context.once('usage', node, () => pve.safety.usage(node)))?.get(storage)

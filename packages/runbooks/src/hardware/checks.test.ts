@@ -8,6 +8,7 @@ import {
   isProtected,
   isTemplate,
   storageRows,
+  takesOnly,
 } from '../testing/rows.ts'
 import { disk, gib, slots, snapshot } from '../testing/samples.ts'
 import type { Situation } from '../testing/situation.ts'
@@ -19,6 +20,7 @@ const add: Situation = { input: { vmid: 101, storage: 'fast', gib: 8, bus: 'sata
 testChecks('guest-disk-add', add, [
   ...guestRows,
   ...storageRows('fast'),
+  takesOnly('fast', 'rootdir'),
   frozen,
   isTemplate,
   ['the bus is full', { config: slots('sata', 6, disk) }, 'import.no-place'],
@@ -44,6 +46,7 @@ const inSnapshot: Row = [
 testChecks('guest-disk-move', move, [
   ...guestRows,
   ...storageRows('nas'),
+  takesOnly('nas', 'rootdir'),
   frozen,
   inSnapshot,
   ['the disk does not exist', { config: { scsi0: null } }, 'disk.missing'],

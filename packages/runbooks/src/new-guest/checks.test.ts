@@ -1,4 +1,4 @@
-import { diskDeletionRows, noQuorum, poolFull, storageRows, vmidTaken } from '../testing/rows.ts'
+import { diskDeletionRows, noQuorum, poolFull, storageRows, takesOnly, vmidTaken } from '../testing/rows.ts'
 import { file, password } from '../testing/samples.ts'
 import type { Situation } from '../testing/situation.ts'
 import { testChecks, testGuard, testUndoGuard, type Row } from '../testing/tables.ts'
@@ -25,6 +25,7 @@ const created: Situation = { other: {}, config: { scsi0: 'fast:vm-102-disk-0' } 
 
 testChecks('container-create', container, [
   ...placementRows,
+  takesOnly('fast', 'images'),
   ['the template is gone', { files: [] }, 'import.not-read'],
 ])
 
@@ -34,6 +35,7 @@ const vm = fromFile('iso', 'local:iso/debian.iso', { cores: 8, memory: 2048, sta
 
 testChecks('vm-create', vm, [
   ...placementRows,
+  takesOnly('fast', 'rootdir'),
   ['it has more cores than the node', { input: { cores: 9 } }, 'new.too-many-cores'],
   ['the node has no KVM', { alder: { hvm: false } }, 'kvm.missing'],
 ])

@@ -205,7 +205,7 @@ export const containerCreate = defineRunbook<Input, Readings>({
     }),
     ...(input.start ? [startNewGuestStep({ kind: 'lxc', node: input.node, name: input.name, known })] : []),
   ],
-  effects: (input) => [spaceForGuest(input)],
+  effects: (input) => [spaceForGuest(input, 'lxc')],
   impact: () => noImpact,
   permissions: [
     { privilege: 'VM.Allocate' },

@@ -59,4 +59,7 @@ function storageChecks({ storage }: Place, readings: PlacementReadings): RunChec
   return [quorateCheck(readings)]
 }
 
-export const spaceForGuest = (place: Place): TakesSpace => takesSpace(place, 'disk', place.gib * gibibyte)
+export const spaceForGuest = (place: Place, newGuest: GuestKind): TakesSpace => ({
+  ...takesSpace(place, 'disk', place.gib * gibibyte),
+  newGuest,
+})

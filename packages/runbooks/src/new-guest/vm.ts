@@ -249,7 +249,7 @@ export const vmCreate = defineRunbook<Input, Readings>({
     }),
     ...(input.start ? [startNewGuestStep({ node: input.node, name: input.name, known })] : []),
   ],
-  effects: (input) => [spaceForGuest(input)],
+  effects: (input) => [spaceForGuest(input, 'qemu')],
   impact: () => noImpact,
   permissions: [
     { privilege: 'VM.Allocate' },

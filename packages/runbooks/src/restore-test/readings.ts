@@ -1,6 +1,6 @@
 import type { GuestKind } from '@steward/contracts'
 import { isRawLxcKey, isSettingEnabled, parseVolume, type ConfigValues } from '@steward/pve-format'
-import { diskContentType } from '../guest/backup/backup-contents.ts'
+import { diskContentType } from '../shared/guest/disk-content.ts'
 import { isAgentEnabled } from '../guest/config/agent.ts'
 import type { BackupActivity, FileNow, GuestNow, PveReader, StorageWithUsage } from '../pve-reader.ts'
 import {

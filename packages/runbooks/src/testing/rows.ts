@@ -32,6 +32,13 @@ export const storageRows = (storage: 'local' | 'fast' | 'nas'): Row[] => [
   [`storage ${storage} is inactive`, { [storage]: { active: false } }, 'template.storage-away'],
 ]
 
+/** The chosen storage is enabled for the disks of the other type of guest. */
+export const takesOnly = (storage: 'fast' | 'nas', content: 'images' | 'rootdir'): Row => [
+  `storage ${storage} only takes ${content}`,
+  { input: { storage }, [storage]: { content: [content] } },
+  'migrate.no-content',
+]
+
 export const vmidTaken = (key: RunMessageKey): Row => ['another guest has the VMID', { other: {} }, key]
 
 /** For a step that deletes disks; `key` names a disk that another guest uses. */

@@ -14,6 +14,7 @@ import {
 } from '@steward/pve-format'
 import { block, listChecks, ok, warn, type Permission } from '../../define-runbook.ts'
 import type { PveReader, StorageNow } from '../../pve-reader.ts'
+import { diskContentType } from '../../shared/guest/disk-content.ts'
 import { isExcludedFromBackup } from '../../shared/guest/drive-line.ts'
 import { nodeBoundDevicesIn } from '../../shared/guest/node-bound-devices.ts'
 import { say } from '../../say.ts'
@@ -147,7 +148,6 @@ const placeOf = ({ key, options }: Disk): string => options['mp'] ?? key
 const isData = (kind: GuestKind, { role }: Disk): boolean =>
   role === 'disk' || role === 'mount' || (role === 'unused' && kind === 'lxc')
 
-export const diskContentType = (kind: GuestKind) => (kind === 'lxc' ? 'rootdir' : 'images')
 const takes = (here: readonly StorageNow[], id: string, kind: GuestKind): boolean =>
   here.some(({ storage, active, content }) => storage === id && active && content.includes(diskContentType(kind)))
 

@@ -7,6 +7,7 @@ import type { FormContext } from '../../form/field-types.ts'
 import { backup as backupField, freeVmid, guestName, node, storage, toggle } from '../../form/fields.ts'
 import { fieldValueOf } from '../../form/suggest.ts'
 import type { GuestNow, NodeNow, PveReader, VmidReferences } from '../../pve-reader.ts'
+import { diskContentType } from '../../shared/guest/disk-content.ts'
 import { ageWithUnit } from '../../shared/age.ts'
 import { nodeBoundDeviceChecks, withNodeBoundDevices } from '../../shared/guest/node-bound-devices.ts'
 import { say } from '../../say.ts'
@@ -16,7 +17,6 @@ import { vmidReferenceChecks } from '../clone/vmid-references.ts'
 import { powerStep } from '../power/step.ts'
 import {
   restorePermissions,
-  diskContentType,
   backupOwnerChecks,
   readBackupContents,
   restoreStorageChecks,

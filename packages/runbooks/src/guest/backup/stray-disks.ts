@@ -1,7 +1,7 @@
 import { parseDisks, type ConfigValues } from '@steward/pve-format'
 import { ReadRefused } from '../../reader/errors.ts'
 import { isTestCopy } from '../../shared/guest/test-copy.ts'
-import { diskContentType } from './backup-contents.ts'
+import { diskContentType } from '../../shared/guest/disk-content.ts'
 import type { GuestNow, PveReader } from '../../pve-reader.ts'
 import { listGuestVolumes, parseGuestVolume } from '../../storage/guest-volumes.ts'
 

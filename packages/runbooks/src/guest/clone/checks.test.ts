@@ -1,6 +1,6 @@
 import { replaceTemplateNotes } from '@steward/images'
 import type { UsedAddress } from '../../pve-reader.ts'
-import { diskDeletionRows, frozen, guestRows, poolFull, vmidTaken } from '../../testing/rows.ts'
+import { diskDeletionRows, frozen, guestRows, poolFull, takesOnly, vmidTaken } from '../../testing/rows.ts'
 import { password, stopped } from '../../testing/samples.ts'
 import { combine, type Situation } from '../../testing/situation.ts'
 import { testChecks, testGuard, testUndoGuard } from '../../testing/tables.ts'
@@ -13,6 +13,7 @@ testChecks('guest-clones', clones, [
   frozen,
   poolFull,
   ['the storage has no space', { fast: { free: 0 } }, 'clone.storage-full'],
+  takesOnly('nas', 'rootdir'),
   [
     'the datacenter forbids the chosen VMID',
     {

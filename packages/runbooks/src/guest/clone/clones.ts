@@ -338,12 +338,14 @@ function checksFor(wanted: Wanted, readings: Readings): RunCheck[] {
 /** Clones that are not started now are checked too, because they are made to be started. */
 function effectsOf(wanted: Wanted, readings: Readings): Effect[] {
   const { storage: to, count, gib, cores, start } = wanted
-  const { node } = requireGuest(readings)
+  const { node, kind } = requireGuest(readings)
   const targets = new Set(wanted.spread ? readings.placement.nodes : [wanted.target ?? node])
   const disks = disksToCopy(readings.config, gib === undefined ? {} : { [readings.disk ?? '']: gib * 1024 ** 3 })
   const values = { ...readings.config, ...(cores !== undefined && { cores: String(cores) }) }
   return [
-    ...spaceForCopies(disks, { node, to, count, isFull: isFull(wanted, readings) }),
+    ...spaceForCopies(disks, { node, to, count, isFull: isFull(wanted, readings) }).map((space) =>
+      to === undefined ? space : { ...space, newGuest: kind },
+    ),
     ...spaceForCloudInit(readings.config, { node, to }),
     ...[...targets].map((target): Effect => ({
       kind: 'starts-guest',

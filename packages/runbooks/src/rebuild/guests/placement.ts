@@ -11,7 +11,8 @@ import {
   type Disk,
 } from '@steward/pve-format'
 import { warn } from '../../define-runbook.ts'
-import { diskContentType, exactGib } from '../../guest/backup/backup-contents.ts'
+import { diskContentType } from '../../shared/guest/disk-content.ts'
+import { exactGib } from '../../guest/backup/backup-contents.ts'
 import { say } from '../../say.ts'
 import { isExcludedFromBackup } from '../../shared/guest/drive-line.ts'
 import type { StoragePlan } from '../storages/read.ts'
