@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { noQuorum } from '../testing/rows.ts'
+import { backup } from '../testing/samples.ts'
 import type { Situation } from '../testing/situation.ts'
 import { testCalls, testWarnings } from '../testing/step-tables.ts'
 import { planIn, plannedCalls, testChecks, testGuard, type Row } from '../testing/tables.ts'
@@ -100,4 +101,10 @@ test('without a next run, a plan does not say what that run deletes', async () =
     )
   expect(await saysRetention({})).toBe(true)
   expect(await saysRetention({ 'backup.nextRuns': [] })).toBe(false)
+})
+
+test('the backups that a run keeps include those of a former guest, like those that it deletes', async () => {
+  const files = [19, 18, 17].map((day) => backup(day, { former: 'same-type' }))
+  const { plan } = await planIn('backup-job-edit', { ...request({ keep: { 'keep-last': 3 } }), files })
+  expect(plan.checks.find(({ id }) => id === 'retention')?.says.params).toEqual({ count: 1, kept: 2 })
 })

@@ -20,6 +20,8 @@ export type GuestRetention = {
   deleted: string[]
   /** Those of the deleted backups that belong to a former guest with this VMID. */
   former?: string[]
+  /** How many backups of such a guest stay. */
+  formerKept?: number
   /** The space that the last backup took; not known on a Backup Server. */
   lastBytes: number | null
   /** The job has rules, but the Backup Server refuses to prune. */
@@ -85,12 +87,14 @@ export async function previewRetention(
         const timeZone = pve.backup.timeZone(node)
         const deleted = isRefused ? [] : backupsToPrune(rules, group, at, timeZone)
         const former = deleted.filter((id) => !own.some(({ volid }) => volid === id))
+        const formerKept = files.length - own.length - former.length
         return {
           vmid,
           name,
           kept: own.length - (deleted.length - former.length),
           deleted,
           ...(former.length > 0 && { former }),
+          ...(formerKept > 0 && { formerKept }),
           lastBytes: place?.isBackupServer ? null : (own[0]?.bytes ?? null),
           ...(isRefused && backupLimit(rules) > 0 && { isPruningRefused: true as const }),
           timeZone,
@@ -178,7 +182,8 @@ export async function previewNextRun(
 export function retentionChecks(guests: readonly GuestRetention[] | null, usual = 0): RunCheck[] {
   if (guests === null) return [{ ...warn('retention', say('job.retention-unknown')), unchecked: true }]
   if (guests.some((guest) => guest.isPruningRefused)) return [warn('retention', say('job.pruning-refused'))]
-  const [count, kept] = [countDeleted(guests), guests.reduce((sum, guest) => sum + guest.kept, 0)]
+  const count = countDeleted(guests)
+  const kept = guests.reduce((sum, guest) => sum + guest.kept + (guest.formerKept ?? 0), 0)
   if (count === 0) return [ok('retention', say('job.retention-none'))]
   return [
     (count > usual ? warn : inform)('retention', say('job.retention', { count, kept })),
