@@ -142,7 +142,6 @@ export { isStartSetting } from './guest/start-settings.ts'
 export { enrollsCertificates, enrollsCertificatesSince, lacksSecureBootCertificates } from './guest/secure-boot.ts'
 export { canonicalNetwork, parseAddressRange, rangeContains } from './address-ranges.ts'
 export { hasMaskedCloudInit, maskGuestSecrets, stringifyGuestSecrets } from './guest-secrets.ts'
-export { maskUrlQueries } from './url-queries.ts'
 export { maskPasswords } from './node/mask-passwords.ts'
 export {
   fillRedacted,

@@ -1,8 +1,9 @@
 import type { RunReply, RunRow } from '@steward/contracts'
-import { maskGuestSecrets, maskUrlQueries } from '@steward/pve-format'
+import { maskGuestSecrets } from '@steward/pve-format'
 import { say, type RunRecord } from '@steward/runbooks'
 import { hasLostSecret } from '../../data/store/sealed-json.ts'
 import { ownerOf, type Viewer } from '../../users/access/actor.ts'
+import { maskUrlQueries } from './url-queries.ts'
 
 /** Only a run's owner reads its cloud-init text, environment and arguments, and the queries of its URLs. */
 export const maskRunRow = <Row extends RunRow>(row: Row, record: RunRecord, { user }: Viewer): Row =>

@@ -1,6 +1,7 @@
 import type { AuditLine, AuditRow } from '@steward/contracts'
 import type { FastifyRequest } from 'fastify'
-import { maskGuestSecrets, maskUrlQueries } from '@steward/pve-format'
+import { maskGuestSecrets } from '@steward/pve-format'
+import { maskUrlQueries } from '../../changes/runs/url-queries.ts'
 import { withoutGuestReport } from '../../data/store/migrations/remove-guest-logs.ts'
 import { auditPageSize, runIdOfAuditRow, type AuditLog } from '../../data/store/tables/audit.ts'
 import type { RunStore } from '../../data/store/tables/runs.ts'

@@ -1,4 +1,4 @@
-import { maskedValue } from './stored-settings.ts'
+import { maskedValue } from '@steward/pve-format'
 
 /** The queries in the fields `url` of JSON data, also as a request's parameters have them. */
 function queriesIn(source: unknown): string[] {
