@@ -6,7 +6,7 @@ const url = 'https://files.example/a.iso?token=hunter2&expires=a b'
 test.each<object>([
   { input: { url } },
   { log: [`downloading ${url} to /var/lib/vz`] },
-  { text: `POST /download-url ${new URLSearchParams({ url })}` },
+  { text: `POST /download-url ${new URLSearchParams({ url }).toString()}` },
   { line: `pvesh create --url '${url}'` },
 ])('the query of a download’s URL is masked in %j', (value) => {
   const shown = JSON.stringify(maskUrlQueries(value, { steps: [{ parameters: { url } }] }))

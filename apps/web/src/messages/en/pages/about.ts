@@ -23,7 +23,7 @@ export const about = {
   stepRollbackChoice:
     '“Roll back automatically” is now off for all guests. Turn it on in the Updates tab of each guest that may lose 30 minutes of data.',
   stepSentSecrets:
-    'Earlier notifications of failed updates may hold a log line with a secret, and a node’s access log the password of a scan for SMB or a Backup Server. Change such secrets.',
+    'Earlier notifications of failed updates may hold a log line with a secret, and a node’s access log the password of a scan for SMB or a Backup Server. A template’s notes may hold the token of a signed link. Change such secrets.',
   stepPageLinks:
     'A confirmed web page is checked even if its line was deleted from the notes in PVE. To end that, remove the link on the guest’s page.',
   stepScriptHostKeys:
