@@ -80,6 +80,8 @@ const changes: Record<string, Change> = {
     bare: (vmid) => [
       { method: 'POST', path: pathOf(template, 'clone'), args: { newid: vmid + 1000 } },
       { method: 'PUT', path: pathOf(vmid + 1000, 'config'), args: { sshkeys: encodeURIComponent(publicKey) } },
+      // The template's disk is tiny, so a clone's is enlarged by default.
+      { method: 'PUT', path: pathOf(vmid + 1000, 'resize'), args: { disk: 'scsi0', size: '8G' } },
     ],
   },
   backup: {

@@ -128,6 +128,8 @@ async function cloneByHand(api: PveApi, newid: number) {
   const args = { newid, name: `bare-${newid}` }
   await sendBare(api, { method: 'POST', path: `${guests}/${template.vmid}/clone`, args }, pollMs)
   await sendBare(api, { method: 'POST', path: `${guests}/${newid}/config`, args: ofClone }, pollMs)
+  // The template's disk is tiny, so a clone's is enlarged by default.
+  await sendBare(api, { method: 'PUT', path: `${guests}/${newid}/resize`, args: { disk: 'scsi0', size: '8G' } }, pollMs)
 }
 
 const powerByHand = (api: PveApi, action: 'start' | 'stop') =>
