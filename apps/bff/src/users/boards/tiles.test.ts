@@ -19,11 +19,12 @@ function tileAndQuestion(
     isRebooted?: boolean
     isUnreadable?: boolean
     hasFailingApplication?: boolean
+    status?: number
   } = {},
 ): Parameters<typeof tileStateOf> {
-  const { readAt = now - 5, work = null, isCaredFor = false } = more
+  const { readAt = now - 5, work = null, isCaredFor = false, status = null } = more
   const guests = [
-    guest('1', { webPage: 'https://films.example', pageCheck: page('up') }),
+    guest('1', { webPage: 'https://films.example', pageCheck: { ...page('up'), status } }),
     guest('7', { webPage: 'https://wiki.example', pageCheck: { ...page('down'), status: 502 } }),
     guest('8', { state: 'stopped', beingChanged: true }),
     guest('6', { webPage: null, proposedWebPage: 'https://films.example' }),
@@ -54,7 +55,10 @@ function tileAndQuestion(
       seen: (cluster) => (cluster === 'home' ? seen : null),
       workOn: () => work,
       stopsNode: () => more.isRebooted ?? false,
-      pageCheckOf: (id) => page(id.includes('slow') ? 'pending' : id.includes('films') ? 'up' : 'down'),
+      pageCheckOf: (id) => ({
+        ...page(id.includes('slow') ? 'pending' : id.includes('films') ? 'up' : 'down'),
+        status,
+      }),
       backups: () => null,
       now,
     },
@@ -78,10 +82,16 @@ test('a share without free space does not work', () => {
   expect(state([of('storage', 'ash/smb')])).toBe('broken')
 })
 
-test('with a failing application, a guest only works for a tile whose own web address answers', () => {
-  const failing = { hasFailingApplication: true }
+test.for([
+  [200, 'works'],
+  [302, 'unknown'],
+  [401, 'unknown'],
+] as const)('with a failing application, a tile whose web address answers %i is: %s', ([status, expected]) => {
+  const failing = { hasFailingApplication: true, status }
+  const ownPage = { ...url('https://films.example'), pageOf: { cluster: 'home', vmid: '1' } }
   expect(state([of('guest', '1')], failing)).toBe('unknown')
-  expect(state([of('guest', '1'), url('https://films.example')], failing)).toBe('works')
+  expect(state([of('guest', '6'), url('https://films.example/other')], failing)).toBe(expected)
+  expect(state([ownPage], failing)).toBe(expected)
 })
 
 test('a tile follows the verdict of its guest', () => {

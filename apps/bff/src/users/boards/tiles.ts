@@ -34,14 +34,27 @@ const worst = ['broken', 'unknown', 'cared-for', 'off', 'works'] as const
 type Reason = Omit<TileCause, 'subject'>
 
 function stateOfSubject(subject: TileSubject, tile: WatchedTile, question: Question): TileState {
-  if (subject.kind === 'url') return stateOfUrl(subject, tile, question)
-  const state = stateOfOne(subject, question)
-  // Only a web address tells which of a guest's applications the tile stands for.
-  const isInDoubt =
-    subject.kind === 'guest' &&
-    !tile.watches.some(({ kind }) => kind === 'url') &&
-    question.seen(subject.cluster)?.hasFailingApplication?.(subject.id)
-  return state === 'works' && isInDoubt ? 'unknown' : state
+  const state = subject.kind === 'url' ? stateOfUrl(subject, tile, question) : stateOfOne(subject, question)
+  return state === 'works' && mayBeFailingApplication(subject, tile, question) ? 'unknown' : state
+}
+
+/**
+ * A guest can have several applications, and only a page of the tile shows that its own one works. A redirect or a
+ * refusal does not: a sign-in proxy also sends those for a dead application.
+ */
+function mayBeFailingApplication(subject: TileSubject, tile: WatchedTile, { seen, pageCheckOf }: Question): boolean {
+  const guestOf: GuestLookup = (cluster, vmid) => seen(cluster)?.guests.get(vmid)
+  const guest =
+    subject.kind === 'url'
+      ? ownerOfTileUrl(subject, tile.watches, guestOf)
+      : subject.kind === 'guest' && { cluster: subject.cluster, vmid: subject.id }
+  if (!guest || !seen(guest.cluster)?.hasFailingApplication?.(guest.vmid)) return false
+  return !tile.watches.some((page) => {
+    if (page.kind !== 'url') return false
+    const owner = ownerOfTileUrl(page, tile.watches, guestOf)
+    const check = owner ? guestOf(owner.cluster, owner.vmid)?.pageCheck : pageCheckOf(tilePageId(tile.id, page))
+    return Math.floor((check?.status ?? 0) / 100) === 2
+  })
 }
 
 function worstSubjectOf(tile: WatchedTile, question: Question) {
