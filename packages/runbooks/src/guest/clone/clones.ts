@@ -1,70 +1,27 @@
-import type { RunCheck } from '@steward/contracts'
-import { decodeSshKeys, offsetAddress, isAgentEnabled, systemDisk, type ConfigValues } from '@steward/pve-format'
-import { block, defineRunbook, inform, listChecks, noImpact, ok, warn, type ChildRun } from '../../define-runbook.ts'
+import { decodeSshKeys, offsetAddress, systemDisk, type ConfigValues } from '@steward/pve-format'
+import { defineRunbook, listChecks, noImpact, type ChildRun } from '../../define-runbook.ts'
 import type { Effect } from '../../effect.ts'
-import type { VmidReferences, PveReader } from '../../pve-reader.ts'
+import type { PveReader } from '../../pve-reader.ts'
 import { nullIfUnreadable } from '../../reader/errors.ts'
 import { say } from '../../say.ts'
-import { listNames } from '../../shared/list-names.ts'
-import { quorateCheck } from '../../shared/quorum.ts'
 import type { WithOptional } from '../../stored-readings.ts'
 import { needsQcow2 } from '../config/slots.ts'
-import { guestExistsCheck, qemuRespondsChecks, unlockedChecks } from '../../shared/guest/checks.ts'
+import { guestExistsCheck } from '../../shared/guest/checks.ts'
 import { requireGuest, readGuest } from '../../shared/guest/read-guest.ts'
-import {
-  addressChecks,
-  addressLocks,
-  noAddressReadings,
-  readAddressConflicts,
-  type AddressReadings,
-} from './addresses.ts'
-import {
-  allowsSignIn,
-  clonePermissions,
-  disksToCopy,
-  guestClone,
-  imageIgnoringFirstAddress,
-  type CloneReadings,
-  type CloneInput,
-} from './clone.ts'
+import { addressLocks, noAddressReadings, readAddressConflicts } from './addresses.ts'
+import { clonePermissions, disksToCopy, guestClone, type CloneReadings, type CloneInput } from './clone.ts'
 import { allCloneAddresses, addressGatewayPairs } from './clone-addresses.ts'
 import { cloneName } from './clone-name.ts'
-import { snippetStorages, cloneSourceChecks, spaceForCloudInit, spaceForCopies } from './clone-sources.ts'
-import {
-  ClonesInput,
-  hasCloudInitDrive,
-  isUntouchedImage,
-  tinyDiskWarning,
-  type ClonesRequest as Wanted,
-} from './clones-form.ts'
+import { spaceForCloudInit, spaceForCopies } from './clone-sources.ts'
+import { ClonesInput, type ClonesRequest as Wanted } from './clones-form.ts'
 import { replaceStaticWithDhcp, withAddresses, withSlaac, withSecondAddress } from './fresh-network.ts'
-import { hasUnsharableDisk, linkedStorages, supportsLinkedClones, allStoragesUsed } from './linked.ts'
-import { findForbiddenVmid, type ForbiddenVmid } from './vmid.ts'
-import { vmidReferenceChecks } from './vmid-references.ts'
-import { findCloneFixes, fixChecks, localSnippetRule, noFixes, type CloneFixes } from './inherited-faults.ts'
+import { supportsLinkedClones } from './linked.ts'
+import { findForbiddenVmid } from './vmid.ts'
+import { findCloneFixes, localSnippetRule, noFixes } from './inherited-faults.ts'
 import { remainingClones } from './remaining-clones.ts'
-import { notPlaced, placementChecks, readPlacement, type Placement } from './placement.ts'
-
-type Readings = CloneReadings & {
-  vmids: readonly number[]
-  /** Only read if the user has chosen the first VMID. */
-  references?: VmidReferences
-  /** The first of the chosen VMIDs that the datacenter forbids. */
-  forbidden?: ForbiddenVmid
-  /** The storages of the source's node. */
-  storages: Readonly<Record<string, { shared: boolean; linkable: boolean; qcow2: boolean | null }>>
-  addresses: AddressReadings
-  /** DNS servers of the node, if the clones inherit them. */
-  dns: readonly string[] | null
-  /** The tags of the clones, in PVE's format. */
-  tags: string | null
-  placement: Placement
-  fixes: CloneFixes
-  /** The clones' names that other guests have already, as when a script runs twice. */
-  takenNames?: readonly string[]
-  /** The clones are containers, which get keys or host keys after their start. Missing in the runs of earlier releases. */
-  addsKeysInside?: true
-}
+import { notPlaced, readPlacement } from './placement.ts'
+import { checksFor } from './clones-checks.ts'
+import { isFull, type Readings } from './clones-readings.ts'
 
 const more = ['ip6', 'gateway6', 'auto6', 'ip1', 'nameserver', 'domain'] as const
 
@@ -240,13 +197,6 @@ function childRunsOf(wanted: Wanted, readings: Readings): ChildRun[] {
   ]
 }
 
-const isFull = ({ copy, storage }: Wanted, { guest, config, storages }: Readings): boolean =>
-  copy === 'full' ||
-  storage !== undefined ||
-  !guest?.template ||
-  hasUnsharableDisk(config) ||
-  !linkedStorages(config).every((storage) => storages[storage]?.linkable ?? false)
-
 /**
  * A clone keeps the format of its source, and a raw file does not support snapshots. PVE ignores the format on storages
  * without files.
@@ -315,26 +265,6 @@ function networkLine(wanted: Wanted, config: ConfigValues, at: number): Record<s
   return wanted.ip1 === undefined ? cards : { ...cards, ...withSecondAddress({ ...config, ...cards }, own(wanted.ip1)) }
 }
 
-function checksFor(wanted: Wanted, readings: Readings): RunCheck[] {
-  const { takenNames = [] } = readings
-  const tiny = tinyDiskWarning(readings.config, wanted.gib)
-  return listChecks(
-    quorateCheck(readings),
-    unlockedChecks(readings),
-    qemuRespondsChecks(readings),
-    copyChecks(wanted, readings),
-    placementChecks(wanted, readings.placement),
-    fixChecks(readings.fixes),
-    readings.forbidden && block('first', say('vmid.forbidden', readings.forbidden)),
-    vmidReferenceChecks(readings.references, requireGuest(readings).kind),
-    takenNames.length > 0 && warn('name', say('clone.names-taken', { names: listNames(takenNames) })),
-    wanted.gib !== undefined && inform('disk', say('clone.grows', { gib: wanted.gib })),
-    tiny && warn('disk-tiny', tiny),
-    readings.guest?.kind === 'lxc' ? containerAccessChecks(wanted, readings) : accessChecks(wanted, readings),
-    networkChecks(wanted, readings),
-  )
-}
-
 /** Clones that are not started now are checked too, because they are made to be started. */
 function effectsOf(wanted: Wanted, readings: Readings): Effect[] {
   const { storage: to, count, gib, cores, start } = wanted
@@ -355,77 +285,6 @@ function effectsOf(wanted: Wanted, readings: Readings): Effect[] {
       ...(!start && { optional: true }),
     })),
   ]
-}
-
-function copyChecks(wanted: Wanted, readings: Readings): RunCheck[] {
-  const { config, storages } = readings
-  const source = requireGuest(readings)
-  const { storage, target } = wanted
-  const away = target !== undefined && target !== source.node
-  const local = allStoragesUsed(config).find((id) => !storages[id]?.shared)
-  const full = isFull(wanted, readings)
-  const snippet = snippetStorages(config).find((id) => !storages[id]?.shared)
-  return listChecks(
-    away &&
-      snippet !== undefined &&
-      !readings.placement.withSnippets.includes(target) &&
-      block('snippet', say('clone.snippet-local', { storage: snippet, node: source.node })),
-    away && local !== undefined && block('target', say('clone.local', { storage: local, node: source.node })),
-    away &&
-      storage !== undefined &&
-      !storages[storage]?.shared &&
-      block('target', say('clone.target-local', { storage })),
-    cloneSourceChecks(source, config),
-    full && source.kind === 'lxc' && source.status === 'running' && block('runs', say('clone.container-runs')),
-    !full && ok('copy', say('clone.is-linked')),
-    !source.template && source.kind === 'qemu' && warn('identity', say('clone.identity', { name: source.name })),
-    source.status === 'running' &&
-      source.kind === 'qemu' &&
-      warn('runs', say(isAgentEnabled(config['agent']) ? 'clone.runs-frozen' : 'clone.runs')),
-    readings.vmids[0] !== undefined &&
-      wanted.first !== undefined &&
-      readings.vmids[0] !== wanted.first &&
-      warn('vmids', say('clone.other-vmids', { first: wanted.first, vmids: readings.vmids.join(', ') })),
-  )
-}
-
-/** A container has no cloud-init, and PVE would refuse these settings after it has made the clone. */
-const containerAccessChecks = (
-  { user, password, start, keepHostKeys }: Wanted,
-  { guest, addsKeysInside }: Readings,
-): RunCheck[] =>
-  listChecks(
-    (user || password) && block('account', say('clone.container-account')),
-    addsKeysInside && !start && block('start', say('clone.keys-need-start')),
-    keepHostKeys && guest && warn('host-keys', say('clone.host-keys-kept', { name: guest.name })),
-  )
-
-/** A guest without any account would be useless. An installed system keeps its accounts. */
-function accessChecks({ keys, password }: Wanted, { config, guest }: Readings): RunCheck[] {
-  if (!hasCloudInitDrive(config)) return []
-  if (config['cicustom']?.includes('user=')) return [{ ...warn('access', say('snippet.replaces')), advisory: true }]
-  if ('sshkeys' in config || keys?.length) return []
-  const isImage = isUntouchedImage(guest?.template ?? false, config)
-  if (allowsSignIn(config) || password)
-    return isImage ? [{ ...warn('no-key', say('template.no-key')), advisory: true }] : []
-  return isImage ? [block('access', say('clone.no-access'))] : [warn('access', say('clone.access-kept'))]
-}
-
-function networkChecks(wanted: Wanted, { guest, addresses, config, dns }: Readings): RunCheck[] {
-  const ways = addressGatewayPairs(wanted)
-  const isInside = dns && dns.length > 0 && dns.every((server) => /^(127\.|::1$)/.test(server))
-  const server = isInside
-    ? [warn('dns', say('clone.dns-loopback', { node: guest?.node ?? '', server: dns.join(', ') }))]
-    : []
-  const second = wanted.ip1 === undefined || 'net1' in config ? [] : [block('card', say('clone.no-second-card'))]
-  const judged = listChecks(server, second, allCloneAddresses(wanted).length > 0 && addressChecks(addresses))
-  if (ways.length === 0) return judged
-  const image = imageIgnoringFirstAddress(config)
-  return listChecks(
-    judged,
-    ways.every(({ gateway }) => gateway === undefined) && warn('gateway', say('clone.no-gateway')),
-    image !== null && warn('first-start', say('clone.address-later', { image })),
-  )
 }
 
 async function readNameServers(node: string, pve: PveReader): Promise<string[] | null> {
