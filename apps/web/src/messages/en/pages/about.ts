@@ -39,7 +39,7 @@ export const about = {
   stepScriptNull:
     'Scripts and documents: leaving an option out no longer removes it. Send null, as in “tag: null”, also for vlan, gateway4 and gateway6 (guest-network), pool (guest-pool) and group (guest-container-device). A new card or mount point in a document gets the form’s defaults, such as firewall and backup.',
   stepScheduledChanges:
-    'A change that was scheduled before the update stops and asks you if it would delete backups, a ZFS source or options of a document. Schedule it again.',
+    'A change that was scheduled before the update stops and asks you if it would delete backups, a ZFS source or options of a document, or if it clones containers without a key. Schedule it again.',
   stepNode26:
     'A clone or an installation by npm needs Node 26. On Linux, an older Node still fetches it, if libatomic1 is installed.',
   stepSyslog:

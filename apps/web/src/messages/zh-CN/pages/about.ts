@@ -38,7 +38,8 @@ export const about = translationOf<typeof english>()({
     '脚本：省略的字段会采用表单的预设值，可在计划的“input”中查看。要保持原有结果，请明确发送：keep-daily 和 keep-weekly（backup-prune）、retention（backup-job-create）、undoIfUnreachable（guest-network）、fix、copy、firstNumber 和 gib（guest-clones）、system、cores、memory、firmware、agent、kvm、start 和 onboot（vm-create、disk-import）、agent（guest-cloudinit-custom）、forAll（guest-container-device）、owners（绑定挂载）。',
   stepScriptNull:
     '脚本和文档：省略选项不再会将其移除。请发送 null（如“tag: null”），vlan、gateway4 和 gateway6（guest-network）、pool（guest-pool）以及 group（guest-container-device）也是如此。文档中的新网卡或挂载点会采用表单的默认值，例如 firewall 和 backup。',
-  stepScheduledChanges: '更新前计划的操作如果会删除备份、ZFS 源卷或文档中的选项，将停下并询问你。请重新计划。',
+  stepScheduledChanges:
+    '更新前计划的操作如果会删除备份、ZFS 源卷或文档中的选项，或者在不提供密钥的情况下克隆容器，将停下并询问你。请重新计划。',
   stepNode26:
     '从仓库克隆或通过 npm 安装时需要 Node 26。在 Linux 上，只要已安装 libatomic1，较旧的 Node 仍会自动获取它。',
   stepSyslog:
