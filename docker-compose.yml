@@ -5,7 +5,7 @@
 services:
   steward:
     build: .
-    image: ${STEWARD_IMAGE:-steward:0.22.0}
+    image: ${STEWARD_IMAGE:-steward:0.23.0}
     restart: unless-stopped
     ports: ['8088:8088']
     volumes: ['steward-data:/data']
@@ -23,7 +23,7 @@ services:
   demo:
     profiles: [demo]
     build: .
-    image: ${STEWARD_IMAGE:-steward:0.22.0}
+    image: ${STEWARD_IMAGE:-steward:0.23.0}
     command: [node, steward.mjs, demo]
     environment:
       STEWARD_HOST: 127.0.0.1

@@ -2,7 +2,7 @@
 # Before that, load the image (docs/install.md), and make a dataset for the data that belongs to the user apps (568).
 services:
   steward:
-    image: steward:0.22.0
+    image: steward:0.23.0
     restart: unless-stopped
     user: '568:568'
     ports: ['8088:8088']

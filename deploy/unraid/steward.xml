@@ -1,7 +1,7 @@
 <?xml version="1.0"?>
 <Container version="2">
   <Name>steward</Name>
-  <Repository>steward:0.22.0</Repository>
+  <Repository>steward:0.23.0</Repository>
   <Registry/>
   <Network>bridge</Network>
   <MyIP/>

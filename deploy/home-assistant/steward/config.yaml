@@ -1,6 +1,6 @@
 # `npx -y pnpm@12 package:home-assistant` adds the name of the build to the version.
 name: Steward
-version: 0.22.0
+version: 0.23.0
 slug: steward
 description: Looks after Proxmox VE clusters
 arch: [amd64, aarch64]

@@ -1,4 +1,5 @@
 const entries = [
+  { version: '0.23.0', steps: ['stepSshScript'], keys: ['newLongHistory'] },
   {
     version: '0.22.0',
     steps: [

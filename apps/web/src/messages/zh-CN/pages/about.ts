@@ -294,6 +294,7 @@ export const about = translationOf<typeof english>()({
     '客户机的日志行需要 VM.Console 或执行命令的权限，且不会出现在通知中。“模板”页只在点击后才联系发行方。',
   newNoFalseGreen: '损坏的备份、故障的应用以及未提供保护的 UPS 都会成为问题。集群无法访问时，看板立即显示“状态未知”。',
   newSturdyShutdown: '即使存在卡住的关机任务和残留的锁，“全部关机”也能完成。没有统计数据的节点不再被视为离线。',
+  newLongHistory: '多年的操作记录不再拖慢 Steward，批量更新客户机的计划也变小了。',
   newSafeContainers: '容器克隆会获得自己的 SSH 主机密钥；NFS 共享缺失时容器不会启动。内存单位统一为 MiB。',
   newNamedDeletions:
     '除非你明确要求，“备份”不会删除其他备份。计划会列出将被删除的备份和快照，并要求输入名称。表单、脚本和文档使用相同的默认值。',
