@@ -1,7 +1,7 @@
 import { createServer, type ServerResponse } from 'node:http'
 import { createInterface } from 'node:readline'
 import type { LiveMessage } from '@steward/contracts'
-import { createEventStreamHub } from '../apps/bff/src/pve/live/hub.ts'
+import { createEventStreamHub } from '../apps/bff/src/clusters/live/hub.ts'
 
 /**
  * A server for the fan-out benchmark. `hub` uses Steward's event hub, and `bare` writes the same bytes to each

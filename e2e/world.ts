@@ -110,7 +110,7 @@ const defaults: WorldOptions = { scenario: 'home-lab', speed: 20, withPast: fals
 export function openSimulator(options: Partial<WorldOptions>): Promise<Simulator> {
   const { scenario, speed, withPast, withBackgroundActivity } = { ...defaults, ...options }
   // As in the demo, each simulated node has an SSH server.
-  const dispatcher = join(import.meta.dirname, '../apps/bff/src/changes/channel/steward-dispatch.sh')
+  const dispatcher = join(import.meta.dirname, '../apps/bff/src/channel/steward-dispatch.sh')
   const args = ['--scenario', scenario, '--speed', String(speed), '--dispatcher', dispatcher]
   if (withPast) args.push('--with-past')
   if (!withBackgroundActivity) args.push('--quiet')

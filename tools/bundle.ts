@@ -56,7 +56,7 @@ await rebuildIfChanged(folder, sources, async (digest) => {
     ['steward.mjs', 'steward.mjs'],
     ['apps/web/dist/web.db', 'lib/web.db'],
     ['apps/web/dist/licences.md', 'lib/licences-web.md'],
-    ['apps/bff/src/changes/channel/steward-dispatch.sh', 'lib/steward-dispatch.sh'],
+    ['apps/bff/src/channel/steward-dispatch.sh', 'lib/steward-dispatch.sh'],
     ['tools/health-check.mjs', 'health-check.mjs'],
   ] as const)
     copyFileSync(join(root, from), join(folder, to))

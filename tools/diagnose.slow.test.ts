@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { toPrintableText } from '../apps/bff/src/pve/diagnosis/printable-text.ts'
+import { toPrintableText } from '../apps/bff/src/runtime/printable-text.ts'
 import { formatJsonReport, formatTextReport } from '../apps/cli/src/diagnose/report.ts'
 import { startSimulator, type Simulator } from '@steward/testing/start-simulator'
 

@@ -128,7 +128,7 @@ for (const { file, name, without } of scriptParts)
     guestScriptModule(name, joinGuestScript(join(guestUpdate, 'source'), without)),
   )
 
-const channel = join(root, 'apps/bff/src/changes/channel')
+const channel = join(root, 'apps/bff/src/channel')
 put(
   join(channel, 'steward-dispatch.sh'),
   joinShellSources(join(channel, 'dispatcher')).replace('#> guest script\n', () => guestScript),

@@ -1,7 +1,7 @@
 import { pveCalls } from '@steward/pve-client'
 import type { PveResource } from '@steward/pve-format'
 import { buildClusterState, diffRows, emptyClusterState, type ClusterState } from '@steward/cluster-state'
-import { createFilteredCollections } from '../../apps/bff/src/pve/live/views.ts'
+import { createFilteredCollections } from '../../apps/bff/src/clusters/live/views.ts'
 import { fullAccess } from '../../apps/bff/src/pve/permissions/visibility.ts'
 import { timeAlternately, resultWithMaximum, type Benchmark } from '../result.ts'
 import { fetchResourcesJson, withSimulator } from '../world.ts'

@@ -5,7 +5,7 @@ import { emptyClusterState } from '@steward/cluster-state'
 import { openDatabase, type Database } from '../../apps/bff/src/data/store/database.ts'
 import { historyStore } from '../../apps/bff/src/data/store/tables/history.ts'
 import { seriesBlockSec } from '../../apps/bff/src/data/store/tables/history-blocks.ts'
-import { readHistory } from '../../apps/bff/src/pve/history/read-history.ts'
+import { readHistory } from '../../apps/bff/src/history/states/read-history.ts'
 import { fullAccess } from '../../apps/bff/src/pve/permissions/visibility.ts'
 import { resultWithMaximum, median, type Benchmark } from '../result.ts'
 

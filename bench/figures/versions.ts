@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { versionKinds } from '@steward/contracts'
 import { openDatabase } from '../../apps/bff/src/data/store/database.ts'
 import { versionStore } from '../../apps/bff/src/data/store/tables/versions.ts'
-import { changesBetween } from '../../apps/bff/src/pve/versions/settings.ts'
+import { changesBetween } from '../../apps/bff/src/history/versions/settings.ts'
 import { resultWithMaximum, median, type Benchmark } from '../result.ts'
 
 const guests = 5000

@@ -26,8 +26,8 @@ export const areas: Readonly<Record<string, Area>> = {
     tests: [...tables, ...runbooks('shared/guest/identity.test')],
   },
   isolation: {
-    sources: [...runbooks('restore-test/{copy,steps}'), ...server('changes/restore-tests/allowed-calls')],
-    tests: [...runbooks('restore-test/*.test'), ...server('changes/restore-tests/allowed-calls.test')],
+    sources: [...runbooks('restore-test/{copy,steps}'), ...server('backups/restore-tests/allowed-calls')],
+    tests: [...runbooks('restore-test/*.test'), ...server('backups/restore-tests/allowed-calls.test')],
   },
   retention: {
     sources: runbooks(

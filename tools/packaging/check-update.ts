@@ -39,7 +39,7 @@ try {
 }
 
 async function check() {
-  const dispatcher = join(root, 'apps/bff/src/changes/channel/steward-dispatch.sh')
+  const dispatcher = join(root, 'apps/bff/src/channel/steward-dispatch.sh')
   const options = ['--scenario', 'home-lab', '--speed', '20', '--dispatcher', dispatcher]
   const simulator = startProgram(join(root, 'packages/pve-simulator/src/main.ts'), options)
   const world = JSON.parse(await simulator.found(/\}\n$/))

@@ -1,15 +1,15 @@
 import { propertiesOf, traitsOf } from '@steward/contracts'
 import { changesMembership, nodesJoinedByRun, type RunRecord } from '@steward/runbooks'
-import type { SshAccessService } from './changes/channel/service.ts'
-import type { Runs } from './changes/runs/area.ts'
+import type { SshAccessService } from './channel/service.ts'
+import type { Runs } from './wiring/run-services.ts'
 import { followNodeAddress } from './changes/runs/execute/follow-address.ts'
 import { refreshAfterRun } from './changes/runs/execute/refresh-after.ts'
-import type { ClusterRegistry } from './pve/clusters/registry.ts'
-import type { ConnectionService } from './pve/connections/service.ts'
-import type { SettingsVersionRecorder, VersionedObjectSelector } from './pve/versions/recorder.ts'
-import { settingsChangedByRun } from './pve/versions/related.ts'
+import type { ClusterRegistry } from './clusters/registry.ts'
+import type { ConnectionService } from './clusters/connections/service.ts'
+import type { SettingsVersionRecorder, VersionedObjectSelector } from './history/versions/recorder.ts'
+import { settingsChangedByRun } from './history/versions/related.ts'
 import type { Log } from './runtime/log.ts'
-import type { Cluster } from './pve/clusters/cluster.ts'
+import type { Cluster } from './clusters/cluster.ts'
 
 type Deps = {
   log: Log

@@ -1,6 +1,6 @@
 import { createPveReader } from '../../../apps/bff/src/changes/runs/reader/pve-reader.ts'
 import { createWebClient } from '../../../apps/bff/src/runtime/web-client.ts'
-import { createUserAccess } from '../../../apps/bff/src/pve/clusters/user-access.ts'
+import { createUserAccess } from '../../../apps/bff/src/clusters/user-access.ts'
 import { emptyRoundResults } from '../../../apps/bff/src/pve/readers/round-results.ts'
 import { hasPrivilegeAt } from '../../../apps/bff/src/pve/permissions/visibility.ts'
 import { findRunbook, makePlan, type BuiltPlan } from '../../../packages/runbooks/src/index.ts'

@@ -1,5 +1,5 @@
 import type { StuckReply } from '@steward/contracts'
-import { readStuckDiagnosis, type StuckView } from '../../../apps/bff/src/pve/diagnosis/stuck.ts'
+import { readStuckDiagnosis, type StuckView } from '../../../apps/bff/src/health/problems/stuck.ts'
 import { fullAccess } from '../../../apps/bff/src/pve/permissions/visibility.ts'
 import type { CallName, PveApi } from '@steward/pve-client'
 import { pveCalls, PveError } from '@steward/pve-client'

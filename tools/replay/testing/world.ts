@@ -18,8 +18,8 @@ import {
   type ClusterState,
   type ClusterReadings,
 } from '@steward/cluster-state'
-import { emptyObservations, updateObservations } from '../../../apps/bff/src/pve/diagnosis/observations.ts'
-import { newInputCache, ruleInputsOf } from '../../../apps/bff/src/pve/diagnosis/rule-inputs.ts'
+import { emptyObservations, updateObservations } from '../../../apps/bff/src/health/problems/observations.ts'
+import { newInputCache, ruleInputsOf } from '../../../apps/bff/src/health/problems/rule-inputs.ts'
 import {
   readingNames,
   readingDefinitions,

@@ -1,4 +1,4 @@
-import type { Runs } from '../changes/runs/area.ts'
+import type { Runs } from '../wiring/run-services.ts'
 import type { Actor } from '../users/access/actor.ts'
 
 const dockerHosts = [108, 112, 113]

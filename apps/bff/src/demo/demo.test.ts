@@ -11,7 +11,7 @@ beforeAll(async () => {
     '--speed',
     '50',
     '--dispatcher',
-    join(import.meta.dirname, '../changes/channel/steward-dispatch.sh'),
+    join(import.meta.dirname, '../channel/steward-dispatch.sh'),
   ])
   steward = await startSteward({ STEWARD_DEMO_CONTROL_URL: simulator.control })
 })

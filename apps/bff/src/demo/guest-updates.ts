@@ -1,8 +1,8 @@
 import { randomBytes } from 'node:crypto'
 import type { ScheduleAction } from '@steward/contracts'
-import type { SshAccessService } from '../changes/channel/service.ts'
+import type { SshAccessService } from '../channel/service.ts'
 import type { Actor } from '../users/access/actor.ts'
-import type { Runs } from '../changes/runs/area.ts'
+import type { Runs } from '../wiring/run-services.ts'
 import { seedDemoApplications } from './applications.ts'
 
 type Deps = {

@@ -1,4 +1,4 @@
-import type { Runs } from '../changes/runs/area.ts'
+import type { Runs } from '../wiring/run-services.ts'
 import type { Actor } from '../users/access/actor.ts'
 
 /** Long enough to look at the overview and a board, and short enough to wait for. */

@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto'
 import type { ScheduleAction } from '@steward/contracts'
 import { say } from '@steward/runbooks'
 import type { Actor } from '../users/access/actor.ts'
-import type { Runs } from '../changes/runs/area.ts'
+import type { Runs } from '../wiring/run-services.ts'
 
 type DemoRuns = Pick<Runs, 'schedules' | 'restoreTests' | 'testToken'>
 

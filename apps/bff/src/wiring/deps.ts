@@ -1,5 +1,5 @@
 import type { FastifyBaseLogger } from 'fastify'
-import type { Runs } from '../changes/runs/area.ts'
+import type { Runs } from './run-services.ts'
 import type { Config } from '../config.ts'
 import type { Database } from '../data/store/database.ts'
 import type { SecretCipher } from '../data/store/secret-cipher.ts'
@@ -7,11 +7,11 @@ import type { Demo } from '../demo/demo.ts'
 import type { ServerCertificate } from '../http/certificate/service.ts'
 import type { WebFiles } from '../http/plugins/web-files.ts'
 import type { Restart } from '../http/routes/setup-backup.ts'
-import type { Cluster } from '../pve/clusters/cluster.ts'
-import type { ClusterRegistry } from '../pve/clusters/registry.ts'
+import type { Cluster } from '../clusters/cluster.ts'
+import type { ClusterRegistry } from '../clusters/registry.ts'
 import type { Clock } from '../runtime/clock.ts'
 import type { AccessChanges } from '../users/access/access-changes.ts'
-import type { BoardTokens } from '../users/boards/tokens.ts'
+import type { BoardTokens } from '../boards/tokens.ts'
 
 export type AppDeps = {
   config: Config

@@ -1,4 +1,4 @@
-import { createRuns, type Runs } from '../changes/runs/area.ts'
+import { createRuns, type Runs } from './run-services.ts'
 import { trustCommand } from '../http/certificate/trust-command.ts'
 import type { Core } from './core.ts'
 import type { Later } from './deps.ts'

@@ -7,7 +7,7 @@ import { worldEvents } from '../control/world-events.ts'
 import { Simulator } from '../simulator.ts'
 import { generateSshKeyPair } from './keys.ts'
 
-const dispatcher = join(import.meta.dirname, '../../../../apps/bff/src/changes/channel/steward-dispatch.sh')
+const dispatcher = join(import.meta.dirname, '../../../../apps/bff/src/channel/steward-dispatch.sh')
 const { private: privateKey } = generateSshKeyPair()
 
 let simulator: Simulator

@@ -4,12 +4,12 @@ import { isStorageActive, isRestorable, reachOf } from '@steward/verdicts'
 import type { ConfiguredDisk, ReplicaNow } from '@steward/runbooks'
 import { diskAccessOn } from '@steward/verdicts'
 import { disksOfConfig, createWasRunningLookup, readNodeLiveness, readReplicas } from '../runs/reader/offline-nodes.ts'
-import { readGuestConfigSummaries } from '../../pve/readers/sources/job-volumes.ts'
-import type { RenumberedGuest } from '../../pve/clusters/renumbered.ts'
+import { readGuestConfigSummaries } from '../../backups/readers/job-volumes.ts'
+import type { RenumberedGuest } from '../../data/store/renumbered-guests.ts'
 import type { StoredConnection } from '../../data/store/tables/connections.ts'
-import type { ClusterView } from '../../pve/clusters/views.ts'
+import type { ClusterView } from '../../clusters/views.ts'
 import { lastKnownConfig } from '../../pve/readers/round-results.ts'
-import { type BackupListing, readBackups } from '../../pve/lookups/backups.ts'
+import { type BackupListing, readBackups } from '../../backups/catalog/list-backups.ts'
 
 type RequestOptions = {
   clusterView: ClusterView

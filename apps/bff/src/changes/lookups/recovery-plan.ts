@@ -1,8 +1,8 @@
 import type { RecoveryPlan } from '@steward/contracts'
 import { describeRecovery } from '@steward/runbooks'
 import { reachOf } from '@steward/verdicts'
-import type { Cluster } from '../../pve/clusters/cluster.ts'
-import { guestsOf } from '../../pve/saved-settings/read-settings.ts'
+import type { Cluster } from '../../clusters/cluster.ts'
+import { guestsOf } from '../../rebuild/saved-settings/read-settings.ts'
 import { AppError } from '../../runtime/app-error.ts'
 import { copiesOn } from '../runs/reader/disks.ts'
 

@@ -1,10 +1,10 @@
 import { propertiesOf, type ScheduleAction } from '@steward/contracts'
 import type { RunRecord, AccessDependent } from '@steward/runbooks'
 import type { Schedule } from '../../data/store/tables/schedules.ts'
-import type { Cluster } from '../../pve/clusters/cluster.ts'
+import type { Cluster } from '../../clusters/cluster.ts'
 import { isAdminOfAllGuests } from '../../users/access/actor.ts'
-import type { BoardTokens } from '../../users/boards/tokens.ts'
-import type { RestoreTestToken } from '../restore-tests/token.ts'
+import type { BoardTokens } from '../../boards/tokens.ts'
+import type { RestoreTestToken } from '../../backups/restore-tests/token.ts'
 import { targetOf } from '../schedules/guests.ts'
 
 export type DependentsOf = (cluster: Cluster, user: string, vmid?: number) => Promise<AccessDependent[]>

@@ -1,6 +1,6 @@
 import { PveError, type PveAuth } from '@steward/pve-client'
 import type { ActorToken, ActorTokenStore } from '../../data/store/tables/actor-tokens.ts'
-import type { Cluster } from '../../pve/clusters/cluster.ts'
+import type { Cluster } from '../../clusters/cluster.ts'
 import type { Clock } from '../../runtime/clock.ts'
 import type { Actor } from '../../users/access/actor.ts'
 

@@ -1,7 +1,7 @@
 import { normalizeWebPageUrl } from '@steward/pve-format'
 import type { RunRecord } from '@steward/runbooks'
 import * as z from 'zod'
-import type { Cluster } from '../../pve/clusters/cluster.ts'
+import type { Cluster } from '../../clusters/cluster.ts'
 import { configRound } from '../../pve/readers/rounds/config-round.ts'
 import { hasPrivilegeAt } from '../../pve/permissions/visibility.ts'
 

@@ -1,7 +1,7 @@
 import { isRecurring, type Recurring } from '../../data/store/tables/schedules.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
-import type { BoardTokens } from '../../users/boards/tokens.ts'
-import type { UpdateRecords } from '../guest-updates/records.ts'
+import type { BoardTokens } from '../../boards/tokens.ts'
+import type { UpdateRecords } from '../../updates/guests/records.ts'
 import type { PortDeps } from './execute/ports.ts'
 import type { Scheduler } from './schedule/scheduler.ts'
 

@@ -2,7 +2,7 @@ import { isSecretValue, TypedSecret, type Json, type Secret } from '@steward/run
 import { hasMaskedCloudInit } from '@steward/pve-format'
 import type { SecretOwner, SecretStore } from '../../data/store/tables/secrets.ts'
 import { AppError } from '../../runtime/app-error.ts'
-import { isDamagedBackupKey } from '../../pve/storage/backup-key.ts'
+import { isDamagedBackupKey } from '../../backups/backup-key.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import { hasLostSecret } from '../../data/store/sealed-json.ts'
 

@@ -19,7 +19,7 @@ import {
   openLabFor,
   update,
   vm,
-} from '../guest-updates/testing/lab.ts'
+} from '../../updates/guests/testing/lab.ts'
 import { cluster, params, type RunWorld } from '../runs/testing/world.ts'
 import { passToNextTime, readSchedule, saveHourly, scheduleParams } from './testing.ts'
 

@@ -1,6 +1,6 @@
 import type { GuestSelector, ScheduleAction } from '@steward/contracts'
 import { execPrivilege, type Permission } from '@steward/runbooks'
-import type { Grant, TokenSpec } from '../limited-token.ts'
+import type { Grant, TokenSpec } from '../../tokens/limited-token.ts'
 import { isGuestUpdateAction, type GuestUpdateAction } from './guest-updates.ts'
 
 const roles = {

@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
 import type { ScheduleDefinition, TokenPlan } from '@steward/contracts'
 import type { RecurringSchedule } from '../../data/store/tables/schedules.ts'
-import type { AccountStep } from '../../pve/connections/reader-account.ts'
+import type { AccountStep } from '../../clusters/connections/reader-account.ts'
 import { readRoles } from '../../pve/permissions/grants.ts'
 import {
   createRoleSteps,
@@ -13,7 +13,7 @@ import {
   permissionsOf,
   type Grant,
   type TokenSpec,
-} from '../limited-token.ts'
+} from '../../tokens/limited-token.ts'
 import { hasPrivilege, type Actor } from '../../users/access/actor.ts'
 import type { AccessCheck } from './access.ts'
 import { areRolesBefore9, tokenPermissionsFor } from './permissions.ts'

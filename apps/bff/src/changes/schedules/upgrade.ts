@@ -1,6 +1,6 @@
 import { isRecurring, type Recurring } from '../../data/store/tables/schedules.ts'
-import type { AccountStep } from '../../pve/connections/reader-account.ts'
-import { grantStep, type Grant } from '../limited-token.ts'
+import type { AccountStep } from '../../clusters/connections/reader-account.ts'
+import { grantStep, type Grant } from '../../tokens/limited-token.ts'
 import type { Scheduler } from '../runs/schedule/scheduler.ts'
 import { tokenPermissionsFor } from './permissions.ts'
 

@@ -1,6 +1,6 @@
 import type { FastifyInstance } from 'fastify'
 import { z } from 'zod'
-import type { ClusterRegistry } from '../../pve/clusters/registry.ts'
+import type { ClusterRegistry } from '../../clusters/registry.ts'
 import type { PermissionRefresher } from '../../users/access/permission-refresher.ts'
 import type { RequestAuth } from '../routes/auth.ts'
 import type { AccountMonitor } from '../../users/access/account-monitor.ts'

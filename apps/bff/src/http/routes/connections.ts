@@ -1,10 +1,10 @@
-import type { ConnectionService } from '../../pve/connections/service.ts'
+import type { ConnectionService } from '../../clusters/connections/service.ts'
 import type { SessionOpener } from './open-session.ts'
 import { AppError } from '../../runtime/app-error.ts'
 import type { RequestAuth } from './auth.ts'
 import type { Handlers } from './register-handlers.ts'
-import type { ClusterRegistry } from '../../pve/clusters/registry.ts'
-import type { SshAccessService } from '../../changes/channel/service.ts'
+import type { ClusterRegistry } from '../../clusters/registry.ts'
+import type { SshAccessService } from '../../channel/service.ts'
 import { mayUseSsh } from '../../users/access/actor.ts'
 import { userIn } from './wide-access.ts'
 

@@ -1,15 +1,15 @@
 import type { FastifyRequest } from 'fastify'
-import type { Runs } from '../../changes/runs/area.ts'
+import type { Runs } from '../../wiring/run-services.ts'
 import type { HistoryStore } from '../../data/store/tables/history.ts'
-import type { ClusterRegistry } from '../../pve/clusters/registry.ts'
+import type { ClusterRegistry } from '../../clusters/registry.ts'
 import {
   diskCountsOf,
   guestForecastOf,
   storageForecastsOf,
   backupJobSummariesOf,
   summaryStateOf,
-} from '../../pve/summary/lookups.ts'
-import { createUpdatesWatch } from '../../pve/summary/updates.ts'
+} from '../../clusters/summary/lookups.ts'
+import { createUpdatesWatch } from '../../updates/nodes/pending.ts'
 import { type Clock, unixSeconds } from '../../runtime/clock.ts'
 import { hasPrivilegeAt } from '../../pve/permissions/visibility.ts'
 import { AppError } from '../../runtime/app-error.ts'

@@ -1,7 +1,7 @@
 import type { ImageUpdateChecker } from '../../outbound/internet/image-updates.ts'
 import { measureMirror } from '../../outbound/internet/mirror-speed.ts'
 import type { WebClient } from '../../runtime/web-client.ts'
-import { listTemplates } from '../../pve/lookups/templates.ts'
+import { listTemplates } from '../../clusters/lookups/templates.ts'
 import { actorOf, credentialsOf, type RequestAuth } from './auth.ts'
 import type { Handlers } from './register-handlers.ts'
 

@@ -1,4 +1,4 @@
-import { exportAnonymizedWorld } from '../../pve/world-file/write-world.ts'
+import { exportAnonymizedWorld } from '../../clusters/world-file/write-world.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import { AppError } from '../../runtime/app-error.ts'
 import { actorOf, type RequestAuth } from './auth.ts'

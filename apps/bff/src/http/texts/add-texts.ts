@@ -10,8 +10,8 @@ import type {
 } from '@steward/contracts'
 import type { TextKind, TextPlaces } from '@steward/contracts/schemas'
 import { withCause, withJobName, type Locale } from '@steward/messages'
-import { toPrintableText } from '../../pve/diagnosis/printable-text.ts'
-import { stuckText, translatorFor, type Language } from '../../pve/diagnosis/catalogues.ts'
+import { toPrintableText } from '../../runtime/printable-text.ts'
+import { stuckText, translatorFor, type Language } from '../../health/problems/catalogues.ts'
 
 async function problemText(
   { rule, params }: Pick<FindingRow, 'rule' | 'params'>,

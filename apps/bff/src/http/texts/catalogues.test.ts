@@ -4,7 +4,7 @@ import { addStrings, createI18n } from '@steward/messages/i18n'
 import { en } from '@steward/runbooks/messages/en'
 import { zhCN } from '@steward/runbooks/messages/zh-CN'
 import { expect, test } from 'vitest'
-import { translatorFor } from '../../pve/diagnosis/catalogues.ts'
+import { translatorFor } from '../../health/problems/catalogues.ts'
 
 test.each([
   ['en', { ...en, ...enRules }],

@@ -5,8 +5,8 @@ import { ageMs, unixSeconds, type Clock } from '../../runtime/clock.ts'
 import type { InternalRuleInput } from '@steward/diagnostics'
 import type { ReleaseStore } from '../../data/store/tables/releases.ts'
 import type { SettingsAuditor } from '../../data/store/tables/settings-auditor.ts'
-import type { Requester } from '../../pve/connections/service.ts'
-import { toPrintableText } from '../../pve/diagnosis/printable-text.ts'
+import type { Requester } from '../../clusters/connections/service.ts'
+import { toPrintableText } from '../../runtime/printable-text.ts'
 import { createWebClient, isPrivateAddressRefusal } from '../../runtime/web-client.ts'
 
 export type ReleaseChecker = {

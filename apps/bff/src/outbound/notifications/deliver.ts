@@ -1,6 +1,6 @@
 import type { TargetKind } from '@steward/contracts'
 import { ExternalError } from '@steward/runbooks'
-import { toPrintableText } from '../../pve/diagnosis/printable-text.ts'
+import { toPrintableText } from '../../runtime/printable-text.ts'
 import { createWebClient, isPrivateAddressRefusal, type WebClient, type WebRequest } from '../../runtime/web-client.ts'
 import type { NotificationMessage } from './compose.ts'
 import { parseDeliveryRefusal, type DeliveryRefusal } from './delivery-refusals.ts'

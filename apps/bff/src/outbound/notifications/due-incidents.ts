@@ -1,8 +1,8 @@
 import { isUrgentProblem, problemRankOf, type FindingRow, type IncidentProblem } from '@steward/contracts'
 import { causeOfIncident, hasIncidentEnded, isAwaited } from '@steward/verdicts'
 import type { NotifiedIncident, NotifiedProblem } from '../../data/store/tables/notifications.ts'
-import { togetherSec } from '../../pve/incidents/assign-problems.ts'
-import { isOccurrence, isSameService, objectOf } from '../../pve/incidents/problem-roles.ts'
+import { togetherSec } from '../../health/incidents/assign-problems.ts'
+import { isOccurrence, isSameService, objectOf } from '../../health/incidents/problem-roles.ts'
 import { deliveryStatusResolver, isInQuietHours, isSilenced, type DueQuery } from './due-notifications.ts'
 import type { IncidentPart } from './incident-parts.ts'
 

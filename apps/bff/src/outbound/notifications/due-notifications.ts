@@ -12,9 +12,9 @@ import type { NotifiedProblem } from '../../data/store/tables/notifications.ts'
 import { isAboutUps } from '@steward/diagnostics'
 import { expectedAbsenceSec } from '@steward/verdicts'
 import { memoizeByObject } from '@steward/verdicts/memoize'
-import { isIntended } from '../../pve/diagnosis/expected-problems.ts'
-import { flapWindowSec, isAwaitingConfirmation } from '../../pve/diagnosis/finding-lifecycle.ts'
-import { isOccurrence } from '../../pve/incidents/problem-roles.ts'
+import { isIntended } from '../../health/problems/expected-problems.ts'
+import { flapWindowSec, isAwaitingConfirmation } from '../../health/problems/finding-lifecycle.ts'
+import { isOccurrence } from '../../health/incidents/problem-roles.ts'
 import type { ClusterProblems, ProblemFilter } from './problem-filter.ts'
 
 export type DueNotifications = {

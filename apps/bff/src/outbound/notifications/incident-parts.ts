@@ -1,7 +1,7 @@
 import type { Incident, NotificationFilter } from '@steward/contracts'
 import { isAwaited } from '@steward/verdicts'
-import { calmSec } from '../../pve/incidents/advance-incidents.ts'
-import { objectOf } from '../../pve/incidents/problem-roles.ts'
+import { calmSec } from '../../health/incidents/advance-incidents.ts'
+import { objectOf } from '../../health/incidents/problem-roles.ts'
 import type { ClusterProblems, ProblemFilter } from './problem-filter.ts'
 
 type Scope = {

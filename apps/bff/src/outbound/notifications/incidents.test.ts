@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { markedAsSeen } from '../../pve/incidents/advance-incidents.ts'
-import { clampIncidentTimes } from '../../pve/incidents/clamp-times.ts'
+import { markedAsSeen } from '../../health/incidents/advance-incidents.ts'
+import { clampIncidentTimes } from '../../health/incidents/clamp-times.ts'
 import { createOutageScene } from './testing/outage-scene.ts'
 
 type Scene = ReturnType<typeof createOutageScene>

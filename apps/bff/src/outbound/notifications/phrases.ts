@@ -1,6 +1,6 @@
 import type { FindingRow, TargetSettings } from '@steward/contracts'
 import type { Locale } from '@steward/messages'
-import { createRuleTranslator, type RuleTranslator } from '../../pve/diagnosis/translator.ts'
+import { createRuleTranslator, type RuleTranslator } from '../../health/problems/translator.ts'
 import { notificationStrings } from './strings.ts'
 
 const translators = new Map<Locale, Promise<RuleTranslator>>()

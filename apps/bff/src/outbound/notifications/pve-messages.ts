@@ -5,7 +5,7 @@ import { AppError } from '../../runtime/app-error.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import type { InternalRuleInput } from '@steward/diagnostics'
 import type { PveMessageStore } from '../../data/store/tables/pve-messages.ts'
-import { toPrintableText } from '../../pve/diagnosis/printable-text.ts'
+import { toPrintableText } from '../../runtime/printable-text.ts'
 
 /** Receives PVE's own notifications and turns them into problems. */
 export type PveMessages = {

@@ -1,7 +1,7 @@
 import type { ClusterStatus, FindingRow, GuestRow, NodeRow, NotificationFilter, StorageRow } from '@steward/contracts'
 import type { Locale } from '@steward/messages'
 import { isStorageMeasured, nodeVerdict } from '@steward/verdicts'
-import { toPrintableText } from '../../pve/diagnosis/printable-text.ts'
+import { toPrintableText } from '../../runtime/printable-text.ts'
 import { sensorNames } from './strings.ts'
 
 /** One message to an MQTT broker, which keeps the last one of each topic for later clients. */

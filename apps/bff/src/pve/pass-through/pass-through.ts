@@ -4,7 +4,7 @@ import { type GuestInterface, type ForwardedReply, stripStoragePrefix } from '@s
 import { namedReadOf } from '@steward/pve-format/api'
 import { AppError } from '../../runtime/app-error.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
-import type { BackupCatalog } from '../backup-catalog/catalog.ts'
+import type { BackupCatalog } from '../../backups/catalog/catalog.ts'
 import type { ReadingStore } from '../readers/reading-store.ts'
 import { withKnownSmart } from '../readers/sources/disks.ts'
 

@@ -1,7 +1,7 @@
 import type { ClusterStatus, NodeLoadSeries } from '@steward/contracts'
 import { parseManagerVersion, type ClusterState, type ClusterReadings } from '@steward/cluster-state'
 import { idleIntervalMs, unixSeconds } from '../../runtime/clock.ts'
-import type { CatalogSources } from '../backup-catalog/catalog.ts'
+import type { CatalogSources } from '../../backups/catalog/catalog.ts'
 import { createClusterListReader, type ListDeps } from './cluster-lists.ts'
 import { createConfirmedGuestStates } from './confirmed-guests.ts'
 import { createConnectionTracker } from './connection.ts'

@@ -1,6 +1,6 @@
 import { PveError } from '@steward/pve-client'
 import { expect, test } from 'vitest'
-import { unreadableClusterFinding } from '../incidents/unreadable-cluster.ts'
+import { unreadableClusterFinding } from '../../health/incidents/unreadable-cluster.ts'
 import { createConnectionTracker } from './connection.ts'
 
 const request = { call: 'clusterResources', path: '/cluster/resources', sent: true }

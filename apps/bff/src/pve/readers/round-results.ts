@@ -4,7 +4,7 @@ import type { CallReply } from '@steward/pve-client'
 import type { BackupLog, ConfigValues, PveNodeStatus, PveTask, StoredSettings } from '@steward/pve-format'
 import type { GuestConfigSummary, NodeClusterView } from '@steward/cluster-state'
 import type { BackupTaskRecord, ObservedJob } from '../../data/store/tables/backup-history.ts'
-import { createBackupCatalog, type BackupCatalog, type CatalogSources } from '../backup-catalog/catalog.ts'
+import { createBackupCatalog, type BackupCatalog, type CatalogSources } from '../../backups/catalog/catalog.ts'
 import { createReadingStore, emptyReadingSet, type ReadingSet, type ReadingStore } from './reading-store.ts'
 import { createStorageChecks, type StorageChecks } from './storages/checks.ts'
 

@@ -3,9 +3,9 @@ import { commandText } from '@steward/runbooks'
 import { acquireSimulator } from '@steward/testing/open-simulator'
 import type { Simulator } from '@steward/testing/start-simulator'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { enableGuestUpdatesCommand } from '../../changes/channel/container-switches.ts'
-import { buildInstallCommand, sshSetupCommands } from '../../changes/channel/install.ts'
-import { sampleCommands } from '../../changes/channel/testing/node.ts'
+import { enableGuestUpdatesCommand } from '../../channel/container-switches.ts'
+import { buildInstallCommand, sshSetupCommands } from '../../channel/install.ts'
+import { sampleCommands } from '../../channel/testing/node.ts'
 
 let simulator: Simulator
 beforeAll(async () => {

@@ -1,7 +1,7 @@
 import { boardKeyHeader, type LiveMessage } from '@steward/contracts'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { cluster, params } from '../../changes/runs/testing/world.ts'
-import { testBoardId, openBoardWorld, testTile, type BoardWorld } from '../../users/boards/testing/helpers.ts'
+import { testBoardId, openBoardWorld, testTile, type BoardWorld } from '../../boards/testing/helpers.ts'
 import { checkResponse, schemaProblems } from '../check-response.ts'
 import { eventually } from '../time.ts'
 

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import type { Simulator } from '@steward/testing/start-simulator'
-import { withCurrentThresholdNames } from '../../pve/diagnosis/renamed-thresholds.ts'
+import { withCurrentThresholdNames } from '../../health/problems/renamed-thresholds.ts'
 import { openSimulator } from '../simulator.ts'
 import {
   simulatorEnvironment,

@@ -1,6 +1,6 @@
 import type { ScheduleAction } from '@steward/contracts'
 import { expect, onTestFinished, test } from 'vitest'
-import { harmless, setSystem, turnOn } from '../../changes/guest-updates/testing/lab.ts'
+import { harmless, setSystem, turnOn } from '../../updates/guests/testing/lab.ts'
 import { params } from '../../changes/runs/testing/world.ts'
 import { callAsRoot } from '../steward.ts'
 import { openLab, type Lab } from './lab.ts'

@@ -1,4 +1,4 @@
-import type { Cluster } from '../../pve/clusters/cluster.ts'
+import type { Cluster } from '../../clusters/cluster.ts'
 import type { Clock } from '../../runtime/clock.ts'
 import { ticketTime } from '../sessions/live-session.ts'
 import type { ScriptTokens } from '../sessions/script-tokens.ts'

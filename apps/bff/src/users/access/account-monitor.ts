@@ -1,6 +1,6 @@
 import { PveError, type CallReply, type PveApi } from '@steward/pve-client'
-import { nodeClockOffsets, type Cluster } from '../../pve/clusters/cluster.ts'
-import type { ClusterSignIn } from '../../pve/clusters/user-access.ts'
+import { nodeClockOffsets, type Cluster } from '../../clusters/cluster.ts'
+import type { ClusterSignIn } from '../../clusters/user-access.ts'
 import type { ConsoleProxy } from '../../pve/pass-through/consoles.ts'
 import { hasPrivilegeAt } from '../../pve/permissions/visibility.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'

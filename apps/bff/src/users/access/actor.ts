@@ -3,8 +3,8 @@ import type { Permission, RunActor, RunRecord } from '@steward/runbooks'
 import { locksOf } from '../../data/store/tables/run-locks.ts'
 import type { StoredRun } from '../../data/store/tables/stored-run.ts'
 import { AppError } from '../../runtime/app-error.ts'
-import type { Cluster } from '../../pve/clusters/cluster.ts'
-import type { ClusterView } from '../../pve/clusters/views.ts'
+import type { Cluster } from '../../clusters/cluster.ts'
+import type { ClusterView } from '../../clusters/views.ts'
 import {
   coversAllBelow,
   fullAccess,

@@ -1,7 +1,7 @@
 import { createHash, randomBytes } from 'node:crypto'
 import type { RunSignInStore } from '../../data/store/tables/run-sign-ins.ts'
 import type { SessionStore } from '../../data/store/tables/sessions.ts'
-import type { ClusterSignIn } from '../../pve/clusters/user-access.ts'
+import type { ClusterSignIn } from '../../clusters/user-access.ts'
 import type { Clock } from '../../runtime/clock.ts'
 
 const minute = 60_000

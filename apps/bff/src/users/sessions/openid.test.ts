@@ -1,7 +1,7 @@
 import type { PveTransport, TransportRequest } from '@steward/pve-client'
 import { expect, test } from 'vitest'
-import type { Cluster } from '../../pve/clusters/cluster.ts'
-import type { ClusterRegistry } from '../../pve/clusters/registry.ts'
+import type { Cluster } from '../../clusters/cluster.ts'
+import type { ClusterRegistry } from '../../clusters/registry.ts'
 import { createOpenIdService } from './openid.ts'
 
 test.each(['during the call', 'later'])(

@@ -1,10 +1,10 @@
 import { randomBytes } from 'node:crypto'
 import type { OpenIdAnswer } from '@steward/contracts'
 import { finishOpenIdSignIn, startOpenIdSignIn, PveError, type PveTransport } from '@steward/pve-client'
-import type { ClusterSignIn } from '../../pve/clusters/user-access.ts'
+import type { ClusterSignIn } from '../../clusters/user-access.ts'
 import { AppError, fromPveError } from '../../runtime/app-error.ts'
-import type { Cluster } from '../../pve/clusters/cluster.ts'
-import type { ClusterRegistry } from '../../pve/clusters/registry.ts'
+import type { Cluster } from '../../clusters/cluster.ts'
+import type { ClusterRegistry } from '../../clusters/registry.ts'
 import type { Clock } from '../../runtime/clock.ts'
 
 /** PVE also forgets a sign-in after ten minutes (proxmox-openid: auth_state.rs). */

@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto'
 import type { TicketAuth } from '@steward/pve-client'
 import type { RunSignInStore } from '../../data/store/tables/run-sign-ins.ts'
 import type { SessionStore } from '../../data/store/tables/sessions.ts'
-import type { ClusterSignIn } from '../../pve/clusters/user-access.ts'
+import type { ClusterSignIn } from '../../clusters/user-access.ts'
 import { AppError } from '../../runtime/app-error.ts'
 import type { Clock } from '../../runtime/clock.ts'
 import {

@@ -1,6 +1,6 @@
 import type { Json, RunRecord } from '@steward/runbooks'
 import type { RunStore } from '../../../data/store/tables/runs.ts'
-import type { Cluster } from '../../../pve/clusters/cluster.ts'
+import type { Cluster } from '../../../clusters/cluster.ts'
 import type { Clock } from '../../../runtime/clock.ts'
 import type { Log } from '../../../runtime/log.ts'
 

@@ -14,7 +14,7 @@ import {
 import type { RunStore } from '../../../data/store/tables/runs.ts'
 import type { StoredRun } from '../../../data/store/tables/stored-run.ts'
 import { AppError } from '../../../runtime/app-error.ts'
-import type { Cluster } from '../../../pve/clusters/cluster.ts'
+import type { Cluster } from '../../../clusters/cluster.ts'
 import { unixSeconds } from '../../../runtime/clock.ts'
 import type { BatchDeps } from './batch-deps.ts'
 import { finishBatch } from './batch-end.ts'

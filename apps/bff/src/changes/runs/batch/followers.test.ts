@@ -1,7 +1,7 @@
 import { PveError } from '@steward/pve-client'
 import { TicketExpired, type RunRecord } from '@steward/runbooks'
 import { expect, test } from 'vitest'
-import type { Cluster } from '../../../pve/clusters/cluster.ts'
+import type { Cluster } from '../../../clusters/cluster.ts'
 import type { PermissionMap } from '../../../pve/permissions/visibility.ts'
 import { createReadOnlyFollowers } from './followers.ts'
 

@@ -1,7 +1,7 @@
 import { propertiesOf } from '@steward/contracts'
 import { PveError, type PveApi } from '@steward/pve-client'
 import { TicketExpired, type RunRecord } from '@steward/runbooks'
-import type { Cluster } from '../../../pve/clusters/cluster.ts'
+import type { Cluster } from '../../../clusters/cluster.ts'
 import type { Clock } from '../../../runtime/clock.ts'
 import { accessFilterOf } from '../../../pve/permissions/visibility.ts'
 

@@ -1,12 +1,12 @@
 import { changesMembership, findRunbook, hasRunEnded, type RunRecord } from '@steward/runbooks'
 import * as z from 'zod'
 import type { RunStore } from '../../../data/store/tables/runs.ts'
-import type { Cluster } from '../../../pve/clusters/cluster.ts'
-import type { ConnectionService } from '../../../pve/connections/service.ts'
-import type { SshAccessService } from '../../channel/service.ts'
+import type { Cluster } from '../../../clusters/cluster.ts'
+import type { ConnectionService } from '../../../clusters/connections/service.ts'
+import type { SshAccessService } from '../../../channel/service.ts'
 import { confirmWebPage } from '../confirm-web-page.ts'
 import { readingsOutdatedBy, readingsRepairedBy } from './outdated-readings.ts'
-import type { Repair } from '../../../pve/diagnosis/recent-repairs.ts'
+import type { Repair } from '../../../health/problems/recent-repairs.ts'
 
 type Deps = {
   store: Pick<RunStore, 'childrenOf'>

@@ -1,5 +1,5 @@
 import { isStepFinished, shutdownProgressOf, type RunRecord } from '@steward/runbooks'
-import type { Cluster } from '../../../pve/clusters/cluster.ts'
+import type { Cluster } from '../../../clusters/cluster.ts'
 
 /**
  * Lets the cluster state catch up while a shutdown of everything brings things back. Called after each step.

@@ -1,6 +1,6 @@
 import { renewTicket, signIn, type TicketAuth } from '@steward/pve-client'
 import { AppError, toAppError } from '../../../runtime/app-error.ts'
-import type { Cluster } from '../../../pve/clusters/cluster.ts'
+import type { Cluster } from '../../../clusters/cluster.ts'
 import type { Clock } from '../../../runtime/clock.ts'
 import { createAccountLockout } from '../../../users/sessions/account-lockout.ts'
 

@@ -8,8 +8,8 @@ import {
   type PveTransport,
 } from '@steward/pve-client'
 import { PveUnreachable, ReadRefused, SecondFactorNeeded, TicketExpired, type UnconnectedPve } from '@steward/runbooks'
-import type { Cluster } from '../../../pve/clusters/cluster.ts'
-import { createUserAccess } from '../../../pve/clusters/user-access.ts'
+import type { Cluster } from '../../../clusters/cluster.ts'
+import { createUserAccess } from '../../../clusters/user-access.ts'
 import { isAllowedAddress } from '../../../runtime/allowed-addresses.ts'
 import { AppError } from '../../../runtime/app-error.ts'
 import type { Clock } from '../../../runtime/clock.ts'

@@ -1,7 +1,7 @@
 import type { CallReply } from '@steward/pve-client'
 import type { RunRecord } from '@steward/runbooks'
-import type { Cluster } from '../../../pve/clusters/cluster.ts'
-import { settingsChangedByRun } from '../../../pve/versions/related.ts'
+import type { Cluster } from '../../../clusters/cluster.ts'
+import { settingsChangedByRun } from '../../../history/versions/related.ts'
 import { unixSeconds, type Clock } from '../../../runtime/clock.ts'
 
 /** Hands the last configuration that a run has read to the poller, which would otherwise read it again at once. */

@@ -13,7 +13,7 @@ import {
 } from '@steward/runbooks'
 import { reachOf } from '@steward/verdicts'
 import { serializeGuestIdentity } from '../../../data/store/tables/guest-identities.ts'
-import type { Cluster } from '../../../pve/clusters/cluster.ts'
+import type { Cluster } from '../../../clusters/cluster.ts'
 
 type Place = NonNullable<ReturnType<typeof guestNamedBy>>
 

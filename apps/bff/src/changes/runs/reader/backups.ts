@@ -2,7 +2,7 @@ import { PveError, type PveApi } from '@steward/pve-client'
 import { isSameGuest, parseGuestConfigFile, type ConfigValues, type StorageVolume } from '@steward/pve-format'
 import { isStorageActive, backupVerdict } from '@steward/verdicts'
 import type { BackupNow, FileNow } from '@steward/runbooks'
-import { isOfOtherType } from '../../../pve/backup-catalog/ownership.ts'
+import { isOfOtherType } from '../../../backups/catalog/ownership.ts'
 import type { ReaderView } from './reader-context.ts'
 
 export type BackupFlags = Pick<FileNow, 'fault' | 'missingKey' | 'former'>

@@ -1,7 +1,7 @@
 import { forecastNetworkFaults, type RuleInputs } from '@steward/diagnostics'
 import type { SafetyReader } from '@steward/runbooks'
 import { dependentsOf, guestServices, type Topology } from '@steward/verdicts/dependencies'
-import { visibleTopology } from '../../../pve/symptoms/context.ts'
+import { visibleTopology } from '../../../health/symptoms/context.ts'
 import type { ReaderView } from './reader-context.ts'
 
 /** The plans of a batch share one. */

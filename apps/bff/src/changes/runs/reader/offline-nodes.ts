@@ -11,7 +11,7 @@ import type {
   ReplicaNow,
 } from '@steward/runbooks'
 import { lastKnownConfig } from '../../../pve/readers/round-results.ts'
-import { readGuestConfigSummaries } from '../../../pve/readers/sources/job-volumes.ts'
+import { readGuestConfigSummaries } from '../../../backups/readers/job-volumes.ts'
 import type { ReaderView } from './reader-context.ts'
 import { isReinstalled, type Address } from './reinstalled.ts'
 

@@ -1,5 +1,5 @@
 import { probeCertificate, PveError, type PveApi } from '@steward/pve-client'
-import { certificateAuthorityId } from '../../../pve/saved-settings/marks.ts'
+import { certificateAuthorityId } from '../../../rebuild/installations/marks.ts'
 import { isAllowedAddress } from '../../../runtime/allowed-addresses.ts'
 
 export type Address = { host: string; port: number }

@@ -1,5 +1,5 @@
 import type { CommandOutput, RunRecord, ShellCommand } from '@steward/runbooks'
-import type { SshAccessService } from '../../channel/service.ts'
+import type { SshAccessService } from '../../../channel/service.ts'
 import { mayUseSsh, mayUseSshOn, ownerOf } from '../../../users/access/actor.ts'
 
 /** Runs a read-only command on a node and returns its output; null if the node has no SSH access or did not respond. */

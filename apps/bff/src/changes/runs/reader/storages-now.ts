@@ -2,7 +2,7 @@ import type { PveApi } from '@steward/pve-client'
 import { usageRatio } from '@steward/pve-format'
 import type { StorageWithUsage } from '@steward/runbooks'
 import { isStorageActive, isStorageMeasured, hasStorageFailed, reportsNoSize } from '@steward/verdicts'
-import type { StuckView } from '../../../pve/diagnosis/stuck.ts'
+import type { StuckView } from '../../../health/problems/stuck.ts'
 import type { ClusterPoller } from '../../../pve/readers/cluster-poller.ts'
 
 type Sight = Pick<StuckView, 'view'> & { poller: Pick<ClusterPoller, 'clusterState'> }

@@ -1,6 +1,6 @@
 import type { CallReply, PveApi } from '@steward/pve-client'
 import type { LiveTask, TaskReader } from '@steward/runbooks'
-import { knowledgeOfTask } from '../../../pve/failures/explain-task.ts'
+import { knowledgeOfTask } from '../../../health/explain-task.ts'
 import { readTaskLogEnds } from '../../../pve/failures/task-log.ts'
 import { readTaskResult } from '../execute/wait-task.ts'
 import type { ReaderContext } from './reader-context.ts'

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { openBackupWorld } from '../../../pve/backup-history/testing/world.ts'
+import { openBackupWorld } from '../../../backups/history/testing/world.ts'
 import { callAsRoot, eventually } from '../../../testing/steward.ts'
 import { cluster, params, pressKey, type RunWorld } from '../testing/world.ts'
 import { failedChecksOf } from './safety/testing.ts'

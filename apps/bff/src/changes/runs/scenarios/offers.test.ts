@@ -1,7 +1,7 @@
 import { rules } from '@steward/diagnostics'
 import { configFixesByRule, offerTitle } from '@steward/runbooks'
 import { describe, expect, test } from 'vitest'
-import { offersFor as repairsFor } from '../../../pve/diagnosis/offers.ts'
+import { offersFor as repairsFor } from '../../../health/problems/offers.ts'
 
 const subject = { kind: 'guest', id: '105/lock' } as const
 const offersFor = (request: Parameters<typeof repairsFor>[0]) =>

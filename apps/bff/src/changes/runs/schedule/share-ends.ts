@@ -1,7 +1,7 @@
 import { PveError } from '@steward/pve-client'
 import { permissionId, parsePermissionId, type RunRecord } from '@steward/runbooks'
 import { z } from 'zod'
-import type { Cluster } from '../../../pve/clusters/cluster.ts'
+import type { Cluster } from '../../../clusters/cluster.ts'
 import type { Clock } from '../../../runtime/clock.ts'
 import type { Credentials } from '../credentials.ts'
 import { permissionsToContinue } from '../decisions.ts'

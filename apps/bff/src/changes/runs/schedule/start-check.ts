@@ -2,7 +2,7 @@ import type { PausedFor, ScheduleResult, TranslatableMessage } from '@steward/co
 import { findRunbook, PveUnreachable, ReadRefused, say, TicketExpired } from '@steward/runbooks'
 import type { Schedule } from '../../../data/store/tables/schedules.ts'
 import { AppError } from '../../../runtime/app-error.ts'
-import type { Cluster } from '../../../pve/clusters/cluster.ts'
+import type { Cluster } from '../../../clusters/cluster.ts'
 import { unixSeconds, type Clock } from '../../../runtime/clock.ts'
 import { refreshUserAccess } from '../../../users/access/permission-refresher.ts'
 import type { Sessions } from '../../../users/sessions/sessions.ts'

@@ -15,7 +15,7 @@ export const namedCases: readonly (readonly [string, HarnessCase])[] = cases.map
 export function useHarnessSimulator(): () => Simulator {
   let simulator: Simulator
   beforeAll(async () => {
-    const dispatcher = join(import.meta.dirname, '../../channel/steward-dispatch.sh')
+    const dispatcher = join(import.meta.dirname, '../../../channel/steward-dispatch.sh')
     simulator = await startSimulator(['--scenario', 'healthy', '--dispatcher', dispatcher])
   })
   afterAll(async () => {

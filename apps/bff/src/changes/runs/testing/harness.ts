@@ -24,7 +24,7 @@ import {
 import type { PveApi } from '@steward/pve-client'
 import type { Simulator } from '@steward/testing/start-simulator'
 import { unixSeconds } from '../../../runtime/clock.ts'
-import { interpretExitStatus } from '../../channel/exit-status.ts'
+import { interpretExitStatus } from '../../../channel/exit-status.ts'
 import { sendCall } from '../execute/send.ts'
 import { createTaskWatch } from '../execute/task-watch.ts'
 import { findTaskOfIntent } from '../execute/wait-task.ts'

@@ -39,7 +39,7 @@ export const params = { cluster }
 let pressed = 0
 export const pressKey = () => `press-${(pressed += 1).toString().padStart(6, '0')}`
 
-const dispatcher = ['--dispatcher', join(import.meta.dirname, '../../channel/steward-dispatch.sh')]
+const dispatcher = ['--dispatcher', join(import.meta.dirname, '../../../channel/steward-dispatch.sh')]
 
 export const openWorld = async (scenario: string, speed = 20, more: readonly string[] = []): Promise<RunWorld> =>
   connectTo(await openSimulator(['--speed', String(speed), '--scenario', scenario, ...dispatcher, ...more]))

@@ -41,8 +41,8 @@ import {
 import { qemuVersionTargets, readReplacedQemu } from '../sources/qemu-version.ts'
 import { readZfs } from '../sources/zfs.ts'
 import { storageConfigTargets, thinPoolTargets, zfsPoolTargets } from '../storages/evidence.ts'
-import { readBrokenBackups, backupServerTargets } from './broken-backups.ts'
-import { readNewestBackups, backupStorageTargets } from './newest-backups.ts'
+import { readBrokenBackups, backupServerTargets } from '../../../backups/readers/broken-backups.ts'
+import { readNewestBackups, backupStorageTargets } from '../../../backups/readers/newest-backups.ts'
 import { readRemovedStorages, unlistedStorageTargets } from './removed-storages.ts'
 
 type Reading<Name extends ReadingName> = Pick<PollingRound, 'explainsFaults'> & {

@@ -1,7 +1,7 @@
 import { readPath } from '@steward/pve-client'
 import { readDiskSources } from '@steward/runbooks'
 import { diskLayoutOf, type DiskLayout } from '@steward/verdicts/disks'
-import { readDiskReport } from '../../saved-settings/disk-reports.ts'
+import { readDiskReport } from '../../../rebuild/installations/disk-reports.ts'
 import type { PollTarget, RoundContext } from '../scheduler/round.ts'
 import { readableNodes } from './pvestatd.ts'
 

@@ -2,7 +2,7 @@ import type { ClusterState } from '@steward/cluster-state'
 import { PveError, type PveApi } from '@steward/pve-client'
 import { parseDisks, type ConfigValues } from '@steward/pve-format'
 import type { RoundResults } from '../round-results.ts'
-import { readGuestConfigSummaries } from './job-volumes.ts'
+import { readGuestConfigSummaries } from '../../../backups/readers/job-volumes.ts'
 
 /** Keeps of the stored versions what a repair needs, because PVE cannot read the configurations of a dead node. */
 export function restoreLastKnownGuests(

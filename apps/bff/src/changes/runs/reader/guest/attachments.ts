@@ -11,8 +11,8 @@ import {
   type ShellCommand,
 } from '@steward/runbooks'
 import { guestUsersOf } from '@steward/verdicts/attachments'
-import { readAttachmentSources } from '../../../../pve/symptoms/read-attachments.ts'
-import { inspectVm } from '../../../guest-inspection/inspect.ts'
+import { readAttachmentSources } from '../../../../health/symptoms/read-attachments.ts'
+import { inspectVm } from '../../../../channel/inspect-guest.ts'
 import { topologyIn } from '../dependencies.ts'
 import type { ReaderContext } from '../reader-context.ts'
 import type { ShellReads } from '../shell-reads.ts'

@@ -1,7 +1,7 @@
 import { buildClusterState } from '@steward/cluster-state'
 import { vcpusOf } from '@steward/diagnostics'
 import { isTestVmid, type GuestNow, type GuestReader, type SnapshotNow } from '@steward/runbooks'
-import { readStuckDiagnosis, type StuckView } from '../../../../pve/diagnosis/stuck.ts'
+import { readStuckDiagnosis, type StuckView } from '../../../../health/problems/stuck.ts'
 import type { backupReads } from '../backups.ts'
 import { disksOfConfig, markDuplicateName, readConfiguredGuest, readReplicas } from '../offline-nodes.ts'
 import { nullIfCallFails, type ReaderContext, type ReaderDeps } from '../reader-context.ts'

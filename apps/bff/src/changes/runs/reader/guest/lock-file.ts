@@ -2,7 +2,7 @@ import type { CallReply } from '@steward/pve-client'
 import type { GuestNow, LockFileNow } from '@steward/runbooks'
 import { reachOf } from '@steward/verdicts'
 import { unixSeconds } from '../../../../runtime/clock.ts'
-import { parseLockHolders } from '../../../channel/lock-holders.ts'
+import { parseLockHolders } from '../../../../channel/lock-holders.ts'
 import { isLargeBatchChild, type ReaderContext } from '../reader-context.ts'
 import type { ShellReads } from '../shell-reads.ts'
 

@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, test } from 'vitest'
 import { cluster, openWorldOf, type RunWorld } from '../../testing/world.ts'
 import { checkOf, failedChecksOf, gib, nas, thin } from './testing.ts'
-import { createBackupKey } from '../../../../pve/storage/backup-key.ts'
+import { createBackupKey } from '../../../../backups/backup-key.ts'
 import { pauseWhen } from '../../../../testing/steward.ts'
 
 let world: RunWorld

@@ -1,6 +1,6 @@
 import type { BuiltPlan } from '@steward/runbooks'
 import type { Simulator } from '@steward/testing/start-simulator'
-import { diagnoseOnce } from '../../../../pve/diagnosis/diagnose-once.ts'
+import { diagnoseOnce } from '../../../../health/problems/diagnose-once.ts'
 import { forwardReadToPve } from '../../../../pve/pass-through/pass-through.ts'
 import { unixSeconds } from '../../../../runtime/clock.ts'
 import type { SimulatorState } from './broken-promises.ts'

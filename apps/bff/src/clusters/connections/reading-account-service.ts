@@ -1,0 +1,202 @@
+import { randomBytes } from 'node:crypto'
+import type { CallResult, PermissionCheck } from '@steward/contracts'
+import { PveError, signIn, type PveAuth, type TicketResult } from '@steward/pve-client'
+import type { AuditEntry } from '../../data/store/tables/audit.ts'
+import { AppError } from '../../runtime/app-error.ts'
+import { unixSeconds } from '../../runtime/clock.ts'
+import { checkFeaturePermissions } from '../../pve/permissions/features.ts'
+import { readRoles } from '../../pve/permissions/grants.ts'
+import type { Cluster } from '../cluster.ts'
+import { readerAccountCreationSteps, readerAccountRemovalSteps, runAccountSteps } from './reader-account.ts'
+import type { ConnectionDeps, Credentials, ConnectionAuditor, ReadingAccountService } from './service.ts'
+
+/** The account with which Steward reads a cluster, and its permissions. */
+export function createReadingAccountService(
+  deps: ConnectionDeps,
+  note: ConnectionAuditor,
+  learnNodes: (cluster: Cluster) => Promise<void>,
+): ReadingAccountService {
+  const { registry, clock } = deps
+  const tokenIds = new Map<string, string>()
+
+  function tokenIdOf(id: string): string {
+    const held = tokenIds.get(id) ?? `reading-${randomBytes(3).toString('hex')}`
+    tokenIds.set(id, held)
+    return held
+  }
+
+  async function checkIdentity(cluster: Cluster, identity: string, auth: PveAuth): Promise<PermissionCheck> {
+    const api = cluster.api(auth)
+    const permissions = (await api.call('accessPermissions', {})).data
+    const version = await api.call('version', {}).catch(() => null)
+    const major = version ? Number.parseInt(version.data.version, 10) : null
+    const [userid = identity] = identity.split('!')
+    const owner = userid === identity ? null : await api.call('accessPermissions', { userid }).catch(() => null)
+    return checkFeaturePermissions({
+      identity,
+      permissions,
+      owner: owner?.data ?? null,
+      roles: await readRoles(api),
+      major: Number.isNaN(major) ? null : major,
+      now: unixSeconds(clock),
+    })
+  }
+
+  /**
+   * Stores a token only if PVE accepts it. It may still have no permissions, which the permission check then explains.
+   */
+  async function takeToken(cluster: Cluster, token: string, madeReader: boolean): Promise<PermissionCheck> {
+    const identity = token.split('=')[0] ?? ''
+    let check: PermissionCheck
+    try {
+      check = await checkIdentity(cluster, identity, { kind: 'token', token })
+    } catch (error) {
+      if (error instanceof PveError && error.kind === 'unauthorized')
+        throw new AppError('token-refused', 'PVE does not accept this token. It may be mistyped, removed or expired.', {
+          pve: { status: 401, path: error.path, message: error.reason },
+        })
+      throw error
+    }
+    await registry.change(cluster.record.id, { token, reading: 'token', madeReader })
+    await learnNodes(cluster).catch(() => undefined)
+    return check
+  }
+
+  return {
+    checkIdentity,
+    async readWithSignIn(id, actor) {
+      const cluster = await registry.change(id, { reading: 'sign-in', token: null, madeReader: false })
+      await note({ cluster: id, action: 'reading-by-sign-in', outcome: 'done', detail: '' }, actor)
+      return cluster.connection()
+    },
+    planReader: (id) => {
+      registry.get(id)
+      return readerAccountCreationSteps(tokenIdOf(id)).map((step) => step.planned)
+    },
+    async makeReader(id, credentials, actor) {
+      const cluster = registry.get(id)
+      const { username: user, auth } = await signInAdmin(cluster, credentials)
+      const holder = { cluster: id, user, auth, ticketAtMs: clock.now() }
+      const { results, token } = await runAccountSteps(readerAccountCreationSteps(tokenIdOf(id)), cluster.api(auth))
+      const by = { ...actor, user: `${credentials.username}@${credentials.realm}` }
+      await note(
+        {
+          cluster: id,
+          action: 'reader-made',
+          outcome: token === null ? 'failed' : 'done',
+          detail: token?.split('=')[0] ?? '',
+          calls: toAuditCalls(results),
+        },
+        by,
+      )
+      // PVE shows a token's secret only once, so the next attempt needs an unused name.
+      tokenIds.delete(id)
+      if (token === null) return { ok: false, results, check: null, holder }
+      return { ok: true, results, check: await takeToken(cluster, token, true), holder }
+    },
+    async pasteToken(id, text, actor) {
+      const token = normalizePastedToken(text)
+      const check = await takeToken(registry.get(id), token, false)
+      await note({ cluster: id, action: 'token-pasted', outcome: 'done', detail: check.identity }, actor)
+      return check
+    },
+    async checkReader(id) {
+      const cluster = registry.get(id)
+      const { token } = cluster.record
+      if (token === null)
+        throw new AppError('not-found', 'This cluster is read with each user’s own sign-in; there is no reading token.')
+      return checkIdentity(cluster, token.split('=')[0] ?? '', { kind: 'token', token })
+    },
+    planRemoval(id) {
+      const { record } = registry.get(id)
+      return record.madeReader && record.token
+        ? readerAccountRemovalSteps(record.token.split('=')[0] ?? '').map((step) => step.planned)
+        : []
+    },
+    async remove(id, removeReader, { actor, auth }) {
+      const cluster = registry.get(id)
+      const { record } = cluster
+      const isConnected = cluster.sharedPoller()?.status().connection.state === 'connected'
+      let results: CallResult[] = []
+      if (removeReader && record.madeReader && record.token) {
+        if (!auth)
+          throw new AppError(
+            'signed-out',
+            'Sign in to this cluster first: the account is removed with your own permissions.',
+          )
+        results = (
+          await runAccountSteps(readerAccountRemovalSteps(record.token.split('=')[0] ?? ''), cluster.api(auth))
+        ).results
+      }
+      const ok = results.every((result) => result.outcome !== 'failed' && result.outcome !== 'not-tried')
+      // A cluster that no longer answers must stay removable, so a token that is left only shows in the results.
+      if (ok && auth && isConnected)
+        for (const step of deps.tokenRemovalSteps(id))
+          results.push(...(await runAccountSteps([step], cluster.api(auth))).results)
+      await note(
+        {
+          cluster: id,
+          action: 'connection-removed',
+          outcome: ok ? 'done' : 'failed',
+          detail: record.name,
+          calls: toAuditCalls(results),
+        },
+        actor,
+      )
+      // If only part of the account was removed, its connection stays, so that the rest can be tried again.
+      if (ok) {
+        await registry.remove(id)
+        await deps.onRemoved(id)
+      }
+      return { ok, results }
+    },
+  }
+}
+
+export async function signInAdmin(
+  cluster: Pick<Cluster, 'transport'>,
+  { username, realm, password, otp }: Credentials,
+): Promise<TicketResult> {
+  try {
+    const result = await signIn(cluster.transport, { username, realm, password, ...(otp ? { otp } : {}) })
+    if (result.kind === 'tfa')
+      throw new AppError(
+        'second-factor-refused',
+        'This account has a second factor: enter the current six digits or a recovery key too.',
+        { reason: { key: 'second-factor-needed' } },
+      )
+    return result
+  } catch (error) {
+    if (error instanceof PveError && error.kind === 'unauthorized')
+      throw new AppError('sign-in-refused', error.reason, {
+        pve: { status: 401, path: error.path, message: error.reason },
+      })
+    throw error
+  }
+}
+
+/** Normalises a pasted token, with or without the `PVEAPIToken=` prefix. */
+export function normalizePastedToken(text: string): string {
+  const token = text.trim().replace(/^(Authorization:\s*)?PVEAPIToken[= ]/i, '')
+  if (
+    !/^[^\s:/@!=]+@[A-Za-z][A-Za-z0-9._-]*![A-Za-z][A-Za-z0-9._-]+=[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/.test(
+      token,
+    )
+  ) {
+    throw new AppError('token-malformed', 'A token looks like user@realm!name=01234567-89ab-cdef-0123-456789abcdef.', {
+      fields: { token: 'malformed' },
+    })
+  }
+  return token
+}
+
+export const toAuditCalls = (results: readonly CallResult[]): AuditEntry['calls'] =>
+  results
+    .filter((result) => result.outcome !== 'not-tried')
+    .map(({ call, outcome, message }) => ({
+      method: call.method,
+      path: call.path,
+      parameters: call.parameters,
+      status: outcome === 'done' ? 200 : null,
+      result: message ?? outcome,
+    }))
