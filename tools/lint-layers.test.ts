@@ -6,7 +6,11 @@ test.each([
   ['services.ts', 'http/openapi.ts', null],
   ['data/store/database.ts', 'config.ts', null],
   ['data/store/database.test.ts', 'http/openapi.ts', null],
-  ['data/store/database.ts', 'pve/live/hub.ts', 'data is below pve, and may not import from it.'],
+  ['data/store/database.ts', 'pve/readers/connection.ts', 'data is below pve, and may not import from it.'],
+  ['pve/readers/connection.ts', 'backups/catalog/catalog.ts', null],
+  ['pve/readers/connection.ts', 'backups/history/jobs.ts', 'pve is below backups, and may not import from it.'],
+  ['power/routes.ts', 'http/routes/auth.ts', null],
+  ['power/ups/service.ts', 'power/routes.ts', 'power is below routes, and may not import from it.'],
   ['http/openapi.ts', 'services.ts', 'http is below services.ts, and may not import from it.'],
   ['billing/invoice.ts', 'runtime/log.ts', 'Add billing to the layers in tools/lint-layers.ts.'],
 ])('an import in %s of %s gives %s', (importer, imported, violation) => {

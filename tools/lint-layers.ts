@@ -1,9 +1,16 @@
 import { dirname, relative, resolve, sep } from 'node:path'
 
-/** From the bottom up (docs/architecture.md, "Layers"). `*` stands for the other files at the top of the directory. */
+/**
+ * From the bottom up (docs/architecture.md, "Layers"). A feature's folder spans several layers, so the longest name
+ * that fits decides. `*` stands for the other files at the top of the directory, `routes` for those of any folder.
+ */
 const layers: Readonly<Record<string, string>> = {
-  'apps/bff/src':
-    'version.ts config.ts installation.ts < runtime < data < pve < users < changes < outbound < demo < http < wiring *',
+  'apps/bff/src': `version.ts config.ts installation.ts < runtime < data
+    < pve backups/catalog backups/readers backups/results rebuild/installations
+    < clusters health history backups rebuild/saved-settings updates/nodes < users < channel
+    < changes tokens updates backups/restore-tests backups/token.ts boards/account.ts boards/tokens.ts
+      boards/replaced-guests.ts < power
+    < wiring/run-services.ts < boards rebuild update-tasks < outbound < demo < http routes < wiring *`,
   'packages/runbooks/src': `* generated messages channel reader form ways-out < shared < effects < engine < resource
     < storage < backup-job < backup-file < replication < cloud-init ha < guest < hardware < settings < template < new-guest
     < disk-import < desired-state < notifications < cluster < network < repair < node < access firewall system
@@ -17,10 +24,13 @@ export function layerViolation(importer: string, imported: string): string | nul
   const root = Object.keys(layers).find((directory) => [importer, imported].every((file) => file.startsWith(directory)))
   if (root === undefined || /\.test\.ts$|\/testing[/.]/.test(importer)) return null
   const order = (layers[root] ?? '').split('<').map((layer) => layer.trim().split(/\s+/))
+  const levelOf = (name: string): number => order.findIndex((layer) => layer.includes(name))
   const locate = (file: string) => {
-    const [name = '', ...below] = file.slice(root.length + 1).split('/')
-    const listed = below.length > 0 || order.flat().includes(name) ? name : '*'
-    return { name, level: order.findIndex((layer) => layer.includes(listed)) }
+    const parts = file.slice(root.length + 1).split('/')
+    const [top = '', second] = parts
+    const isRoute = /^routes(\.ts)?$/.test(second ?? '') && levelOf('routes') >= 0
+    const name = isRoute ? 'routes' : levelOf(`${top}/${second}`) >= 0 ? `${top}/${second}` : top
+    return { name, level: levelOf(name) < 0 && parts.length === 1 ? levelOf('*') : levelOf(name) }
   }
   const [from, to] = [locate(importer), locate(imported)]
   if (from.level < 0) return `Add ${from.name} to the layers in tools/lint-layers.ts.`
