@@ -4,6 +4,7 @@ import { errorCodes, passThrough } from '@steward/contracts'
 import { listEndpoints, type RouteAccess } from '@steward/contracts/schemas'
 import { pveCalls, pveValidationMethods, versionDifferences } from '@steward/pve-client'
 import { resourceSources } from '@steward/runbooks'
+import { migrations } from '../apps/bff/src/data/store/migrations/migrations.ts'
 import { causesPage } from './generate/causes-page.ts'
 import { resourceCatalog } from './generate/resource-catalog.ts'
 import { joinShellSources } from './generate/shell-sources.ts'
@@ -153,6 +154,13 @@ for (const name of [
   const file = join(root, name)
   put(file, readFileSync(file, 'utf8').replaceAll(/(?<=\bsteward:|^version: )\d+\.\d+\.\d+/gm, version))
 }
+
+// Once the version is raised, a test demands a recording of the data in the format that is noted here.
+const formatsFile = join(root, 'apps/bff/src/testing/compatibility/formats.json')
+const formats: Record<string, string> = JSON.parse(readFileSync(formatsFile, 'utf8'))
+const released = Object.fromEntries(Object.entries(formats).filter(([, since]) => since !== version))
+released[Object.keys(migrations).at(-1)?.slice(0, 4) ?? ''] ??= version
+put(formatsFile, `${JSON.stringify(released, null, 2)}\n`)
 
 if (process.argv.includes('--check') && stale.length > 0) {
   console.error(

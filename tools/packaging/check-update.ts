@@ -3,9 +3,9 @@ import { execFileSync, spawnSync } from 'node:child_process'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { replayRequests, type ApiRequestStep } from '../../apps/bff/src/testing/compatibility/replay-requests.ts'
+import { replayRequests, type ApiRequestStep } from '../testing/replay-requests.ts'
 import '../bundle.ts'
-import { dataFixtureSteps, apiClientSteps, unattendedWorkSteps } from '../testing/record-steps.ts'
+import { dataFixtureSteps, setupSteps, unattendedWorkSteps } from '../testing/record-steps.ts'
 import { createStepClient, placeholderValues, startProgram } from '../testing/release-session.ts'
 
 /**
@@ -62,7 +62,7 @@ async function check() {
   const note = ({ call }: ApiRequestStep, { status }: { status: number }) => {
     if (status >= 400) refused.push(call)
   }
-  await replayRequests(apiClientSteps, given, send, note)
+  await replayRequests(setupSteps, given, send, note)
   const hasGuestUpdates = !refused.some((call) => call.includes('/guest-updates/'))
   if (hasGuestUpdates) await replayRequests(unattendedWorkSteps, given, send, note)
   await replayRequests(dataFixtureSteps, given, send, note)

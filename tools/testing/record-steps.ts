@@ -1,4 +1,4 @@
-import type { ApiRequestStep } from '../../apps/bff/src/testing/compatibility/replay-requests.ts'
+import type { ApiRequestStep } from './replay-requests.ts'
 
 const at = '/api/clusters/{cluster}'
 const get = (path: string, more: Partial<ApiRequestStep> = {}): ApiRequestStep => ({ call: `GET ${path}`, ...more })
@@ -16,13 +16,14 @@ const run = (key: string, runbook: string, input: object, until: string | null =
 
 /** Plans a run and schedules it for a time after the update. */
 const schedule = (key: string, runbook: string, input: object): ApiRequestStep[] => [
-  { call: `POST ${at}/runs/plan`, body: { runbook, input }, keep: { hash: 'hash' } },
+  { call: `POST ${at}/runs/plan`, body: { runbook, input }, keep: { hash: 'hash', confirm: 'confirm' } },
   {
     call: `POST ${at}/runs`,
     body: {
       runbook,
       input,
       hash: '{hash}',
+      confirm: '{confirm}',
       key: `recorded-${key}`,
       planned: { from: '{inHalfAnHour}', until: '{inSixHours}' },
     },
@@ -42,9 +43,8 @@ const event = (type: string, values: object): ApiRequestStep => ({ call: 'EVENT 
 
 const account = { username: 'root', realm: 'pam', password: 'steward-demo' }
 
-/** The requests of a program that uses the API, beginning with the first start. */
-export const apiClientSteps: readonly ApiRequestStep[] = [
-  get('/api/session'),
+/** The first start, and settings of every kind. */
+export const setupSteps: readonly ApiRequestStep[] = [
   { call: 'POST /api/setup/unlock', body: { code: '{code}' } },
   { call: 'POST /api/connections/probe', body: { address: 'https://{host}:{port}' } },
   {
@@ -52,38 +52,15 @@ export const apiClientSteps: readonly ApiRequestStep[] = [
     body: { host: '{host}', port: '{port}', trust: '{fingerprint}', name: 'Home' },
     keep: { cluster: 'id' },
   },
-  get('/api/connections/{cluster}/reading/plan'),
   { call: 'POST /api/connections/{cluster}/reading/paste', body: { token: '{token}' } },
-  get(`${at}/realms`),
   { call: 'POST /api/session/sign-in', body: { cluster: '{cluster}', ...account } },
-  get('/api/session'),
-  get('/api/session/all'),
   get('/api/connections', { until: '0.parts.*.readAt' }),
   get(`${at}/guests`, { until: 'rows.5' }),
-  get(at),
   get(`${at}/nodes`, { until: 'rows.*.kernel' }),
-  get(`${at}/storages`),
   get(`${at}/tasks`, { until: 'rows.0' }),
-  // With only the first problem, the fields of its kind of repair would look mandatory.
   get(`${at}/findings`, { until: 'rows.1', keep: { finding: 'rows.0.id' } }),
-  get(`${at}/guests/101/stuck`),
-  get(`${at}/history`),
-  get(`${at}/permissions`),
-  get(`${at}/permissions?of=me`),
-  get(`${at}/pve/nodes/alder/qemu/101/config`),
-  get(`${at}/pve/nodes/alder/qemu/101/status/current`),
-  get(`${at}/pve/nodes/alder/qemu/101/pending`),
-  get(`${at}/pve/nodes/birch/qemu/110/snapshot`),
-  get(`${at}/pve/nodes/alder/status`),
-  get(`${at}/pve/nodes/alder/services`),
-  get(`${at}/pve/nodes/alder/disks/list`),
-  get(`${at}/pve/nodes/alder/network`),
-  get(`${at}/pve/nodes/alder/storage/local/status`),
-  get(`${at}/pve/cluster/ha/status/current`),
-  get(`${at}/pve/cluster/backup`),
 
-  get(`${at}/rules`),
-  { call: `PUT ${at}/rules`, body: { profile: 'production', thresholds: { 'certificate-expiring.late': 9 } } },
+  { call: `PUT ${at}/rules`, body: { profile: 'production', thresholds: { 'certificate-expiring.soon': 9 } } },
   { call: `PUT ${at}/rules`, body: { switches: { 'guest-agent-off': false }, ignores: ['minecraft'] } },
   {
     call: `POST ${at}/findings/snooze`,
@@ -92,31 +69,10 @@ export const apiClientSteps: readonly ApiRequestStep[] = [
   { call: `POST ${at}/findings/on-purpose`, body: { id: '{finding}', reason: 'it is meant so' } },
   { call: `POST ${at}/findings/reopen`, body: { id: '{finding}' } },
 
-  get(`${at}/runbooks`),
-  get(`${at}/runs/offers?guide=ask-why-stuck&vmid=101&rule=shutdown-stuck`),
   ...run('stop', 'guest-power', { vmid: 113, action: 'stop' }),
-  ...['shell', 'curl', 'ansible', 'terraform'].map((form) => ({
-    call: `POST ${at}/runs/export`,
-    body: { runbook: 'guest-power', input: { vmid: 103, action: 'stop' }, form },
-  })),
-  get(`${at}/runs`),
   { call: `PUT ${at}/freeze`, body: { frozen: true, until: null, reason: 'guests are here' } },
   { call: `PUT ${at}/freeze`, body: { frozen: false } },
-  get(`${at}/channel`),
-  get('/api/audit'),
-  get('/api/audit/check'),
 
-  // These routes exist since commit 5c21b72.
-  get(`${at}/guests/101/backups`),
-  get(`${at}/past/guest?id=101&days=7`),
-  get(`${at}/changes?days=7`),
-  get(`${at}/nodes/alder/bridges`),
-  get(`${at}/nodes/alder/loss`),
-  get(`${at}/templates`),
-  get(`${at}/drafts`),
-  get('/api/certificate'),
-  get('/api/about'),
-  get('/api/boards'),
   {
     call: 'PUT /api/boards/board0000000000001',
     body: {
@@ -154,36 +110,23 @@ export const apiClientSteps: readonly ApiRequestStep[] = [
       enabled: false,
     },
   },
-  get('/api/notifications/targets'),
-  get('/api/notifications/pve'),
-  get('/api/notifications'),
 
-  // These routes exist since commit 63b9ee19.
-  get(`${at}/save-points`),
-  get(`${at}/versions?days=7`),
-  get(`${at}/versions/guest?id=101`),
-
-  // These routes exist since commit 2dd7c124.
-  get(`${at}/restore-test-token`),
   { call: `POST ${at}/restore-test-token` },
-  get(`${at}/restore-tests`),
   ...recurring('shutdown', { kind: 'shutdown', guests: { vmids: [103] } }, '0 23 * * *'),
   { call: `PUT ${at}/schedules/{schedule}/pause`, body: { paused: true } },
-  get(`${at}/schedules`),
   {
     call: `POST ${at}/guest-updates/settings`,
     body: {
       guests: [{ vmid: 103, settings: { rollBack: true, reboot: true, isCritical: false, backupStorage: null } }],
     },
   },
-  get(`${at}/guest-updates/103`),
 ]
 
 /** For releases with guest updates: schedules, a restore test, and an update that installs for five minutes. */
 export const unattendedWorkSteps: readonly ApiRequestStep[] = [
   get('/api/connections', { keep: { cluster: '0.id' } }),
   ...recurring('restoretest', { kind: 'restore-test', guests: { vmids: [101] } }, '0 5 1 7 *'),
-  ...recurring('snapshot', { kind: 'snapshot', guests: { vmids: [110] }, keepCount: 7, keepDays: null }, '0 4 1 7 *'),
+  ...recurring('snapshot', { kind: 'snapshot', guests: { vmids: [110] }, 'keep-last': 7, keepDays: null }, '0 4 1 7 *'),
   { call: `POST ${at}/runs/{run}/decide`, body: { what: 'start-now' } },
   get(`${at}/runs/{run}`, { until: 'endedAt' }),
   // A test is refused around the time of a backup.
@@ -193,6 +136,17 @@ export const unattendedWorkSteps: readonly ApiRequestStep[] = [
   get(`${at}/restore-tests`, { until: 'tests.0' }),
   { call: 'EVENT /guest-system', body: { vmid: 103, set: { installSeconds: 6000 } } },
   ...run('installing', 'guest-update', { vmid: 103 }, 'steps.3.endedAt'),
+]
+
+/** Finished and scheduled changes whose inputs were stored with other names up to format 0036. */
+export const renamedFieldSteps: readonly ApiRequestStep[] = [
+  get('/api/connections', { keep: { cluster: '0.id' } }),
+  ...run('job', 'backup-job-create', { which: 'some', vmids: [113], storage: 'nas', time: '22:10', 'keep-daily': 90 }),
+  ...run('job-edit', 'backup-job-edit', { id: 'backup-nas', vmids: [112, 113], 'keep-last': 80 }),
+  ...schedule('later-clone', 'guest-clone', { vmid: 101, newid: 150, name: 'copy', copy: 'full', storage: 'nas' }),
+  ...schedule('later-batch', 'many', {
+    runs: [{ runbook: 'storage-edit', input: { storage: 'local', 'keep-last': 70 } }],
+  }),
 ]
 
 /** Steps that fill the data directory with runs in every state, including an interrupted one. */

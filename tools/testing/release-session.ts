@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process'
 import { createInterface } from 'node:readline'
-import type { ApiSender } from '../../apps/bff/src/testing/compatibility/replay-requests.ts'
+import type { ApiSender } from './replay-requests.ts'
 import { killChildOnExit } from '@steward/testing/end-with-parent'
 import type { SimulatorInfo } from '@steward/testing/start-simulator'
 

@@ -1,14 +1,14 @@
-import { readdirSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { version } from '../../version.ts'
+import { recordedFormats } from './recordings.ts'
 
-const firstRequired = 13
-const recorded = readdirSync(join(import.meta.dirname, 'releases'))
+/** The release that has introduced each format. `pnpm generate` adds the current one. */
+const formats: Record<string, string> = JSON.parse(readFileSync(join(import.meta.dirname, 'formats.json'), 'utf8'))
 
-test('every earlier minor version since 0.13 has a recording from tools/record-release.ts', () => {
-  const [major, minor = 0] = version.split('.').map(Number)
-  expect(major, 'extend this test to the versions of each major one').toBe(0)
-  const earlier = Array.from({ length: minor - firstRequired }, (_, index) => `0.${firstRequired + index}.`)
-  expect(earlier.filter((prefix) => !recorded.some((file) => file.startsWith(prefix)))).toEqual([])
+test('the format of every earlier release has one recording from tools/record-release.ts', () => {
+  const released = Object.keys(formats).filter((format) => formats[format] !== version)
+  expect(recordedFormats()).toEqual(expect.arrayContaining(released))
+  expect(Object.keys(formats)).toEqual(expect.arrayContaining(recordedFormats()))
 })

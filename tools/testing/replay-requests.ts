@@ -52,7 +52,7 @@ function contains(value: unknown, place: string): boolean {
 function fill(value: unknown, known: ReadonlyMap<string, unknown>): unknown {
   if (typeof value === 'string') {
     const [, only] = /^\{(\w+)\}$/.exec(value) ?? []
-    if (only !== undefined) return known.get(only)
+    if (only !== undefined) return known.get(only) ?? undefined
     return value.replace(/\{(\w+)\}/g, (_, name: string) => encodeURIComponent(String(known.get(name))))
   }
   if (Array.isArray(value)) return value.map((part) => fill(part, known))
