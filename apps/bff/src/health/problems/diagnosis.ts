@@ -37,7 +37,6 @@ import {
 import { meterLimitsOf } from './meter-limits.ts'
 import { parseLastCheckedAt, updateObservations, serializeObservations, parseObservations } from './observations.ts'
 import { withoutSeenEvents } from './past-events.ts'
-import { withCurrentThresholdNames } from './renamed-thresholds.ts'
 import { newInputCache, ruleInputsOf } from './rule-inputs.ts'
 import { observeVms } from './vm-observations.ts'
 import { againAtOf, createRuleRunner } from './rule-runner.ts'
@@ -126,7 +125,7 @@ type Deps = {
 
 export function createDiagnosis({ cluster, clock, log, remembered, own }: Deps): Diagnosis {
   const store = remembered?.store ?? null
-  let settings = upgradedSettings(remembered?.settings ?? defaultRuleSettings)
+  let settings = remembered?.settings ?? defaultRuleSettings
   const limitsNow = () => meterLimitsOf(rules.map((rule) => ruleRow(rule, undefined, settings)))
   let meters = limitsNow()
   const startedAt = unixSeconds(clock)
@@ -288,11 +287,6 @@ const absenceLookup =
     return absence === 'gone' && repairs.covers(row, rule) ? 'repaired' : absence
   }
 
-const upgradedSettings = (settings: RuleSettings): RuleSettings => ({
-  ...settings,
-  thresholds: withCurrentThresholdNames(settings.thresholds),
-})
-
 const ruleOf = (id: string) => byId.get(id)
 
 function underOf(found: readonly DetectedProblem[]): Map<string, string> {
@@ -301,8 +295,7 @@ function underOf(found: readonly DetectedProblem[]): Map<string, string> {
   )
 }
 
-function changedSettings(settings: RuleSettings, given: Parameters<Diagnosis['changeSettings']>[0]): RuleSettings {
-  const change = { ...given, thresholds: withCurrentThresholdNames(given.thresholds ?? {}) }
+function changedSettings(settings: RuleSettings, change: Parameters<Diagnosis['changeSettings']>[0]): RuleSettings {
   const unknown = Object.keys(change.switches ?? {}).find((id) => !byId.has(id))
   if (unknown !== undefined)
     throw new AppError('bad-input', `There is no rule "${unknown}".`, {

@@ -3,7 +3,6 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import type { Simulator } from '@steward/testing/start-simulator'
-import { withCurrentThresholdNames } from '../../health/problems/renamed-thresholds.ts'
 import { openSimulator } from '../simulator.ts'
 import {
   simulatorEnvironment,
@@ -123,15 +122,4 @@ test('a threshold can be changed within its limits and reset', async () => {
   expect((await root.refusal('changeRules', change(700))).message).toContain('from 50 to 99')
   expect((await root.refusal('changeRules', change(1, 'storage-filling.nothing'))).code).toBe('bad-input')
   expect((await root.refusal('changeRules', change(1, '__proto__.x'))).code).toBe('bad-input')
-})
-
-test('a threshold can still be set under its name from an earlier release', async () => {
-  const body = { thresholds: { 'certificate-expiring.late': 9 } }
-  await root.call('changeRules', { params: { cluster }, body })
-  const { rules } = await root.call('listRules', { params: { cluster } })
-  const soon = rules.find(({ id }) => id === 'certificate-expiring')?.settings.find(({ name }) => name === 'soon')
-  expect(soon).toMatchObject({ value: 9 })
-  expect(withCurrentThresholdNames({ 'certificate-expiring.soon': 3, 'certificate-expiring.late': 9 })).toEqual({
-    'certificate-expiring.soon': 3,
-  })
 })

@@ -8,6 +8,7 @@ import { addRecurringSchedules, createSchedules } from './create-schedules.ts'
 import { separateReusedVmids } from './reused-vmids.ts'
 import { removeGuestLogs } from './remove-guest-logs.ts'
 import { renameBackupProblems } from './rename-backup-problems.ts'
+import { renameFields } from './rename-fields.ts'
 import { withdrawRollbackPreset } from './withdraw-rollback-preset.ts'
 
 /** Migrations as code, in order. A released one is never changed; add a new one instead. */
@@ -277,4 +278,5 @@ export const migrations: Record<string, Migration> = {
   },
   '0035-rollback-preset': { up: withdrawRollbackPreset },
   '0036-guest-logs': { up: removeGuestLogs },
+  '0037-field-names': { up: renameFields },
 }
