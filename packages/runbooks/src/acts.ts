@@ -1,6 +1,7 @@
 import type {
   PlannedAction,
   PlannedTarget,
+  ScriptName,
   TranslatableMessage,
   ShellCommandRunner,
   ConsoleRecoveryCommands,
@@ -19,6 +20,7 @@ import {
   decodePath,
   resolveTextRefs,
   isSecret,
+  joinTexts,
   refsIn,
   shellText,
   toPlannedText,
@@ -61,6 +63,8 @@ export type PveAct = {
   parameters: Readonly<Record<string, ActValue>>
   /** The names of the parameters that PVE takes as arrays. Their values have one item per line. */
   lists?: readonly string[]
+  /** A script that is sent as `input-data`. That parameter only has its name until then. */
+  script?: ScriptName
   /** The node in the path; null for calls to the whole cluster. */
   node: string | null
   /** The same command for a shell of the node; null if there is none. */
@@ -137,6 +141,16 @@ export const pveAct = <Call extends KnownWrite, const Given extends PveAct['para
   asRoot: options.asRoot ?? false,
   task: options.task ?? null,
   ...(options.at && { at: options.at }),
+})
+
+/** Runs one of Steward's scripts in a VM, through its agent. `words` has one argument per line. */
+export const scriptAct = (guest: { node: string; vmid: number }, script: ScriptName, words: ActText): PveAct => ({
+  ...pveAct('POST /nodes/{node}/qemu/{vmid}/agent/exec', {
+    path: guest,
+    parameters: { command: joinTexts('/bin/sh\n-s\n--\n', words), 'input-data': script },
+    lists: ['command'],
+  }),
+  script,
 })
 
 export const pveshVerbs = { POST: 'create', PUT: 'set', DELETE: 'delete' } as const
@@ -248,6 +262,7 @@ export function toPlannedAct(
       Object.entries(act.parameters).map(([name, value]) => [name, shown(wireText(value))]),
     ),
     ...(act.lists && { lists: act.lists }),
+    ...(act.script && { script: act.script }),
     shell: act.shell === null ? null : shown(shellText(act.shell)),
     asRoot: act.asRoot,
     at: act.at === undefined ? null : placeOf(act.at),

@@ -43,6 +43,7 @@ export { commandText } from './channel/command-text.ts'
 export { type PveService, shellCommandNames, type ShellCommand, ZfsPoolName } from './channel/commands.ts'
 export { commandInput, dispatcherArguments } from './channel/dispatcher-arguments.ts'
 export * from './guest-update/script/index.ts'
+export { scriptText } from './guest-update/script/named-scripts.ts'
 export { pveServices } from './channel/services.ts'
 export {
   defineRunbook,

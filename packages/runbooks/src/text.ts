@@ -99,6 +99,8 @@ export const decodePath = <Part>(given: string | readonly (string | Part)[]): st
     ? decodeURIComponent(given)
     : given.map((part) => (typeof part === 'string' ? decodeURIComponent(part) : part))
 
+export const joinTexts = (...texts: readonly ActText[]): ActText => join(texts.flat())
+
 function join(parts: readonly (string | number | ActRef)[]): ActText {
   const joined: (string | ActRef)[] = []
   for (const part of parts) {

@@ -53,6 +53,9 @@ export const PlannedTarget = z
   .describe("Where a call is sent if not to the run's own cluster as a whole.")
 export type PlannedTarget = z.infer<typeof PlannedTarget>
 
+export const ScriptName = z.enum(['steward-updates.sh', 'steward-applications.sh'])
+export type ScriptName = z.infer<typeof ScriptName>
+
 export const PlannedAction = z
   .discriminatedUnion('kind', [
     z.object({
@@ -65,6 +68,7 @@ export const PlannedAction = z
         .readonly()
         .exactOptional()
         .describe('The parameters that PVE takes as arrays. Their values have one item per line.'),
+      script: ScriptName.exactOptional().describe('The script of Steward’s whose text is sent as `input-data`.'),
       shell: PlannedText.nullable().describe('The equivalent shell command on the node; null if there is none.'),
       asRoot: z.boolean().describe('Whether the call requires a root@pam ticket.'),
       at: PlannedTarget.nullable(),

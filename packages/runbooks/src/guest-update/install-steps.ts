@@ -1,5 +1,5 @@
 import type { TranslatableMessage } from '@steward/contracts'
-import { pveAct, type Act } from '../acts.ts'
+import { scriptAct, type Act } from '../acts.ts'
 import { guestMovedReason } from '../guest/power/step.ts'
 import type { PveReader, StoredCount } from '../pve-reader.ts'
 import { say } from '../say.ts'
@@ -11,7 +11,6 @@ import { awaitJobStep, jobIdOf, startJobStep, type Job } from './job-steps.ts'
 import { hasInstallEnded, hasWork, holdsBack, joinSome, lastInstalling, newReport, wasCutOff } from './report.ts'
 import { findInheritedDamage, wasReverted } from './review.ts'
 import { missingSnapshotReason } from './save-steps.ts'
-import { guestScript } from './script/index.ts'
 import type { InstallState } from '../reader/guest-reports.ts'
 import { addToReport, polled, reportOf, when, type PackageUpdate, type Update } from './update-context.ts'
 
@@ -60,11 +59,7 @@ function unseenChange({ input, readings }: PackageUpdate, fresh: StoredCount): T
 function startAct({ guest: { kind, node, vmid }, label }: PackageUpdate, isResumed = false): Act {
   const id = jobIdOf(label, isResumed)
   if (kind === 'lxc') return { kind: 'shell', node, command: { name: 'guest-updates-start', vmid, id, digest } }
-  return pveAct('POST /nodes/{node}/qemu/{vmid}/agent/exec', {
-    path: { node, vmid },
-    parameters: { command: text`/bin/sh\n-s\n--\nstart\n${id}\n${digest}`, 'input-data': guestScript },
-    lists: ['command'],
-  })
+  return scriptAct({ node, vmid }, 'steward-updates.sh', text`start\n${id}\n${digest}`)
 }
 
 /** Reads the installation's state, and keeps it with its log. Returns null if the guest does not answer. */

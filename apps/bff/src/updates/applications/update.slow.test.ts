@@ -59,7 +59,10 @@ test('a registry that refuses, and edited files, change nothing', async () => {
 test('two applications of one guest are updated one after the other, each with its own snapshot', async () => {
   world = await openLabWith(vm, [notes, feeds], working)
   const applications = ['notes', 'feeds'].map((name) => ({ vmid: vm, name }))
-  const { state, runs } = await ended(world, (await world.start('guests-update', { vmids: [], applications })).id)
+  const { id, plan } = await world.start('guests-update', { vmids: [], applications })
+  // The script alone has 42 KB.
+  expect(JSON.stringify(plan).length / applications.length).toBeLessThan(12 * 1024)
+  const { state, runs } = await ended(world, id)
   expect([state, runs.map((run) => run.state)]).toEqual(['succeeded', ['succeeded', 'succeeded']])
   expect(runs[1]?.startedAt).toBeGreaterThanOrEqual(runs[0]?.endedAt ?? Infinity)
   expect((await dockerIn(world, vm)).tags).toMatchObject({ 'notes:latest': '2', 'feeds:latest': '2' })

@@ -1,11 +1,10 @@
-import { pveAct, type Act } from '../../acts.ts'
+import { scriptAct, type Act } from '../../acts.ts'
 import type { GuestNow, PveReader } from '../../pve-reader.ts'
 import type { ApplicationAction, ApplicationJob } from '../../reader/application-reports.ts'
 import type { ApplicationUpdate, UpdateReport } from '../../reader/guest-update.ts'
 import { say } from '../../say.ts'
 import type { Step } from '../../step.ts'
 import { awaitJobStep, jobIdOf, startJobStep, type Job } from '../job-steps.ts'
-import { applicationScript } from '../script/index.ts'
 import { addToReport, reportOf, type Update } from '../update-context.ts'
 
 /** The update of one application. */
@@ -33,14 +32,7 @@ export function jobAct({ guest: { kind, node, vmid }, label, name }: Target, act
   const id = jobIdOf(label)
   if (kind === 'lxc')
     return { kind: 'shell', node, command: { name: 'guest-applications-start', vmid, id, project: name, action } }
-  return pveAct('POST /nodes/{node}/qemu/{vmid}/agent/exec', {
-    path: { node, vmid },
-    parameters: {
-      command: ['/bin/sh', '-s', '--', 'app-start', id, name, action].join('\n'),
-      'input-data': applicationScript,
-    },
-    lists: ['command'],
-  })
+  return scriptAct({ node, vmid }, 'steward-applications.sh', ['app-start', id, name, action].join('\n'))
 }
 
 type Recorded = Exclude<ApplicationAction, 'clean'>

@@ -1,6 +1,6 @@
 import { composeServicePattern, type RunCheck, type TranslatableMessage } from '@steward/contracts'
 import * as z from 'zod'
-import { pveAct, type Act } from '../../acts.ts'
+import { scriptAct, type Act } from '../../acts.ts'
 import { block, defineRunbook, inform, listChecks } from '../../define-runbook.ts'
 import { Vmid } from '../../form/fields.ts'
 import type { GuestNow, PveReader } from '../../pve-reader.ts'
@@ -13,7 +13,6 @@ import type { Step } from '../../step.ts'
 import { applicationObstacle, execPermissions } from '../access.ts'
 import { obstacleChecks } from '../checks.ts'
 import { mayExecuteIn } from '../readings.ts'
-import { applicationScript } from '../script/index.ts'
 import { polled } from '../update-context.ts'
 import { serviceStateOf } from './describe.ts'
 import { ProjectName } from './readings.ts'
@@ -57,14 +56,7 @@ function checks({ name, service }: Input, readings: Readings): RunCheck[] {
 const actOf = ({ kind, node, vmid }: GuestNow, { name, service }: Input): Act =>
   kind === 'lxc'
     ? { kind: 'shell', node, command: { name: 'guest-applications-restart', vmid, project: name, service } }
-    : pveAct('POST /nodes/{node}/qemu/{vmid}/agent/exec', {
-        path: { node, vmid },
-        parameters: {
-          command: ['/bin/sh', '-s', '--', 'app-restart', name, service].join('\n'),
-          'input-data': applicationScript,
-        },
-        lists: ['command'],
-      })
+    : scriptAct({ node, vmid }, 'steward-applications.sh', ['app-restart', name, service].join('\n'))
 
 /** A service that fails at its start mostly does so within this time. */
 const steadySec = 20

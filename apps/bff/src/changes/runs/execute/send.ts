@@ -1,5 +1,12 @@
 import { PveError, type PveApi } from '@steward/pve-client'
-import { mapParameters, TicketExpired, toWireRequest, type PveAct, type WriteResult } from '@steward/runbooks'
+import {
+  mapParameters,
+  scriptText,
+  TicketExpired,
+  toWireRequest,
+  type PveAct,
+  type WriteResult,
+} from '@steward/runbooks'
 import { newSecretIn } from '../new-secrets.ts'
 import type { OpenSecrets } from '../secrets.ts'
 import { toUnreachableError, isOutcomeUnknown, wasNotSent, pveErrorMessage } from './errors.ts'
@@ -15,6 +22,7 @@ export async function sendCall(
   onNewSecret?: (text: string) => void,
 ): Promise<WriteResult & { status: number | null }> {
   const { path, parameters } = toWireRequest(act, secrets.textOf)
+  if (act.script) parameters['input-data'] = scriptText(act.script)
   const args = mapParameters<string, string | string[]>(
     { parameters, lists: act.lists },
     { value: String, list: (items) => items },
