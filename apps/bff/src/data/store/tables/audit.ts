@@ -1,3 +1,4 @@
+import { setImmediate } from 'node:timers/promises'
 import { createHash } from 'node:crypto'
 import type { AuditCheck, AuditRow } from '@steward/contracts'
 import { sql } from 'kysely'
@@ -57,7 +58,7 @@ export function auditLog(database: Database): AuditLog {
       let firstBroken: number | null = null
       let last: AuditCheck['last'] = null
       let rows = 0
-      for (const row of await database.selectFrom('audit').selectAll().orderBy('seq').execute()) {
+      for await (const row of allRows(database)) {
         const { hash, seq, ...content } = row
         rows += 1
         if (firstBroken === null && hash !== chainHash(previous, seq, content)) firstBroken = seq
@@ -66,6 +67,17 @@ export function auditLog(database: Database): AuditLog {
       }
       return { rows, firstBroken, last }
     },
+  }
+}
+
+/** Reads a page at a time, so that years of rows neither fill the memory nor hold up other requests. */
+async function* allRows(database: Database) {
+  const pages = database.selectFrom('audit').selectAll().orderBy('seq').limit(auditPageSize)
+  let page = await pages.execute()
+  for (let last = page.at(-1); last; last = page.at(-1)) {
+    yield* page
+    await setImmediate()
+    page = await pages.where('seq', '>', last.seq).execute()
   }
 }
 
