@@ -16,7 +16,7 @@ const layers: Readonly<Record<string, string>> = {
     < disk-import < desired-state < notifications < cluster < network < repair < node < access firewall system
     < lists < revert < save-point
     < guest-update < attachments unprivileged < restore-test < updates < space < storage-retire disks < remedies < rebuild < export api-docs
-    < ad-hoc-batch.ts catalogue.ts offer-titles.ts prepared-change.ts registry.ts upgrade-run.ts forms.ts index.ts`,
+    < ad-hoc-batch.ts catalogue.ts offer-titles.ts prepared-change.ts registry.ts upgrade-run.ts describe-run.ts forms.ts index.ts`,
 }
 
 /** Why one file may not import another, or null. Both paths are relative to the repository. */

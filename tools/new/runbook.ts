@@ -74,7 +74,7 @@ export const ${toCamelCase(id)} = defineRunbook<z.infer<typeof Input>, GuestRead
 })
 `,
   )
-  before('packages/contracts/src/runbook-traits.ts', /\} satisfies/, `  '${id}': { section: 'guests' },\n`)
+  before('packages/contracts/src/runbook-traits.ts', /\} as const satisfies/, `  '${id}': { section: 'guests' },\n`)
   before(`${folder}/catalogue.ts`, /$/, `export { ${toCamelCase(id)} } from './guest/config/${file}.ts'\n`)
   before(
     `${folder}/messages/en/config.ts`,

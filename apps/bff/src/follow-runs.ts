@@ -50,7 +50,7 @@ export function followRuns({ log, runs, registry, connections, channel, versionK
     const progress = run.steps.map(({ state }) => state).join()
     if (progressOf.get(run) !== progress && run.steps.some(({ intent }) => intent)) readSettings(run)
     progressOf.set(run, progress)
-    runs.removedGuests.note()
+    runs.removedGuests.note(run)
     const cluster = registry.find(run.cluster)
     if (changesMembership(run)) cluster?.wake()
     if (cluster)

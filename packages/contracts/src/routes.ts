@@ -225,6 +225,8 @@ export const routes = {
   readOwnData: { method: 'GET', path: '/api/about/data' },
   saveNightlyBackup: { method: 'PUT', path: '/api/about/nightly-backup' },
   runNightlyBackup: { method: 'POST', path: '/api/about/nightly-backup/run' },
+  readHistoryLimit: { method: 'GET', path: '/api/about/history-limit' },
+  saveHistoryLimit: { method: 'PUT', path: '/api/about/history-limit' },
   dismissDataNotice: { method: 'DELETE', path: '/api/about/notices/:notice' },
   replaceKey: { method: 'POST', path: '/api/about/key' },
   listAudit: { method: 'GET', path: '/api/audit' },

@@ -26,10 +26,12 @@ export type RunbookTraits = {
     | 'attachment'
   /** What it destroys is in a backup of the guest, unlike a detached disk or a snapshot. */
   backupSaves?: true
+  /** Steward looks its finished runs up, so the limit on the history does not remove them. */
+  isConsulted?: true
 }
 
 /** Kept apart from the runbooks, which the first page does not load. A runbook without a row does not compile. */
-const traits: Readonly<Record<string, RunbookTraits>> = {
+const traits = {
   'access-put-back': { section: 'cluster', result: 'former-values' },
   'api-token-create': { section: 'cluster', tab: 'users', result: 'sign-in' },
   'api-token-edit': { section: 'cluster', tab: 'users' },
@@ -51,12 +53,12 @@ const traits: Readonly<Record<string, RunbookTraits>> = {
   'backup-protect': { section: 'backups' },
   'backup-protect-former': { section: 'backups' },
   'backup-prune': { section: 'backups' },
-  'backup-restore': { section: 'backups' },
+  'backup-restore': { section: 'backups', isConsulted: true },
   'backup-tmpdir': { section: 'backups' },
   'certificate-renew': { section: 'nodes' },
   'cluster-create': { section: 'cluster' },
   'cluster-expected': { section: 'cluster' },
-  'cluster-join': { section: 'cluster' },
+  'cluster-join': { section: 'cluster', isConsulted: true },
   'cluster-shutdown': { section: 'cluster', tab: 'power' },
   'cluster-update': { section: 'updates' },
   'cluster-wake': { section: 'cluster' },
@@ -141,7 +143,7 @@ const traits: Readonly<Record<string, RunbookTraits>> = {
   'guest-repair-network': { section: 'guests' },
   'guest-repair-start': { section: 'guests' },
   'guest-rescue': { section: 'guests' },
-  'guest-restore': { section: 'guests', backupSaves: true },
+  'guest-restore': { section: 'guests', backupSaves: true, isConsulted: true },
   'guest-restore-elsewhere': { section: 'guests', result: 'recovered-guest' },
   'guest-rollback': { section: 'guests', backupSaves: true },
   'guest-secure-boot-certificates': { section: 'guests' },
@@ -197,7 +199,7 @@ const traits: Readonly<Record<string, RunbookTraits>> = {
   'node-maintenance': { section: 'nodes' },
   'node-notes': { section: 'nodes' },
   'node-power': { section: 'nodes' },
-  'node-rebuild': { section: 'nodes' },
+  'node-rebuild': { section: 'nodes', isConsulted: true },
   'node-refill': { section: 'nodes' },
   'node-remove': { section: 'nodes' },
   'node-retire': { section: 'nodes' },
@@ -218,7 +220,7 @@ const traits: Readonly<Record<string, RunbookTraits>> = {
   'pool-members': { section: 'cluster' },
   'pool-remove': { section: 'cluster' },
   'prepared-change': { section: 'guests' },
-  'pve-notifications': { section: 'notifications' },
+  'pve-notifications': { section: 'notifications', isConsulted: true },
   'qdevice-remove': { section: 'cluster' },
   'qdevice-setup': { section: 'cluster' },
   'reading-access': { section: 'cluster' },
@@ -230,7 +232,7 @@ const traits: Readonly<Record<string, RunbookTraits>> = {
   'role-create': { section: 'cluster', tab: 'users' },
   'role-edit': { section: 'cluster', tab: 'users' },
   'role-remove': { section: 'cluster', tab: 'users' },
-  'save-point': { section: 'guests', result: 'each-guest' },
+  'save-point': { section: 'guests', result: 'each-guest', isConsulted: true },
   'save-point-remove': { section: 'guests', result: 'each-guest' },
   'save-point-return': { section: 'guests', result: 'each-guest' },
   'settings-put-back': { section: 'cluster', result: 'former-values' },
@@ -259,8 +261,15 @@ const traits: Readonly<Record<string, RunbookTraits>> = {
   'zfs-disk-replace': { section: 'nodes', tab: 'disks' },
   'zfs-pool-import': { section: 'nodes', tab: 'disks' },
   'zfs-scrub': { section: 'nodes', tab: 'disks' },
-} satisfies Record<RunbookId, RunbookTraits>
+} as const satisfies Record<RunbookId, RunbookTraits>
+
+const traitsById = new Map<string, RunbookTraits>(Object.entries(traits))
 
 /** An address may name a runbook that does not exist. */
-export const traitsOf = (runbook: string): RunbookTraits =>
-  (Object.hasOwn(traits, runbook) && traits[runbook]) || { section: 'guests' }
+export const traitsOf = (runbook: string): RunbookTraits => traitsById.get(runbook) ?? { section: 'guests' }
+
+export type ConsultedRunbookId = {
+  [Id in RunbookId]: (typeof traits)[Id] extends { isConsulted: true } ? Id : never
+}[RunbookId]
+
+export const consultedRunbooks: readonly string[] = Object.keys(traits).filter((id) => traitsOf(id).isConsulted)

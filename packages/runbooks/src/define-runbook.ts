@@ -90,7 +90,7 @@ type Definition<Input, Id> = {
 type Planning<Input, Readings> = {
   /** `overrides` are the keys of the checks that the user overrides, for a runbook that skips blocked guests. */
   read(input: Input, pve: PveReader, overrides?: readonly string[]): Promise<Readings>
-  /** Required once the type of the readings has changed, because runs store them. */
+  /** Required once the type of the readings has changed, because a stored run may be continued or undone. */
   stored?: ReadingsUpgrade<Input, Readings>
   /** May only rely on `readings.guest`: a plan needs a title even if the user may read nothing else. */
   title(input: Input, readings: Readings): TranslatableMessage
@@ -139,6 +139,8 @@ type FollowUps<Input, Readings> = {
   next?(input: Input, readings: Readings, remarks: ReadonlySet<string>): readonly NextRun[]
   /** Warnings about several runs of one ad-hoc batch, each of which is planned as if it ran alone. */
   jointWarnings?(all: readonly Readings[]): RunCheck[]
+  /** What a cancel has left half done. Its key is then the only remark that `alternatives` gets. */
+  cancelNotice?(input: Input, hasSent: (step: string) => boolean): TranslatableMessage | null
   /** Runs to suggest after a failure. */
   alternatives?(input: Input, readings: Readings, remarks: ReadonlySet<string>): readonly NextRun[]
   /** For a batch whose order or limits matter: the run that does the child runs that are `left`. */

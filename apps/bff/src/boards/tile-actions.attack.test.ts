@@ -115,7 +115,7 @@ test("a board's run that would stop a guest is not sent, whatever its origin", a
   // Like a forged record in the database: PVE would accept the call from this token.
   const database = await openDatabase(world.steward.dataDir)
   const store = runStore(database)
-  const [last] = await store.list('cluster')
+  const [last] = await store.recent('cluster')
   if (!last) throw new Error('no run')
   const input = { vmid: films.vmid, action: 'stop' }
   const record = {

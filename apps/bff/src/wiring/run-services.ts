@@ -7,6 +7,9 @@ import type { AuditLog } from '../data/store/tables/audit.ts'
 import { clusterStore } from '../data/store/tables/clusters.ts'
 import { guestUpdateStore } from '../data/store/tables/guest-updates.ts'
 import { restoreTestStore } from '../data/store/tables/restore-tests.ts'
+import { runHistory } from '../data/store/tables/run-history.ts'
+import { jsonSetting } from '../data/store/tables/settings.ts'
+import { createHistoryKeeper } from '../changes/runs/history.ts'
 import { runStore } from '../data/store/tables/runs.ts'
 import { isRecurring, scheduleStore } from '../data/store/tables/schedules.ts'
 import { secretStore } from '../data/store/tables/secrets.ts'
@@ -87,6 +90,7 @@ type Deps = {
 export async function createRuns(deps: Deps) {
   const { clock, log, database, seal, audit, sessions, channel, outside, registry, boardTokens } = deps
   const store = runStore(database)
+  const history = runHistory(database)
   const roots = createRootTickets(clock)
   const tokens = await createActorTokens(clock, actorTokenStore(database, seal))
   const credentials = createCredentials({ clock, sessions, tokens, boardTokens, registry })
@@ -207,9 +211,10 @@ export async function createRuns(deps: Deps) {
     scheduled,
     makePlan,
     store,
+    history,
     isOfferOutdated: (offer, run, viewer) => isOfferOutdated(offer, { run, viewer, records: updateRecords }),
   })
-  const cleanUps = createCleanUps({ clock, log, store, service, scheduler, makePlan, credentials })
+  const cleanUps = createCleanUps({ clock, log, store, history, service, scheduler, makePlan, credentials })
   const scheduleProblems = createScheduleProblems(
     clock,
     store,
@@ -286,6 +291,7 @@ export async function createRuns(deps: Deps) {
     ...power,
     upsMonitor,
     cleanUps,
+    history: createHistoryKeeper({ log, history, keptDays: jsonSetting(database, 'runs-kept-days') }),
     newSecrets,
     store,
     roots,

@@ -76,8 +76,13 @@ type PartsOf<E, Side extends 'in' | 'out'> = {
 }
 /** The parsed arguments that the handler of route N receives. */
 export type HandlerArgs<N extends RouteName> = PartsOf<Contract[N], 'in'>
-/** The arguments that a client passes to route N. */
-export type CallArgs<N extends RouteName> = PartsOf<Contract[N], 'out'>
+type WithOptionalQuery<Parts> = Parts extends { query: infer Query extends Record<string, unknown> }
+  ? Record<never, never> extends Query
+    ? Omit<Parts, 'query'> & { query?: Query }
+    : Parts
+  : Parts
+/** The arguments that a client passes to route N. A query without required fields may be left out. */
+export type CallArgs<N extends RouteName> = WithOptionalQuery<PartsOf<Contract[N], 'out'>>
 /** The response of route N. */
 export type Reply<N extends RouteName> =
   ReturnType<Contract[N]['response']> extends infer R extends z.ZodType ? z.output<R> : never

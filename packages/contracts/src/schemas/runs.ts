@@ -2,6 +2,9 @@ import { z } from 'zod'
 import { cluster, emptyResponse, idempotencyKey, password, type Routes } from './fields.ts'
 
 const runParams = cluster.extend({ run: z.string().regex(/^[1-9][0-9]{0,8}$/) })
+const olderRuns = z.object({
+  before: z.coerce.number().int().optional().describe('Lists the runs before this ID. An empty page is the last.'),
+})
 const rootSignIn = z.object({ password, otp: z.string().max(64).optional() })
 const wanted = z.object({ runbook: z.string().max(60), input: z.unknown() })
 const override = z
@@ -41,15 +44,17 @@ export const runs = {
     response: (r) => z.array(r.RunOffer),
   },
   listRuns: {
-    summary: 'List active and recent runs',
+    summary: 'List the unfinished and the 300 newest runs',
     access: 'token',
     params: cluster,
+    query: olderRuns,
     response: (r) => z.array(r.RunRow),
   },
   listChildRuns: {
     summary: 'List the 500 newest runs that are part of another',
     access: 'token',
     params: cluster,
+    query: olderRuns,
     response: (r) => z.array(r.RunRow),
   },
   planRun: {

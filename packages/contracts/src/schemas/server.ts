@@ -1,9 +1,11 @@
 import { z } from 'zod'
 import { shortestBackupPassword } from '../about.ts'
+import { historyLimitsDays } from '../own-data.ts'
 import { demoTroubles } from '../session.ts'
 import { emptyResponse, type Routes } from './fields.ts'
 
 const backupPassword = z.string().min(shortestBackupPassword).max(1024)
+const historyLimit = z.object({ days: z.literal(historyLimitsDays).nullable() })
 
 /** This server itself: certificate, releases, backups, audit log and demo. */
 export const server = {
@@ -49,6 +51,17 @@ export const server = {
     summary: 'Run the nightly backup now',
     access: 'admin',
     response: (r) => r.OwnData,
+  },
+  readHistoryLimit: {
+    summary: 'Read how long finished runs are kept',
+    access: 'admin',
+    response: () => historyLimit,
+  },
+  saveHistoryLimit: {
+    summary: 'Limit how long finished runs are kept, or keep them all with null',
+    access: 'admin',
+    body: historyLimit,
+    response: () => historyLimit,
   },
   dismissDataNotice: {
     summary: 'Dismiss a notice about Steward’s data',

@@ -63,6 +63,7 @@ export const guestUpdate = defineRunbook<UpdateInput, UpdateReadings>({
       : []),
     ...(remarks.has('guest-update.result-unchecked') ? [wayBack(readings)] : []),
   ],
+  cancelNotice: (_, hasSent) => (hasSent('install') ? say('guest-update.cancelled-unchecked') : null),
   alternatives({ vmid }, readings, remarks) {
     const has = (...names: string[]) => names.some((name) => remarks.has(`guest-update.${name}`))
     if (has('review-removals', 'review-release', 'result-changed', 'result-locked', 'pacman-by-hand'))

@@ -44,6 +44,8 @@ export const nodeUpdate = defineRunbook<UpdateInput, UpdateReadings>({
       target === null || allowed?.localDisks.length === 0 ? [guest.vmid] : [],
     ),
   confirm: ({ node }) => node,
+  cancelNotice: ({ node }, hasSent) =>
+    hasSent('mode') && !hasSent('mode-end') ? say('update.cancelled-in-maintenance', { node }) : null,
   alternatives: ({ node }, _, remarks) =>
     remarks.has('update.cancelled-in-maintenance')
       ? [{ runbook: 'node-maintenance', input: { node, on: false }, title: say('maintenance.title-end', { node }) }]

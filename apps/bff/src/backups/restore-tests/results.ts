@@ -40,7 +40,7 @@ export type RestoreTestResults = {
 type Deps = {
   clock: Clock
   store: RestoreTestStore
-  runs: Pick<RunStore, 'ofRunbooks'>
+  runs: Pick<RunStore, 'newestOf'>
   executor: Pick<RunExecutor, 'all'>
   token: Pick<RestoreTestToken, 'isSetUp'>
   clusters: () => readonly Cluster[]
@@ -102,10 +102,8 @@ export function createRestoreTestResults({ clock, store, runs, executor, token, 
     },
     async catchUp() {
       // Tests run one at a time, so only the last one of each cluster can be missing.
-      for (const [cluster, all] of Map.groupBy(await runs.ofRunbooks(['restore-test']), (run) => run.cluster)) {
-        const last = all.toSorted((a, b) => a.startedAt - b.startedAt).at(-1)
-        if (last && !(await stored(cluster)).some(({ at }) => at >= last.startedAt)) await results.note(last)
-      }
+      for (const last of await runs.newestOf('restore-test'))
+        if (!(await stored(last.cluster)).some(({ at }) => at >= last.startedAt)) await results.note(last)
     },
     ofCluster: async ({ record, identities }) =>
       (await stored(record.id)).filter(({ vmid, at }) => at >= identities.originOf(String(vmid)).since),

@@ -1,15 +1,15 @@
 import type { RunReply } from '@steward/contracts'
 import {
+  canUndoAnyStep,
+  describeRun,
   findRunbook,
   hasChangesToUndo,
   hasRunEnded,
   isScheduled,
   nodesOfShutdown,
-  shutdownProgressOf,
-  outputLookupFor,
-  mayHaveChanged,
   permissionsForPlan,
   type Permission,
+  type RunDescription,
   type RunEvent,
   type RunRecord,
 } from '@steward/runbooks'
@@ -75,14 +75,18 @@ const mayChangeActor = (record: RunRecord) =>
   Object.keys(record.elsewhere).length === 0 && (ownerOf(record) === record.user || record.cancelling)
 
 /** The decisions that this user may make about the run now. */
-export function decisionsFor(record: RunRecord, viewer: Viewer): RunReply['may'] {
+export function decisionsFor(
+  record: RunRecord,
+  viewer: Viewer,
+  description: RunDescription = describeRun(record),
+): RunReply['may'] {
   const own = ownerOf(record) === viewer.user
   const over = hasRunEnded(record)
   const stuck = record.state === 'needs-attention'
-  const able = own || permissionsToContinue(record).every((need) => hasPrivilege(viewer, need))
+  const able = own || (!over && permissionsToContinue(record).every((need) => hasPrivilege(viewer, need)))
   const ahead = isScheduled(record) && !over && !record.cancelling
   const mayStart = ahead && own && !needsNewPlan(record.problem)
-  const power = shutdownProgressOf(record)
+  const { power } = description
   // From then on the run only brings things back, which a cancel would not stop.
   const isPastShutdown = power !== null && power.phase !== 'stopping'
   return {
@@ -94,7 +98,7 @@ export function decisionsFor(record: RunRecord, viewer: Viewer): RunReply['may']
       own &&
       (stuck
         ? hasChangesToUndo(record) && canUndoAnyStep(record)
-        : record.state === 'succeeded' && canUndoCompletedStep(record) && !hasFormerGuest(record, viewer)),
+        : description.isUndoable && !hasFormerGuest(record, viewer)),
     undoAnyway: own && stuck && Boolean(record.since),
     giveUp: stuck && able,
     takeOver:
@@ -103,25 +107,4 @@ export function decisionsFor(record: RunRecord, viewer: Viewer): RunReply['may']
     startNow: mayStart || (able && power?.phase === 'off' && nodesOfShutdown(record).wakeable.length > 0),
     keepTime: mayStart && stuck,
   }
-}
-
-/** Whether a completed step can still be undone. */
-function canUndoCompletedStep(record: RunRecord): boolean {
-  const steps = findRunbook(record.runbook)?.steps(record.input, record.facts, outputLookupFor(record)) ?? []
-  const isLasting = steps.some(({ undo }) => typeof undo === 'object' && 'act' in undo && undo.untilDone)
-  // Undoing a step that only prepared a permanent one, such as the stop before a rollback, restores nothing.
-  const lastPermanent = steps.findLastIndex(({ undo }) => typeof undo === 'object' && 'notPossible' in undo)
-  const wasPermanent = record.steps.some((step) => step.id === steps[lastPermanent]?.id && mayHaveChanged(step))
-  return !isLasting && canUndoAnyStep(record, wasPermanent ? steps.slice(lastPermanent + 1) : steps)
-}
-
-/** Whether at least one step that reached PVE can be undone. */
-function canUndoAnyStep(
-  record: RunRecord,
-  steps = findRunbook(record.runbook)?.steps(record.input, record.facts, outputLookupFor(record)) ?? [],
-): boolean {
-  return steps.some(({ id, undo }) => {
-    const held = record.steps.find((step) => step.id === id)
-    return typeof undo === 'object' && 'act' in undo && held !== undefined && mayHaveChanged(held)
-  })
 }

@@ -1,5 +1,5 @@
 import type { ManualStep } from '@steward/contracts'
-import { describeManualAct, findRunbook, outputLookupFor, resolveKnownOutputs, type RunRecord } from '@steward/runbooks'
+import { describeManualAct, resolveKnownOutputs, stepsOfRun, type RunRecord } from '@steward/runbooks'
 
 /**
  * The manual step that a run or one of its child runs waits for. The oldest comes first, so that the command on the
@@ -14,8 +14,7 @@ function waitingIn(run: RunRecord): { since: number; manual: ManualStep }[] {
   if (run.state !== 'paused' || run.pausedFor !== 'person') return []
   const undoing = run.steps.find(({ back }) => back?.byHand)
   const record = undoing ?? run.steps.find(({ byHand, state }) => byHand && state === 'doing')
-  const steps = findRunbook(run.runbook)?.steps(run.input, run.facts, outputLookupFor(run)) ?? []
-  const step = steps.find(({ id }) => id === record?.id)
+  const step = stepsOfRun(run).find(({ id }) => id === record?.id)
   if (!record || !step) return []
   const act = undoing?.back?.intent.act ?? (step.act && resolveKnownOutputs(run, step.act))
   if (!act || act.kind === 'pve') return []

@@ -1,4 +1,4 @@
-import type { RunbookId } from '@steward/contracts'
+import type { ConsultedRunbookId } from '@steward/contracts'
 import { findRunbook, unrestoredGuestsOf, type RunRecord } from '@steward/runbooks'
 import { z } from 'zod'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
@@ -11,7 +11,7 @@ import type { ClusterPoller } from '../../pve/readers/cluster-poller.ts'
 export type RemovedGuests = {
   look(): Promise<void>
   /** Called when a change has ended or stopped, to check its guests again. */
-  note(): void
+  note(run: RunRecord): void
   /** The rule input for a cluster. It is the same object as long as nothing has changed. */
   of(cluster: string): InternalRuleInput['removedGuests']
 }
@@ -26,8 +26,9 @@ type Deps = {
 type Removed = { cluster: string; at: number; guest: InternalRuleInput['removedGuests']['value'][number] }
 
 /** Changes that remove a guest and restore it, and the one with which a user restores it. */
-const removing: readonly RunbookId[] = ['cluster-join', 'guest-restore']
+const removing: readonly ConsultedRunbookId[] = ['cluster-join', 'guest-restore']
 const restoring = 'backup-restore'
+const isRemoving = (runbook: string): boolean => removing.some((id) => id === runbook)
 const Restored = z.object({ archive: z.string() })
 
 /** PVE's lists may take this long to drop a removed guest, or to show a node that has joined. */
@@ -50,7 +51,7 @@ export function createRemovedGuests({ clock, store, settings, pictureOf }: Deps)
       ),
     )
     return records.flatMap((record) => {
-      const book = removing.includes(record.runbook) ? findRunbook(record.runbook) : null
+      const book = isRemoving(record.runbook) ? findRunbook(record.runbook) : null
       const guests = book ? unrestoredGuestsOf(record, book) : []
       return guests
         .filter(({ archive }) => !restored.has(archive))
@@ -75,8 +76,8 @@ export function createRemovedGuests({ clock, store, settings, pictureOf }: Deps)
 
   return {
     of: (cluster) => found.get(cluster) ?? none,
-    note() {
-      removed = null
+    note({ runbook }) {
+      if (runbook === restoring || isRemoving(runbook)) removed = null
     },
     async look() {
       back ??= new Set(Keys.parse(JSON.parse((await settings.setting(setting)) ?? '[]')))

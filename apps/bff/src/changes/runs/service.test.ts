@@ -43,7 +43,8 @@ test('an administrator does not find the scheduled changes of another cluster', 
   const schedule = { cluster: 'office' }
   const service = createRunService({
     scheduler: { ofRun: () => schedule, all: () => [schedule] },
-    store: { find: async () => null, list: async () => [] },
+    store: { find: async () => null },
+    history: { list: async () => [] },
   } as never)
   await expect(service.find(fakeActor({}), 1)).rejects.toMatchObject({ code: 'run-unknown' })
   expect(await service.list(fakeActor({}))).toEqual([])

@@ -1,6 +1,7 @@
-import type { PlannedStep, RunPlan, RunReply, RunRow } from '@steward/contracts'
+import type { PlannedStep, RunPlan, RunReply } from '@steward/contracts'
 import type { TicketAuth } from '@steward/pve-client'
 import { findRunbook, planFromReadings, transition, type Json, type NextRun, type RunRecord } from '@steward/runbooks'
+import type { RunHistory } from '../../data/store/tables/run-history.ts'
 import type { StoredRun } from '../../data/store/tables/stored-run.ts'
 import { AppError } from '../../runtime/app-error.ts'
 import { unixSeconds } from '../../runtime/clock.ts'
@@ -23,8 +24,9 @@ import type { ScheduledChanges } from './schedule/scheduled-changes.ts'
 import type { Scheduler } from './schedule/scheduler.ts'
 import { createRunStarter, type StarterDeps } from './starter.ts'
 import { readRebuildDetails } from './rebuild-details.ts'
-import { toRunReply, toRunRow } from './views.ts'
-import { maskRunReply, maskRunRow } from './masking.ts'
+import { asItStands, createRunLists, type RunLists } from './lists.ts'
+import { toRunReply } from './views.ts'
+import { maskRunReply } from './masking.ts'
 import { createReadCache, type ReadCache } from './reader/read-cache.ts'
 
 type ClientRequest = PlanRequest & {
@@ -42,7 +44,7 @@ export type StartRequest = ClientRequest & {
 }
 export type ChildStart = StartedChild & Pick<PlanRequest, 'override'> & { parent: number; shared: SharedGuests }
 
-export type RunService = {
+export type RunService = RunLists & {
   plan(actor: Actor, wanted: ClientRequest): Promise<RunPlan>
   /** Starts exactly the shown plan; a repeated request returns the same run. */
   start(actor: Actor, start: StartRequest): Promise<{ id: number }>
@@ -52,8 +54,6 @@ export type RunService = {
   startChild(actor: Actor, child: ChildStart): Promise<{ id: number }>
   /** Schedules the run that cleans up after the run `follows`, unless nothing is left to remove. */
   scheduleCleanUp(actor: Actor, cleanUp: PlanRequest & { at: number; follows: number }): Promise<void>
-  list(viewer: Viewer): Promise<RunRow[]>
-  listChildren(viewer: Viewer): Promise<RunRow[]>
   read(viewer: Viewer, id: number): Promise<RunReply>
   decide(actor: Actor, id: number, what: Decision): Promise<void>
   /** The run, or the preview of a scheduled one. Throws unless the viewer may see it. */
@@ -69,6 +69,7 @@ type Deps = StarterDeps & {
   scheduler: Pick<Scheduler, 'all' | 'ofRun' | 'runByKey' | 'wake'>
   scheduled: ScheduledChanges
   makePlan: Planner
+  history: Pick<RunHistory, 'list' | 'listChildren'>
   /** Whether an offer that a run has made at its end no longer fits. */
   isOfferOutdated: (offer: NextRun, run: RunRecord, viewer: Viewer) => boolean
 }
@@ -100,20 +101,12 @@ export function createRunService(deps: Deps): RunService {
     )
   }
 
-  const asItStands = (stored: StoredRun): StoredRun => ({
-    ...stored,
-    record: executor.live(stored.record.id) ?? stored.record,
-  })
-
-  const rowFor = async (viewer: Viewer, run: StoredRun) =>
-    maskRunRow(await toRunRow(run, store, viewer), run.record, viewer)
-
   async function find(viewer: Viewer, id: number): Promise<StoredRun> {
     const cluster = viewer.cluster.record.id
     const schedule = scheduler.ofRun(id)
     const stored = schedule?.cluster === cluster ? previewRunOf(schedule) : await store.find(cluster, id)
     if (!stored || !canSeeRun(viewer, stored)) throw new AppError('run-unknown', `There is no run R-${id}.`)
-    return asItStands(stored)
+    return asItStands(stored, executor)
   }
 
   return {
@@ -166,24 +159,7 @@ export function createRunService(deps: Deps): RunService {
       // A clean-up has no latest start. A check that fails now does not matter, because it is planned again at its time.
       await scheduled.create(actor, made, { key: `after:${follows}`, window: { from: at, until: null }, follows })
     },
-    async list(viewer) {
-      const cluster = viewer.cluster.record.id
-      const previews = scheduler
-        .all()
-        .flatMap((schedule) => (schedule.cluster === cluster && !schedule.recurring ? previewRunOf(schedule) : []))
-      // A schedule may have fired between the two reads.
-      const byId = new Map([...previews, ...(await store.list(cluster))].map((run) => [run.record.id, run]))
-      const visible = [...byId.values()]
-        .filter((run) => canSeeRun(viewer, run))
-        .toSorted((a, b) => b.record.id - a.record.id)
-      return Promise.all(visible.map((run) => rowFor(viewer, asItStands(run))))
-    },
-    async listChildren(viewer) {
-      const visible = (await store.newestChildren(viewer.cluster.record.id, 500)).filter((run) =>
-        canSeeRun(viewer, run),
-      )
-      return Promise.all(visible.map((run) => rowFor(viewer, asItStands(run))))
-    },
+    ...createRunLists(deps),
     async read(viewer, id) {
       const run = await find(viewer, id)
       const isOutdated = (offer: NextRun) => deps.isOfferOutdated(offer, run.record, viewer)

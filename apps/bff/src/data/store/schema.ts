@@ -1,5 +1,5 @@
-import type { RestoreTestResult, RunbookId } from '@steward/contracts'
-import type { Generated } from 'kysely'
+import type { RestoreTestResult, RunbookId, RunState } from '@steward/contracts'
+import type { Generated, GeneratedAlways } from 'kysely'
 
 /** The tables. Times are Unix seconds; JSON columns contain data that is only read and written as a whole. */
 export type Tables = {
@@ -54,7 +54,14 @@ export type Tables = {
     record: string
     /** Checks, title and impact at the time of the start. */
     plan: string
+    runbook: GeneratedAlways<RunbookId>
+    state: GeneratedAlways<RunState>
+    continues: GeneratedAlways<number | null>
+    /** The run that this one cleans up after. */
+    follows: GeneratedAlways<number | null>
   }
+  /** One row for each finished run. `summary` and `description` are JSON, and null until they have been written. */
+  run_summaries: { run: number; clean_up_at: number | null; summary: string | null; description: string | null }
   run_log: { run: number; seq: number; at: number; step: string | null; kind: string; text: string; user: string }
   /** The objects that each run locks; `shared` if the run does not change them. */
   run_holds: { run: number; cluster: string; subject: string; shared: number }

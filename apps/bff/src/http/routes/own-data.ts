@@ -1,3 +1,4 @@
+import type { HistoryKeeper } from '../../changes/runs/history.ts'
 import type { OwnDataServices } from '../../data/own-data/services.ts'
 import type { SettingsAuditor } from '../../data/store/tables/settings-auditor.ts'
 import { AppError } from '../../runtime/app-error.ts'
@@ -5,10 +6,22 @@ import type { RequestAuth } from './auth.ts'
 import type { Handlers } from './register-handlers.ts'
 import { requireAllPrivileges } from './wide-access.ts'
 
-type Deps = { requestAuth: RequestAuth; ownData: OwnDataServices; auditSettings: SettingsAuditor }
-type Names = 'readOwnData' | 'saveNightlyBackup' | 'runNightlyBackup' | 'dismissDataNotice' | 'replaceKey'
+type Deps = {
+  requestAuth: RequestAuth
+  ownData: OwnDataServices
+  auditSettings: SettingsAuditor
+  runs: { history: HistoryKeeper }
+}
+type Names =
+  | 'readOwnData'
+  | 'saveNightlyBackup'
+  | 'runNightlyBackup'
+  | 'dismissDataNotice'
+  | 'replaceKey'
+  | 'readHistoryLimit'
+  | 'saveHistoryLimit'
 
-export const ownDataHandlers = ({ requestAuth, ownData, auditSettings }: Deps): Pick<Handlers, Names> => ({
+export const ownDataHandlers = ({ requestAuth, ownData, auditSettings, runs }: Deps): Pick<Handlers, Names> => ({
   readOwnData(_args, { request }) {
     requestAuth.requireAllSettings(request)
     return ownData.read()
@@ -25,6 +38,18 @@ export const ownDataHandlers = ({ requestAuth, ownData, auditSettings }: Deps): 
     requestAuth.requireAllSettings(request)
     await ownData.nightly.runNow()
     return ownData.read()
+  },
+  async readHistoryLimit(_args, { request }) {
+    requestAuth.requireAllSettings(request)
+    return { days: await runs.history.keptDays.read() }
+  },
+  async saveHistoryLimit({ body }, { request }) {
+    const actor = requestAuth.requireAllSettings(request)
+    // It deletes runs that an administrator without all privileges may not even see.
+    await requireAllPrivileges(requestAuth, request)
+    await runs.history.keptDays.save(body.days)
+    await auditSettings('history-limit-set', actor, body.days === null ? '' : `${body.days} d`)
+    return body
   },
   async dismissDataNotice({ params }, { request }) {
     requestAuth.requireAllSettings(request)

@@ -127,9 +127,10 @@ export function runHandlers({
         title: offerTitle(offer, guest.name ?? vmid),
       }))
     },
-    listRuns: async ({ params }, { request }) => runs.list(await viewerOf(requestAuth, request, params.cluster)),
-    listChildRuns: async ({ params }, { request }) =>
-      runs.listChildren(await viewerOf(requestAuth, request, params.cluster)),
+    listRuns: async ({ params, query }, { request }) =>
+      runs.list(await viewerOf(requestAuth, request, params.cluster), query.before),
+    listChildRuns: async ({ params, query }, { request }) =>
+      runs.listChildren(await viewerOf(requestAuth, request, params.cluster), query.before),
     planRun: async ({ params, body }, { request, sentBody }) =>
       runs.plan(await actorOf(requestAuth, request, params.cluster), {
         ...body,

@@ -1,7 +1,7 @@
 import type { PveAuth } from '@steward/pve-client'
 import type { Permission, RunActor, RunRecord } from '@steward/runbooks'
 import { locksOf } from '../../data/store/tables/run-locks.ts'
-import type { StoredRun } from '../../data/store/tables/stored-run.ts'
+import type { RunScope, StoredRun } from '../../data/store/tables/stored-run.ts'
 import { AppError } from '../../runtime/app-error.ts'
 import type { Cluster } from '../../clusters/cluster.ts'
 import type { ClusterView } from '../../clusters/views.ts'
@@ -110,26 +110,33 @@ export const mayUseSsh = (user: string): boolean => user === 'root@pam'
 export const mayUseSshOn = ({ user, actor }: Pick<RunRecord, 'user' | 'actor'>, node: string): boolean =>
   actor.kind === 'user' ? mayUseSsh(user) : mayUseSsh(actor.owner ?? '') && (actor.sshNodes?.includes(node) ?? false)
 
-const isOwnerOrAdmin = (viewer: Viewer, record: RunRecord): boolean =>
+const isOwnerOrAdmin = (viewer: Viewer, record: Pick<RunRecord, 'user' | 'actor'>): boolean =>
   record.user === viewer.user || ownerOf(record) === viewer.user || isAdminOfAllGuests(viewer)
 
 /** A plan's checks name whatever the user who made it could see, such as other guests, schedules and boards. */
 export const canSeeChecks = (viewer: Viewer, record: RunRecord): boolean =>
   isOwnerOrAdmin(viewer, record) || (hasPrivilegeAt(rightsOf(viewer), '/', 'Sys.Audit') && seesAllGuests(viewer))
 
+export function scopeOf({ record: { id, runbook, user, actor }, plan }: StoredRun): RunScope {
+  const guests = locksOf(plan).filter((lock) => lock.kind === 'guest')
+  const isHere = guests.every(({ cluster }) => cluster === undefined)
+  return { id, runbook, user, actor, subject: plan.subject, guests: isHere ? guests.map((guest) => guest.id) : null }
+}
+
+export const canSeeRun = (viewer: Viewer, run: StoredRun): boolean => canSeeScope(viewer, scopeOf(run))
+
 /** Runs are visible to the user who started them, to administrators who see all guests, and to users who may see their subject. */
-export function canSeeRun(viewer: Viewer, { record, plan }: StoredRun): boolean {
-  if (isOwnerOrAdmin(viewer, record)) return true
+export function canSeeScope(viewer: Viewer, run: RunScope): boolean {
+  if (isOwnerOrAdmin(viewer, run)) return true
   // Its steps show the node's saved settings.
-  if (record.runbook === 'node-rebuild') return false
-  const { kind, id } = plan.subject
-  const guests = locksOf(plan).filter((hold) => hold.kind === 'guest')
+  if (run.runbook === 'node-rebuild') return false
+  const { kind, id } = run.subject
   const isShared = viewer.clusterView.poller === viewer.cluster.sharedPoller()
   const seesAll = isShared && viewer.clusterView.view.access.seesAll
   // The run may be about a former guest with the same VMID.
   const seesItsGuest = (vmid: string) =>
-    canSeeGuest(viewer, vmid) && (seesAll || record.id > viewer.clusterView.originOf(vmid).lastRun)
-  if (guests.some((guest) => guest.cluster !== undefined || !seesItsGuest(guest.id))) return false
+    canSeeGuest(viewer, vmid) && (seesAll || run.id > viewer.clusterView.originOf(vmid).lastRun)
+  if (!run.guests?.every(seesItsGuest)) return false
   if (kind === 'guest') return true
   // The forecast of a node's run names the guests on it, and a user's own readings lack the hidden ones.
   if (!isShared && !seesAllGuests(viewer)) return false

@@ -34,6 +34,8 @@ export const run = {
   savePointRemove: 'Remove',
   finished: 'Finished',
   nothingHere: 'None',
+  older: 'Load older changes',
+  noOlder: 'There are no older changes',
   showAll_one: 'Show all {{count}}',
   showAll_other: 'Show all {{count}}',
   number: 'R-{{id}}',

@@ -33,6 +33,8 @@ export const run = translationOf<typeof english>()({
   savePointRemove: '删除',
   finished: '已结束',
   nothingHere: '无',
+  older: '加载更早的操作',
+  noOlder: '没有更早的操作',
   showAll_other: '显示全部 {{count}} 个',
   number: 'R-{{id}}',
   byAt: '{{user}}，{{time}}',

@@ -1,13 +1,14 @@
 import type { RunRow } from '@steward/contracts'
-import { lazy, Suspense, useState } from 'react'
+import { lazy, Suspense, useState, type ReactNode } from 'react'
 import { useIsClusterAdmin, useSession } from '../../api/index.ts'
-import { ErrorNotice, useCluster, useClusterId } from '../../cluster/index.ts'
+import { ErrorNotice, FormError, useCluster, useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { useUrlSearch } from '../../routes/index.ts'
 import { SavePoints, groupRuns, runLabel, translateRunMessage, useRunsWithChildren } from '../../runs/index.ts'
 import { Button, EmptyState, Loading, WithRunStrings, Section } from '../../ui/index.ts'
 import { ActivityHead, ActivitySearch, DaySections, useActivityFilter } from '../activity/index.ts'
 import { RunList } from './RunList.tsx'
+import { useOlderRuns } from './use-older-runs.ts'
 
 export function RunsPage() {
   return (
@@ -41,8 +42,10 @@ function Runs() {
 
 const maxShown = 50
 
-function WorkList({ rows }: { rows: readonly RunRow[] }) {
+function WorkList({ rows: newest }: { rows: readonly RunRow[] }) {
   const t = useT()
+  const { rows, ...older } = useOlderRuns(newest)
+  const mayHaveOlder = rows.filter(({ parent, endedAt }) => parent === null && endedAt !== null).length > maxShown
   const matches = useActivityFilter()
   const children = Map.groupBy(rows, ({ parent }) => parent)
   const textsOf = ({ id, title, user, subject }: RunRow) => [
@@ -59,14 +62,28 @@ function WorkList({ rows }: { rows: readonly RunRow[] }) {
       <Pile label={t('run:underWay')} runs={piles.underWay} />
       <SavePoints />
       {piles.waiting.length > 0 && <Pile label={t('run:waiting')} small={t('run:waitingSmall')} runs={piles.waiting} />}
-      <Pile label={t('run:finished')} runs={piles.finished} byDay />
+      <Pile label={t('run:finished')} runs={piles.finished} byDay>
+        {older.isComplete ? (
+          <p className="text-sm text-ink-2">{t('run:noOlder')}</p>
+        ) : (
+          mayHaveOlder && (
+            <div className="flex flex-wrap items-center gap-2 pt-3">
+              <Button busy={older.busy} onClick={() => older.load()}>
+                {t('run:older')}
+              </Button>
+              <FormError error={older.error} />
+            </div>
+          )
+        )}
+      </Pile>
     </>
   )
 }
 
-type PileProps = { label: string; small?: string; runs: readonly RunRow[]; byDay?: boolean }
+/** `children` follow the list once all of it is shown. */
+type PileProps = { label: string; small?: string; runs: readonly RunRow[]; byDay?: boolean; children?: ReactNode }
 
-function Pile({ label, small, runs, byDay = false }: PileProps) {
+function Pile({ label, small, runs, byDay = false, children }: PileProps) {
   const t = useT()
   const [all, setAll] = useState(false)
   const shown = all ? runs : runs.slice(0, maxShown)
@@ -81,8 +98,10 @@ function Pile({ label, small, runs, byDay = false }: PileProps) {
       ) : (
         <RunList runs={shown} />
       )}
-      {shown.length < runs.length && (
+      {shown.length < runs.length ? (
         <Button onClick={() => setAll(true)}>{t('run:showAll', { count: runs.length })}</Button>
+      ) : (
+        children
       )}
     </Section>
   )

@@ -65,6 +65,7 @@ const known = [
   'backup-made',
   'nightly-backup-set',
   'nightly-backup-disabled',
+  'history-limit-set',
   'key-replaced',
   'data-rolled-back',
   'sessions-ended',

@@ -90,6 +90,7 @@ export const applicationUpdate = defineRunbook<ApplicationInput, ApplicationRead
     const hasUpdated = ['updated', 'unchecked', 'still-failing'].some((end) => remarks.has(`application.result-${end}`))
     return hasUpdated ? waysBack({ vmid, name, label: readings.today }, readings).slice(0, 1) : []
   },
+  cancelNotice: (_, hasSent) => (hasSent('install') ? say('application.cancelled') : null),
   alternatives({ vmid, name }, readings, remarks) {
     const has = (...names: string[]) => names.some((key) => remarks.has(`application.${key}`))
     if (has('coverage-changed', 'result-changed'))

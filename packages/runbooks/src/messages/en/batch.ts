@@ -1,7 +1,5 @@
 /** Batches. */
 export const many = {
-  'many.again_one': 'Retry {{count}} failed',
-  'many.again_other': 'Retry {{count}} failed',
   'many.title_one': '{{count}} change',
   'many.title_other': '{{count}} changes',
   'many.title-start_one': 'Start {{count}} guest',

@@ -2,7 +2,6 @@ import { translationOf } from '@steward/messages'
 import type { many as english } from '../en/batch.ts'
 
 export const many = translationOf<typeof english>()({
-  'many.again_other': '重试 {{count}} 项失败任务',
   'many.title_other': '{{count}} 项操作',
   'many.title-start_other': '启动 {{count}} 台客户机',
   'many.title-shutdown_other': '关闭 {{count}} 台客户机',

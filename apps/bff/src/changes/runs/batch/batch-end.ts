@@ -1,13 +1,12 @@
 import {
   describeFailedReturn,
-  findRunbook,
   mayHaveChanged,
   say,
   transition,
   type RunRecord,
   type StopState,
 } from '@steward/runbooks'
-import type { StoredRun } from '../../../data/store/tables/stored-run.ts'
+import { descriptionOf, type StoredRun } from '../../../data/store/tables/stored-run.ts'
 import { unixSeconds } from '../../../runtime/clock.ts'
 import type { BatchDeps } from './batch-deps.ts'
 
@@ -82,7 +81,7 @@ export async function recountBatchResult(
   const parent = child.parent === null ? null : await store.find(child.cluster, child.parent)
   if (!parent || !['partly', 'cancelled'].includes(parent.record.state)) return
   const { record } = parent
-  const total = findRunbook(record.runbook)?.batch?.(record.input, record.facts).runs.length
+  const total = descriptionOf(parent).batch?.runs.length
   if (total === undefined) return
   setResult({ record, children: await store.childrenOf(record.id), total }, record.endedAt ?? record.startedAt)
   await store.save(record)

@@ -81,7 +81,7 @@ export async function createPlanReader(
     cache,
     savedWith,
     async leftovers() {
-      const steps = (await store.list(cluster.record.id)).flatMap(({ record }) => record.steps)
+      const steps = (await store.recent(cluster.record.id)).flatMap(({ record }) => record.steps)
       return steps.flatMap((step) => leftoverStateOf(step) ?? [])
     },
     dependents: (vmid) => deps.dependentsOf(cluster, user, vmid),

@@ -1,11 +1,11 @@
 import { textPropertiesOf, type TranslatableMessage } from '@steward/contracts'
-import { batchRunbookId, findRunbook, mayHaveChanged, type ChildRun } from '@steward/runbooks'
+import { batchRunbookId, mayHaveChanged, type DescribedChild } from '@steward/runbooks'
 import type { RunStore } from '../../../data/store/tables/runs.ts'
-import type { StoredRun } from '../../../data/store/tables/stored-run.ts'
+import { descriptionOf, type StoredRun } from '../../../data/store/tables/stored-run.ts'
 import { childIndexOf } from '../batch/batch.ts'
 
 /** One entry of a batch, with its latest attempt. `refusal` says why it has none. */
-export type BatchItem = { request: ChildRun; attempt: StoredRun | null; refusal: TranslatableMessage | null }
+export type BatchItem = { request: DescribedChild; attempt: StoredRun | null; refusal: TranslatableMessage | null }
 
 /** The batch that the user has asked for, and the state of its entries after all runs that have continued it. */
 export type BatchProgress = { origin: StoredRun; items: BatchItem[] }
@@ -17,8 +17,8 @@ export async function readBatchProgress(
   children: readonly StoredRun[],
   source: Source,
 ): Promise<BatchProgress | null> {
-  const { runbook, input, facts, cluster, continues, refusals } = run.record
-  const requests = findRunbook(runbook)?.batch?.(input, facts).runs
+  const { runbook, cluster, continues, refusals } = run.record
+  const requests = descriptionOf(run).batch?.runs
   if (!requests) return null
   const attempts = new Map(children.map((child) => [childIndexOf(child), child]))
   const items = requests.map((request, index) => ({
@@ -42,12 +42,10 @@ export const canRepeat = ({ attempt }: BatchItem): boolean =>
   attempt.record.state === 'failed' ||
   (attempt.record.state === 'cancelled' && !attempt.record.steps.some(mayHaveChanged))
 
-export const subjectIdOf = ({ runbook, input }: ChildRun): string => findRunbook(runbook)?.subject(input).id ?? ''
-
 /** A clone may be repeated with another VMID, but keeps its name. */
 function keyOf({ request }: BatchItem): string {
   const { name } = textPropertiesOf(request.input)
-  return `${request.runbook} ${request.runbook === 'guest-clone' ? name : subjectIdOf(request)}`
+  return `${request.runbook} ${request.runbook === 'guest-clone' ? name : request.subject}`
 }
 
 function merge(earlier: readonly BatchItem[], later: readonly BatchItem[]): BatchItem[] {

@@ -6,7 +6,7 @@ const item = (runbook: string, vmid: number, state: string | null, more = {}) =>
   attempt: state && { record: { state, steps: [] } },
 })
 const remainder = (runbook: string, input: object, items: object[]) =>
-  remainderOf({ origin: { record: { runbook, input, facts: null } }, items } as never)
+  remainderOf({ origin: { record: { runbook, input, facts: null, steps: [] } }, items } as never)
 
 test('only child runs that have changed nothing are repeated', () => {
   const states = ['succeeded', 'failed', null, 'cancelled', 'needs-attention', 'undone', 'given-up']

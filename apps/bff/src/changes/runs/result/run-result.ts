@@ -5,7 +5,7 @@ import type { StoredRun } from '../../../data/store/tables/stored-run.ts'
 import { canSeeGuest, canSeeRun, ownerOf, type Viewer } from '../../../users/access/actor.ts'
 import { hasFormerGuest, isFormerGuest } from '../former-guests.ts'
 import { hasSecrets } from '../secrets.ts'
-import { subjectIdOf, type BatchItem, type BatchProgress } from './batch-items.ts'
+import type { BatchItem, BatchProgress } from './batch-items.ts'
 import { guestsCreatedBy, guestsOfItem, isInProgress } from './created-guests.ts'
 import { remainderOf } from './remainder.ts'
 
@@ -31,7 +31,7 @@ export async function readRunResult(run: StoredRun, batch: BatchProgress | null,
       ? items
           .flatMap((item) => markRemoved(guestsOfItem(item, record), item.attempt?.record ?? record, context))
           .map((guest) => withKeys(guest, items))
-      : markRemoved(guestsCreatedBy(record), record, context),
+      : markRemoved(guestsCreatedBy(run), record, context),
     changed: isInProgress(record)
       ? []
       : guestsOf(batch ? items.flatMap(({ attempt }) => attempt ?? []) : [run], viewer),
@@ -92,7 +92,7 @@ function isVmidTaken(vmid: number, { poller }: Viewer['clusterView']): boolean {
 
 function toUnfinished(item: BatchItem, batch: RunRecord, viewer: Viewer): RunResult['unfinished'][number] {
   const { request, attempt, refusal } = item
-  const id = attempt?.plan.subject.id ?? subjectIdOf(request)
+  const id = attempt?.plan.subject.id ?? request.subject
   const listed = canSeeGuest(viewer, id) ? viewer.clusterView.poller.clusterState().guests.get(id)?.name : null
   return {
     name: guestsOfItem(item, batch)[0]?.name ?? listed ?? id,

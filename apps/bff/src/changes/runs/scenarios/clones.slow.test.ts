@@ -175,8 +175,7 @@ test('after a failure the other clones remain, and the failed one continues from
   const run = await world.settled(id)
   expect(run.state).toBe('partly')
   await world.simulator.event('guest-set', { vmid: 901, lock: null })
-  const [again] = (await world.read(id)).next
-  expect(again?.title.key).toBe('many.again')
+  const again = (await world.read(id)).result.remainder
   const more = await world.run(again?.runbook ?? '', again?.input)
   expect(more, JSON.stringify(more)).toMatchObject({ state: 'succeeded' })
   const names = (await guests()).filter(({ vmid }) => vmid >= 350 && vmid < 353).map(({ config }) => config['hostname'])

@@ -1,5 +1,6 @@
 import { propertiesOf } from '@steward/contracts'
 import { findRunbook, hasRunEnded, runbooks, say, TicketExpired, type RunRecord } from '@steward/runbooks'
+import type { RunHistory } from '../../../data/store/tables/run-history.ts'
 import type { RunStore } from '../../../data/store/tables/runs.ts'
 import { unixSeconds, type Clock } from '../../../runtime/clock.ts'
 import type { Log } from '../../../runtime/log.ts'
@@ -14,7 +15,8 @@ import type { Scheduler } from './scheduler.ts'
 type Deps = {
   clock: Clock
   log: Log
-  store: Pick<RunStore, 'ofRunbooks'>
+  store: Pick<RunStore, 'find'>
+  history: Pick<RunHistory, 'awaitingCleanUp'>
   service: Pick<RunService, 'scheduleCleanUp'>
   scheduler: Pick<Scheduler, 'all' | 'skip'>
   makePlan: Planner
@@ -60,7 +62,8 @@ function concerns(done: RunRecord, cleanUp: Pick<RunRecord, 'runbook' | 'input'>
  * a run. A clean-up is scheduled once the run's user is signed in again
  * (docs/dev/decisions/0022-clean-ups-are-schedules.md).
  */
-export function createCleanUps({ clock, log, store, service, scheduler, makePlan, credentials }: Deps): CleanUps {
+export function createCleanUps(deps: Deps): CleanUps {
+  const { clock, log, store, history, service, scheduler, makePlan, credentials } = deps
   let dueAtMs = 0
   let isStopped = false
   let running: Promise<void> = Promise.resolve()
@@ -69,9 +72,14 @@ export function createCleanUps({ clock, log, store, service, scheduler, makePlan
   const handled = new Set<number>()
   const doneByHand: RunRecord[] = []
 
-  async function scheduleAfter(record: RunRecord) {
+  function cleanUpOf(record: RunRecord) {
     const cleanUp = findRunbook(record.runbook)?.cleanUp?.(record.input, record.facts, record)
-    if (cleanUp && cleanUp.at + lateSec > unixSeconds(clock))
+    return cleanUp && cleanUp.at + lateSec > unixSeconds(clock) ? cleanUp : null
+  }
+
+  async function scheduleAfter(record: RunRecord) {
+    const cleanUp = cleanUpOf(record)
+    if (cleanUp)
       await service.scheduleCleanUp(await credentials.currentActorOf(record), { ...cleanUp, follows: record.id })
     handled.add(record.id)
   }
@@ -94,12 +102,13 @@ export function createCleanUps({ clock, log, store, service, scheduler, makePlan
   async function work() {
     if (isStopped || clock.monotonic() < dueAtMs) return
     dueAtMs = Infinity
-    const scheduled = scheduler.all().map(({ follows }) => follows)
-    const started = (await store.ofRunbooks(cleaning)).map(({ planned }) => planned?.follows)
-    const followed = new Set([...scheduled, ...started])
-    pending = (await store.ofRunbooks(leaving)).filter(
-      (runbook) => hasRunEnded(runbook) && !followed.has(runbook.id) && !handled.has(runbook.id),
-    )
+    const scheduled = new Set(scheduler.all().map(({ follows }) => follows))
+    const due: RunRecord[] = []
+    for (const { id, cluster } of await history.awaitingCleanUp(leaving, unixSeconds(clock) - lateSec)) {
+      const record = scheduled.has(id) || handled.has(id) ? undefined : (await store.find(cluster, id))?.record
+      if (record && hasRunEnded(record) && cleanUpOf(record)) due.push(record)
+    }
+    pending = due
     for (const record of pending) await scheduleAfter(record).catch(tryAgain)
     // If this fails, the schedule finds nothing to do at its time.
     for (const done of doneByHand.splice(0)) await skipNeedless(done).catch(() => undefined)

@@ -69,7 +69,7 @@ export function createScheduleProblems(
     async check() {
       const now = new Map<string, InternalRuleInput['plannedChanges']['value']>()
       const previews = scheduler.all().flatMap((schedule) => (schedule.recurring ? [] : previewRunOf(schedule)))
-      const started = await store.fromSchedules(unixSeconds(clock) - reportedSec)
+      const started = await store.fromSchedules(unixSeconds(clock) - reportedSec, ['permission-remove'])
       // A schedule may have fired between the two reads.
       const runs = new Map([...previews, ...started].map((run) => [run.record.id, run]))
       for (const run of [...runs.values()].toSorted((a, b) => a.record.id - b.record.id)) {

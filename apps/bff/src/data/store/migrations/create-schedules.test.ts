@@ -5,6 +5,7 @@ import { newStepRecord } from '@steward/runbooks'
 import { sql } from 'kysely'
 import { expect, onTestFinished, test } from 'vitest'
 import { openDatabase } from '../database.ts'
+import { runHistory } from '../tables/run-history.ts'
 import { runStore } from '../tables/runs.ts'
 import { scheduleStore } from '../tables/schedules.ts'
 import { migrations } from './migrations.ts'
@@ -45,7 +46,7 @@ async function migrate(...runs: { active: number; record: object }[]) {
     await database.destroy()
     rmSync(directory, { recursive: true, force: true })
   })
-  return { runs: runStore(database), schedules: await scheduleStore(database).list() }
+  return { runs: runStore(database), history: runHistory(database), schedules: await scheduleStore(database).list() }
 }
 
 test('a scheduled change becomes a one-time schedule with its id, key, log and confirmed plan', async () => {
@@ -104,12 +105,12 @@ test('a clean-up and a stopped change keep what they wait for', async () => {
 })
 
 test('started, ended, cancelled and unscheduled runs stay runs', async () => {
-  const { runs, schedules } = await migrate(
+  const { history, schedules } = await migrate(
     { active: 2, record: { ...waiting, planned: { ...planned, hasBegun: true } } },
     { active: 0, record: { ...waiting, state: 'cancelled' } },
     { active: 2, record: { ...waiting, cancelling: true } },
     { active: 2, record: { ...waiting, planned: undefined } },
   )
   expect(schedules).toEqual([])
-  expect(await runs.list('home')).toHaveLength(4)
+  expect(await history.list('home')).toHaveLength(4)
 })

@@ -9,6 +9,7 @@ import { separateReusedVmids } from './reused-vmids.ts'
 import { removeGuestLogs } from './remove-guest-logs.ts'
 import { renameBackupProblems } from './rename-backup-problems.ts'
 import { renameFields } from './rename-fields.ts'
+import { summarizeRuns } from './summarize-runs.ts'
 import { withdrawRollbackPreset } from './withdraw-rollback-preset.ts'
 
 /** Migrations as code, in order. A released one is never changed; add a new one instead. */
@@ -279,4 +280,5 @@ export const migrations: Record<string, Migration> = {
   '0035-rollback-preset': { up: withdrawRollbackPreset },
   '0036-guest-logs': { up: removeGuestLogs },
   '0037-field-names': { up: renameFields },
+  '0038-run-summaries': { up: summarizeRuns },
 }

@@ -43,14 +43,13 @@ export async function findLockingRun(
   for (const lock of requested) {
     const other = await database
       .selectFrom('run_holds')
-      .innerJoin('runs', 'runs.id', 'run_holds.run')
-      .select('runs.id')
+      .select('run')
       .where('run_holds.cluster', '=', lock.cluster ?? cluster)
       .where('run_holds.subject', '=', lockKey(lock))
       .where('run_holds.shared', '<=', lock.shared ? 0 : 1)
-      .where('runs.active', '=', lockState.locked)
+      .where('run', 'in', database.selectFrom('runs').select('id').where('active', '=', lockState.locked))
       .executeTakeFirst()
-    if (other) return other.id
+    if (other) return other.run
   }
   return null
 }
@@ -60,7 +59,10 @@ export async function findInterveningRun(
   from: Pick<Database, 'selectFrom'>,
   { cluster, locks: requested, since, own = 0 }: InterventionQuery,
 ): Promise<number | null> {
-  const oldest = Math.min(since.last + 1, ...since.active.keys())
+  const candidates = from
+    .selectFrom('runs')
+    .select('id')
+    .where((where) => where.or([where('id', '>', since.last), where('id', 'in', [...since.active.keys()])]))
   for (const lock of requested) {
     const others = await from
       .selectFrom('run_holds')
@@ -71,7 +73,7 @@ export async function findInterveningRun(
       .where('run_holds.shared', '<=', lock.shared ? 0 : 1)
       // Active runs are excluded: their locks already block other runs.
       .where('runs.active', '!=', lockState.locked)
-      .where('runs.id', '>=', oldest)
+      .where('run_holds.run', 'in', candidates)
       .where('runs.id', '!=', own)
       .execute()
     const other = others.find(

@@ -1,11 +1,11 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import type { RunRecord } from '@steward/runbooks'
 import type { RunLock } from '@steward/contracts'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { openDatabase, type Database } from '../database.ts'
 import { migrations } from '../migrations/migrations.ts'
+import { newRun } from '../testing/new-run.ts'
 import { freezeStore } from './freezes.ts'
 import { runStore, type NewRun } from './runs.ts'
 
@@ -18,39 +18,6 @@ beforeEach(async () => {
 afterEach(async () => {
   await database.destroy()
   rmSync(directory, { recursive: true, force: true })
-})
-
-let keys = 0
-const newRun = (vmid: number, more: Partial<RunRecord> = {}): NewRun => ({
-  record: {
-    cluster: 'cluster',
-    runbook: 'guest-power',
-    input: { vmid, action: 'stop' },
-    facts: null,
-    user: 'lena@pve',
-    actor: { kind: 'user' },
-    readingsVersion: 1,
-    elsewhere: {},
-    viaSsh: [],
-    address: '127.0.0.1',
-    key: `key-${(keys += 1)}`,
-    state: 'running',
-    pausedFor: null,
-    problem: null,
-    cancelling: false,
-    undoing: false,
-    startedAt: 1,
-    endedAt: null,
-    parent: null,
-    steps: [],
-    ...more,
-  },
-  plan: {
-    title: { key: 'power.title-stop' },
-    subject: { kind: 'guest', id: String(vmid) },
-    checks: [],
-    impact: { downtime: 'off', data: 'none', says: null },
-  },
 })
 
 async function create(run: NewRun): Promise<number> {
@@ -148,31 +115,6 @@ test('lines that are written at the same moment are all stored', async () => {
   const texts = Array.from({ length: 20 }, (_, at) => `line ${at}`)
   await Promise.all(texts.map((text) => store.note(id, 1, 'lena@pve', { step: null, kind: 'state', text })))
   expect((await store.log(id)).map((line) => line.text).toSorted()).toEqual(texts.toSorted())
-})
-
-test('a running change is listed, however many newer ones there are', async () => {
-  const store = runStore(database)
-  const old = await create(newRun(100))
-  for (let at = 0; at < 310; at += 1) {
-    const run = newRun(200 + at)
-    await store.save({ ...run.record, id: await create(run), state: 'succeeded' })
-  }
-  const ids = (await store.list('cluster')).map((run) => run.record.id)
-  expect(ids).toContain(old)
-  expect(ids).toEqual(ids.toSorted((a, b) => b - a))
-})
-
-test('a child run is listed separately only while it waits', async () => {
-  const store = runStore(database)
-  const many = await create(newRun(600))
-  const child = newRun(601, { parent: many })
-  const id = await create(child)
-  const listed = async () => (await store.list('cluster')).some(({ record }) => record.id === id)
-  expect(await listed()).toBe(false)
-  await store.save({ ...child.record, id, state: 'paused', pausedFor: 'person' })
-  expect(await listed()).toBe(true)
-  await store.save({ ...child.record, id, state: 'succeeded' })
-  expect(await listed()).toBe(false)
 })
 
 test('runs of a removed cluster do not continue under its id', async () => {

@@ -1,6 +1,13 @@
 import { randomUUID } from 'node:crypto'
-import type { RunbookId, RunLock, RunLogEntry, RunSubject, TranslatableMessage } from '@steward/contracts'
-import { upgradeRun, type LogLine, type RunRecord, type StoredRecord } from '@steward/runbooks'
+import type {
+  ConsultedRunbookId,
+  RunbookId,
+  RunLock,
+  RunLogEntry,
+  RunSubject,
+  TranslatableMessage,
+} from '@steward/contracts'
+import type { LogLine, RunRecord } from '@steward/runbooks'
 import { sql } from 'kysely'
 import { z } from 'zod'
 import { maskGuestSecrets } from '@steward/pve-format'
@@ -17,7 +24,8 @@ import {
   lockStateOf,
 } from './run-locks.ts'
 import type { RunCheckpoint, StoredPlan, StoredRun } from './stored-run.ts'
-import { parseSealedJson, toSealedJson } from '../sealed-json.ts'
+import { parseRun, parseRunPlan, parseRunRecord, selectRuns } from './run-rows.ts'
+import { toSealedJson } from '../sealed-json.ts'
 
 export type NewRun = { record: Omit<RunRecord, 'id'>; plan: StoredPlan }
 
@@ -47,23 +55,21 @@ export type RunStore = {
   /** The id of a run that has changed one of these objects since the checkpoint, which makes earlier readings stale. */
   touchedBy(cluster: string, locks: readonly RunLock[], since: RunCheckpoint): Promise<number | null>
   save(record: RunRecord): Promise<void>
-  /** Runs from one-time schedules that are unfinished or began after this time, and failed removals of permissions. */
-  fromSchedules(since: number): Promise<StoredRun[]>
+  /** Runs from one-time schedules that are unfinished or began after this time, and all failed ones of `lasting`. */
+  fromSchedules(since: number, lasting: readonly RunbookId[]): Promise<StoredRun[]>
   /** True if a later run of the same runbook has succeeded on the same subject. */
   hasSucceededAfter(run: StoredRun, options?: { sameInput: true }): Promise<boolean>
   /** True if this request has succeeded in a later run. */
   isFollowedBy(run: RunRecord, request: { runbook: RunbookId; input: unknown }): Promise<boolean>
   /** All stored runs of these runbooks, in all clusters. */
-  ofRunbooks(runbooks: readonly RunbookId[]): Promise<RunRecord[]>
+  ofRunbooks(runbooks: readonly ConsultedRunbookId[]): Promise<RunRecord[]>
+  /** The unfinished runs, and the newest that are no child runs. */
+  recent(cluster: string): Promise<StoredRun[]>
+  /** The runbook's newest run in each cluster. */
+  newestOf(runbook: RunbookId): Promise<RunRecord[]>
   /** Appends a line to the run's log. */
   note(run: number, at: number, user: string, line: LogLine): Promise<void>
   find(cluster: string, id: number): Promise<StoredRun | null>
-  /**
-   * Lists runs, newest first, including active ones of any age. A parent run is listed instead of its child runs,
-   * unless a child is waiting separately.
-   */
-  list(cluster: string): Promise<StoredRun[]>
-  newestChildren(cluster: string, limit: number): Promise<StoredRun[]>
   childrenOf(parent: number, options?: { except: readonly number[] }): Promise<StoredRun[]>
   /** The newest run that does the remainder of this one. */
   continuationOf(run: Pick<RunRecord, 'cluster' | 'id'>): Promise<StoredRun | null>
@@ -88,26 +94,21 @@ export type RunStore = {
   byKey(cluster: string, user: string, key: string): Promise<number | null>
 }
 
-const Record = z.custom<StoredRecord>((value) => typeof value === 'object' && value !== null && 'steps' in value)
-const Plan = z.custom<StoredPlan>((value) => typeof value === 'object' && value !== null && 'subject' in value)
-export const parseRunRecord = (database: Database, row: { id: number; record: string }): RunRecord =>
-  upgradeRun({ ...Record.parse(parseSealedJson(database, row.record)), id: row.id })
+const recentRuns = 300
 const hasInput = (input: unknown) => sql<boolean>`record -> '$.input' = json(${JSON.stringify(input)})`
-const listed = 300
-const listedChildRuns = 50
 
 // oxlint-disable-next-line max-lines-per-function -- a flat list of queries
 export function runStore(database: Database): RunStore {
-  type Row = { id: number; record: string; plan: string }
-  const readPlan = (text: string): StoredPlan => Plan.parse(parseSealedJson(database, text))
-  const read = (row: Row): StoredRun => ({ record: parseRunRecord(database, row), plan: readPlan(row.plan) })
+  const readPlan = (text: string): StoredPlan => parseRunPlan(database, text)
+  const read = (row: Parameters<typeof parseRun>[1]): StoredRun => parseRun(database, row)
   /** The confirmed plans of runs that schedules have yet to create. */
   async function scheduledPlans() {
     const plans = sql<string>`confirmed -> '$.plan'`.as('plan')
     const rows = await database.selectFrom('schedules').select(['run as id', 'cluster', plans]).execute()
     return rows.map((row) => ({ ...row, plan: readPlan(row.plan) }))
   }
-  const select = () => database.selectFrom('runs').select(['id', 'record', 'plan'])
+  const select = () => selectRuns(database)
+  const unfinishedIds = database.selectFrom('runs').select('id').where('active', '>', lockState.ended)
   const idOf = async (query: Promise<{ id: number } | undefined>) => (await query)?.id ?? null
   const successesAfter = ({ cluster, id }: RunRecord, runbook: RunbookId) =>
     database
@@ -115,7 +116,8 @@ export function runStore(database: Database): RunStore {
       .select('id')
       .where('cluster', '=', cluster)
       .where('id', '>', id)
-      .where(sql<boolean>`record ->> '$.runbook' = ${runbook} and record ->> '$.state' = 'succeeded'`)
+      .where('runbook', '=', runbook)
+      .where('state', '=', 'succeeded')
   const byKey = (cluster: string, user: string, key: string) =>
     idOf(
       database
@@ -133,8 +135,11 @@ export function runStore(database: Database): RunStore {
       // Schedules are read first: one that fires in between is then found as a run.
       const scheduled = await database.selectFrom('schedules').select('run').execute()
       const [newest, active] = await Promise.all([
-        database.selectFrom('runs').select('id').orderBy('id', 'desc').limit(1).executeTakeFirst(),
-        database.selectFrom('runs').select(['id', 'active']).where('active', '!=', lockState.ended).execute(),
+        database
+          .selectFrom('runs')
+          .select(({ fn }) => fn.max('id').as('id'))
+          .executeTakeFirst(),
+        database.selectFrom('runs').select(['id', 'active']).where('active', '>', lockState.ended).execute(),
       ])
       const waiting = scheduled.map(({ run }) => ({ id: run, active: lockState.waiting }))
       return { last: newest?.id ?? 0, active: new Map([...waiting, ...active].map((run) => [run.id, run.active])) }
@@ -143,18 +148,17 @@ export function runStore(database: Database): RunStore {
     async heldGuests(cluster) {
       const rows = await database
         .selectFrom('run_holds')
-        .innerJoin('runs', 'runs.id', 'run_holds.run')
-        .select('run_holds.subject')
-        .where('run_holds.cluster', '=', cluster)
-        .where('run_holds.subject', 'like', 'guest/%')
-        .where('runs.active', '!=', lockState.ended)
+        .select(['cluster', 'subject'])
+        .where('run', 'in', unfinishedIds)
+        .where('subject', 'like', 'guest/%')
         .execute()
       const scheduled = (await scheduledPlans()).flatMap((schedule) =>
         locksOf(schedule.plan).filter(
           (lock) => lock.kind === 'guest' && (lock.cluster ?? schedule.cluster) === cluster,
         ),
       )
-      return new Set([...rows.map(({ subject }) => subject.slice('guest/'.length)), ...scheduled.map(({ id }) => id)])
+      const held = rows.flatMap((row) => (row.cluster === cluster ? row.subject.slice('guest/'.length) : []))
+      return new Set([...held, ...scheduled.map(({ id }) => id)])
     },
     reserveId: () =>
       database.transaction().execute(async (transaction) => {
@@ -217,19 +221,13 @@ export function runStore(database: Database): RunStore {
         await write(lockState.waiting)
       }
     },
-    async fromSchedules(since) {
-      const rows = await select()
-        .where(sql<boolean>`json_extract(record, '$.planned.from') is not null`)
-        .where(sql<boolean>`json_extract(record, '$.planned.schedule') is null`)
-        .where((where) =>
-          where.or([
-            where('active', '!=', lockState.ended),
-            where('started_at', '>', since),
-            sql<boolean>`record ->> '$.runbook' = 'permission-remove' and record ->> '$.state' = 'failed'`,
-          ]),
-        )
-        .execute()
-      return rows.map(read)
+    async fromSchedules(since, lasting) {
+      const isScheduledOnce = sql<boolean>`record ->> '$.planned.from' is not null and record ->> '$.planned.schedule' is null`
+      const ids = () => database.selectFrom('runs').select('id')
+      const candidates = unfinishedIds
+        .unionAll(ids().where(isScheduledOnce).where('started_at', '>', since))
+        .unionAll(ids().where('runbook', 'in', lasting).where('state', '=', 'failed'))
+      return (await select().where('id', 'in', candidates).where(isScheduledOnce).execute()).map(read)
     },
     async hasSucceededAfter({ record, plan }, options) {
       const later = successesAfter(record, record.runbook)
@@ -240,11 +238,27 @@ export function runStore(database: Database): RunStore {
     isFollowedBy: async (run, { runbook, input }) =>
       (await successesAfter(run, runbook).where(hasInput(input)).executeTakeFirst()) !== undefined,
     async ofRunbooks(runbooks) {
-      const rows = await select()
-        .where(sql<string>`record ->> '$.runbook'`, 'in', runbooks)
-        .orderBy('id')
-        .execute()
-      return rows.map((row) => read(row).record)
+      const rows = await database.selectFrom('runs').select(['id', 'record']).where('runbook', 'in', runbooks).execute()
+      return rows.toSorted((a, b) => a.id - b.id).map((row) => parseRunRecord(database, row))
+    },
+    async recent(cluster) {
+      const parents = database
+        .selectFrom('runs')
+        .select('id')
+        .where('cluster', '=', cluster)
+        .where('parent', 'is', null)
+      const ids = await parents.orderBy('id', 'desc').limit(recentRuns).execute()
+      const wanted = [...ids, ...(await unfinishedIds.execute())].map(({ id }) => id)
+      const runs = (await select().where('id', 'in', wanted).orderBy('id', 'desc').execute()).map(read)
+      return runs.filter(({ record }) => record.cluster === cluster)
+    },
+    async newestOf(runbook) {
+      const newest = database
+        .selectFrom('runs')
+        .select(({ fn }) => fn.max('id').as('id'))
+        .where('runbook', '=', runbook)
+        .groupBy('cluster')
+      return (await select().where('id', 'in', newest).execute()).map((row) => parseRunRecord(database, row))
     },
     async note(run, at, user, { step, kind, text }) {
       // In one statement: the engine and a user may add a line at the same moment.
@@ -256,14 +270,6 @@ export function runStore(database: Database): RunStore {
       const row = await select().where('cluster', '=', cluster).where('id', '=', id).executeTakeFirst()
       return row ? read(row) : null
     },
-    async list(cluster) {
-      const newest = () => select().where('cluster', '=', cluster).orderBy('active', 'desc').orderBy('id', 'desc')
-      const rows = await newest().where('parent', 'is', null).limit(listed).execute()
-      // Waiting child runs are queried separately, so that they cannot crowd other runs out of the list.
-      const waiting = newest().where('parent', 'is not', null).where('active', '=', lockState.waiting)
-      const childRuns = await waiting.limit(listedChildRuns).execute()
-      return [...rows, ...childRuns].toSorted((a, b) => b.id - a.id).map(read)
-    },
     async waitingOn(cluster, subject) {
       const rows = await select()
         .where('cluster', '=', cluster)
@@ -272,41 +278,28 @@ export function runStore(database: Database): RunStore {
         .execute()
       return rows.map(read)
     },
-    async newestChildren(cluster, limit) {
-      const children = select().where('cluster', '=', cluster).where('parent', 'is not', null)
-      return (await children.orderBy('id', 'desc').limit(limit).execute()).map(read)
-    },
     async childrenOf(parent, { except } = { except: [] }) {
       const children = select().where('parent', '=', parent).where('id', 'not in', except)
       return (await children.orderBy('id').execute()).map(read)
     },
     async continuationOf({ cluster, id }) {
-      const row = await select()
-        .where('cluster', '=', cluster)
-        .where('id', '>', id)
-        .where('parent', 'is', null)
-        .where(sql<number>`record ->> '$.continues'`, '=', id)
-        .orderBy('id', 'desc')
-        .executeTakeFirst()
-      return row ? read(row) : null
+      const rows = await select().where('continues', '=', id).orderBy('id', 'desc').execute()
+      return rows.map(read).find(({ record }) => record.cluster === cluster && record.parent === null) ?? null
     },
     async log(run) {
       const rows = await database.selectFrom('run_log').selectAll().where('run', '=', run).orderBy('seq').execute()
       return rows.map(({ at, step, kind, text, user }) => ({ at, step, kind: Kind.parse(kind), text, user }))
     },
     async titles(runs) {
-      const rows = await select().where('id', 'in', runs).execute()
+      const rows = await database.selectFrom('runs').select(['id', 'plan']).where('id', 'in', runs).execute()
       const all = [...(await scheduledPlans()), ...rows.map(({ id, plan }) => ({ id, plan: readPlan(plan) }))]
       return new Map(all.filter(({ id }) => runs.includes(id)).map(({ id, plan }) => [id, plan.title]))
     },
     async forget(cluster) {
-      const gone = database.selectFrom('runs').select('id').where('cluster', '=', cluster)
-      await database.deleteFrom('run_log').where('run', 'in', gone).execute()
-      await database.deleteFrom('run_holds').where('run', 'in', gone).execute()
       await database.deleteFrom('runs').where('cluster', '=', cluster).execute()
     },
     async unfinished() {
-      return (await select().where('active', '!=', lockState.ended).orderBy('id').execute()).map(read)
+      return (await select().where('id', 'in', unfinishedIds).orderBy('id').execute()).map(read)
     },
   }
 }

@@ -15,7 +15,7 @@ test('of the scheduled runs that ended long ago, only a failed removal of a perm
       .values({ ...row, key, record })
       .execute()
   }
-  expect((await runStore(database).fromSchedules(100)).map(({ record }) => record.key)).toEqual([
+  expect((await runStore(database).fromSchedules(100, ['permission-remove'])).map(({ record }) => record.key)).toEqual([
     'permission-remove failed',
   ])
 })

@@ -12,7 +12,7 @@ import { z } from 'zod'
 import { daySec } from '../../../runtime/clock.ts'
 import type { Database } from '../database.ts'
 import type { Tables } from '../schema.ts'
-import { parseRunRecord } from './runs.ts'
+import { parseRunRecord } from './run-rows.ts'
 
 /** An object whose settings are versioned. */
 export type StoredSettings = {
@@ -222,9 +222,14 @@ export function versionStore(database: Database): VersionStore {
       return new Map(rows.map((row) => [row.subject, row.read_at]))
     },
     async runsOn(cluster, subjects, { after, until }) {
+      // A run that is undone or retried days later logs that, and its end.
+      const recent = sql<number>`(select id from runs where started_at >= ${after - longestRunSec}
+        union all select id from runs where active > 0
+        union all select run from run_log where kind in ('state', 'person') and at >= ${after})`
       const rows = await database
         .selectFrom('runs')
         .select(['id', 'record'])
+        .where('id', 'in', recent)
         .where('cluster', '=', cluster)
         .where((where) =>
           where.or(subjects.map((subject) => where('subject', subject.endsWith('%') ? 'like' : '=', subject))),
@@ -232,7 +237,6 @@ export function versionStore(database: Database): VersionStore {
         .where((where) =>
           where.or([
             where('started_at', '>=', after - longestRunSec),
-            // A run can be undone or retried days later.
             where(sql`(select at from run_log where run = runs.id order by seq desc limit 1)`, '>=', after),
           ]),
         )

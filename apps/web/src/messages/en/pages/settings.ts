@@ -119,6 +119,7 @@ export const settings = {
   auditCalls_other: '{{count}} API calls',
   'action-nightly-backup-set': 'password for nightly backups set',
   'action-nightly-backup-disabled': 'nightly backup disabled',
+  'action-history-limit-set': 'limit on the history of changes set',
   'action-key-replaced': 'lost key replaced',
   'action-sessions-ended': 'sessions of a user ended',
   'action-data-rolled-back': 'rollback of Steward’s data detected',

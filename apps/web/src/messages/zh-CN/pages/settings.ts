@@ -117,6 +117,7 @@ export const settings = translationOf<typeof english>()({
   auditCalls_other: '{{count}} 次 API 调用',
   'action-nightly-backup-set': '已设置每夜备份的密码',
   'action-nightly-backup-disabled': '已禁用每夜备份',
+  'action-history-limit-set': '已设置操作记录的保留期限',
   'action-key-replaced': '已替换丢失的密钥',
   'action-sessions-ended': '已结束用户的会话',
   'action-data-rolled-back': '检测到 Steward 的数据已回滚',

@@ -8,10 +8,7 @@ export type NextRun = RunReply['next'][number]
 export function useNextRuns({ next, result }: RunReply): NextRun[] {
   const offered = useOfferedRunbooks()
   const remainder = JSON.stringify(result.remainder)
-  return next.filter(
-    ({ runbook, input, title }) =>
-      offered.has(runbook) && title.key !== 'many.again' && JSON.stringify({ runbook, input }) !== remainder,
-  )
+  return next.filter(({ runbook, input }) => offered.has(runbook) && JSON.stringify({ runbook, input }) !== remainder)
 }
 
 export const linkToNextRun = (cluster: string, { runbook, input, ask = false }: NextRun) =>

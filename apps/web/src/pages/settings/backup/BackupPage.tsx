@@ -6,6 +6,7 @@ import { Loading, PageHead } from '../../../ui/index.ts'
 import { SettingsCrumbs } from '../SettingsCrumbs.tsx'
 import { LostSecretsSection, PausedEmbedsSection, RollbackSection } from './DataNotices.tsx'
 import { DownloadSection } from './DownloadSection.tsx'
+import { HistoryLimitSection } from './HistoryLimitSection.tsx'
 import { NightlySection } from './NightlySection.tsx'
 import { ShareGuide } from './ShareGuide.tsx'
 import { RestoreSection } from './RestoreSection.tsx'
@@ -27,6 +28,7 @@ export function BackupPage() {
           <ShareGuide />
           <DownloadSection />
           <RestoreSection restore={data.restore} />
+          <HistoryLimitSection />
         </>
       ) : error ? (
         <ErrorNotice error={toApiError(error)} onAgain={() => void refetch()} />

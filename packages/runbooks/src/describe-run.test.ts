@@ -1,6 +1,6 @@
-import { findRunbook, type RunRecord } from '@steward/runbooks'
 import { expect, test } from 'vitest'
-import { cancelledUpdateNotice } from './cancel-notice.ts'
+import { describeRun } from './describe-run.ts'
+import type { RunRecord } from './engine/record.ts'
 
 test.each([
   [['refresh'], []],
@@ -9,6 +9,5 @@ test.each([
 ])('what a node update offers that is cancelled after %j', (sent, offers) => {
   const steps = sent.map((id) => ({ id, tries: 1 }))
   const run = { runbook: 'node-update', state: 'cancelled', input: { node: 'alder' }, steps } as unknown as RunRecord
-  const remarks = new Set([cancelledUpdateNotice(run)?.key ?? ''])
-  expect(findRunbook('node-update')?.alternatives?.({ node: 'alder' }, {}, remarks)).toMatchObject(offers)
+  expect(describeRun(run).alternatives).toMatchObject(offers)
 })
