@@ -26,6 +26,8 @@ import { uploadBenchmark } from './figures/uploads.ts'
 import { usersPageBenchmark } from './figures/users.ts'
 import { versionStoreBenchmark } from './figures/versions.ts'
 import { formOpenBenchmark, guestListPageBenchmark, pageSizeBenchmark } from './figures/web.ts'
+import { planSizeBenchmark } from './figures/plan-size.ts'
+import { yearOfRunsBenchmark } from './figures/year.ts'
 import type { Benchmark } from './result.ts'
 
 /** Benchmarks that run one after the other. */
@@ -66,6 +68,8 @@ const exclusive: Sequence = [
   uploadBenchmark,
   historyBenchmark,
   versionStoreBenchmark,
+  yearOfRunsBenchmark,
+  planSizeBenchmark,
   notificationDelayBenchmark,
   metricsScrapeBenchmark,
 ]

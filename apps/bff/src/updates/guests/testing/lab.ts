@@ -11,13 +11,13 @@ export const harmless = { name: 'openssl', from: '3.0', to: '3.1', security: tru
 export const breaking = { name: 'nginx', from: '1.0', to: '1.1', breaks: 'nginx' }
 
 const system = { services, packages: [harmless], installSeconds: 10 }
-const asVm = {
+export const asVm = {
   agent: 'alive',
   system,
   config: { agent: '1', memory: '512', scsi0: 'local-lvm:vm-VMID-disk-0,size=8G' },
 }
 const asContainer = { type: 'lxc', system, config: { memory: '512', rootfs: 'local-lvm:vm-VMID-disk-0,size=8G' } }
-const guest = (vmid: number, name: string, base: { config: object }, config: object = {}) =>
+export const guest = (vmid: number, name: string, base: { config: object }, config: object = {}) =>
   JSON.parse(
     JSON.stringify({ vmid, name, node: 'pve', ...base, config: { ...base.config, ...config } }).replaceAll(
       'VMID',
