@@ -152,7 +152,8 @@ async function carryOut(
   request: WireRequest,
   { origin, maxBytes, signal, onSending }: Carried,
 ): Promise<WireReply> {
-  const { statusCode, statusText, headers, body } = await agent.compose(noticeSending(onSending)).request({
+  const { statusCode, statusText, headers, body } = await noticing(agent).request({
+    opaque: onSending,
     origin,
     signal,
     path: request.target,
@@ -171,35 +172,44 @@ async function carryOut(
   }
 }
 
-/** Reports when a request leaves the queue and is sent, because the response timeout starts then. */
-function noticeSending(onSending: () => void): Dispatcher.DispatcherComposeInterceptor {
-  return (dispatch) => (options, handler) =>
-    dispatch(options, {
-      onRequestStart(controller, context) {
-        onSending()
-        handler.onRequestStart?.(controller, context)
-      },
-      onResponseStart: (...args) => handler.onResponseStart?.(...args),
-      onResponseData: (...args) => handler.onResponseData?.(...args),
-      onResponseEnd: (...args) => handler.onResponseEnd?.(...args),
-      onResponseError: (...args) => handler.onResponseError?.(...args),
-    })
+/**
+ * Reports when a request leaves the queue and is sent, because the response timeout starts then. The request's `opaque`
+ * is the function to call.
+ */
+const noticeSending: Dispatcher.DispatcherComposeInterceptor = (dispatch) => (options, handler) =>
+  dispatch(options, {
+    onRequestStart(controller, context) {
+      if ('opaque' in options && typeof options.opaque === 'function') options.opaque()
+      handler.onRequestStart?.(controller, context)
+    },
+    onResponseStart: (...args) => handler.onResponseStart?.(...args),
+    onResponseData: (...args) => handler.onResponseData?.(...args),
+    onResponseEnd: (...args) => handler.onResponseEnd?.(...args),
+    onResponseError: (...args) => handler.onResponseError?.(...args),
+  })
+
+const noticingAgents = new WeakMap<Dispatcher, Dispatcher>()
+
+function noticing(agent: Dispatcher): Dispatcher {
+  const composed = noticingAgents.get(agent) ?? agent.compose(noticeSending)
+  noticingAgents.set(agent, composed)
+  return composed
 }
 
-export async function readBody(
-  body: AsyncIterable<unknown> & { destroy(): unknown },
-  maxBytes: number,
-  isGzip: boolean,
-): Promise<string> {
+export async function readBody(body: Readable, maxBytes: number, isGzip: boolean): Promise<string> {
   const chunks: Buffer[] = []
   let bytes = 0
-  for await (const chunk of body) {
-    if (!Buffer.isBuffer(chunk)) continue
-    bytes += chunk.length
-    // Leaving the loop destroys the stream and its connection.
-    if (bytes > maxBytes) throw tooLarge(maxBytes)
-    chunks.push(chunk)
-  }
+  // Most replies are one small chunk, for which an async iterator costs several times as much as these events.
+  await new Promise((resolve, reject) => {
+    if (body.errored) return reject(body.errored)
+    body.on('error', reject).on('end', resolve)
+    body.on('data', (chunk: Buffer) => {
+      bytes += chunk.length
+      // This closes the connection too.
+      if (bytes > maxBytes) body.destroy(tooLarge(maxBytes))
+      else chunks.push(chunk)
+    })
+  })
   if (isGzip || bytes > largeBytes) await takeTurn()
   const whole = Buffer.concat(chunks, bytes)
   return (isGzip ? unpack(whole, maxBytes) : whole).toString('utf8')

@@ -16,7 +16,12 @@ function schemaOf(shape: Shape): z.ZodType {
   return z.looseObject(Object.fromEntries(keys))
 }
 
-/** The reply as PVE's schema describes it. Built on demand, because few of them are ever needed. */
-export const generatedSchemaOf = <Path extends keyof PveReads>(path: Path) =>
+const schemas = new Map<string, z.ZodType>()
+
+/** The reply as PVE's schema describes it. Built on first use, because few of them are ever needed. */
+export function generatedSchemaOf<Path extends keyof PveReads>(path: Path) {
+  const schema = schemas.get(path) ?? z.lazy(() => schemaOf(JSON.parse(replyShapes[path])))
+  schemas.set(path, schema)
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the type and the shape are generated together
-  z.lazy(() => schemaOf(JSON.parse(replyShapes[path]))) as z.ZodType<PveReads[Path]['reply']>
+  return schema as z.ZodType<PveReads[Path]['reply']>
+}

@@ -16,7 +16,16 @@ export type ReadReply<Path extends ReadPath> = Path extends keyof NamedReads
 
 const isCallName = (name: string): name is CallName => name in pveCalls
 
-export const namedReadOf = (path: string): CallName | undefined =>
-  Object.keys(pveCalls)
-    .filter(isCallName)
-    .find((name) => pveCalls[name].method === 'GET' && pveCalls[name].path === path)
+let readsByPath: Map<string, CallName> | undefined
+
+/** Of several calls with one path, the first counts. */
+const indexReads = () =>
+  new Map<string, CallName>(
+    Object.keys(pveCalls)
+      .filter(isCallName)
+      .filter((name) => pveCalls[name].method === 'GET')
+      .map((name) => [pveCalls[name].path, name] as const)
+      .toReversed(),
+  )
+
+export const namedReadOf = (path: string): CallName | undefined => (readsByPath ??= indexReads()).get(path)
