@@ -1,12 +1,12 @@
 import { Agent, request } from 'node:http'
 
-const sharedAgent = new Agent({ keepAlive: true })
+const agent = new Agent({ keepAlive: true })
 
 /**
  * Sends a request to a simulator's control port, and throws the response if it is an error. Tests send hundreds of
  * thousands, and `fetch` takes several times as long for each.
  */
-export const askControlPort = (url: string, body?: unknown, agent: Agent = sharedAgent): Promise<string> =>
+export const askControlPort = (url: string, body?: unknown): Promise<string> =>
   new Promise((resolve, reject) => {
     request(url, { agent, method: body === undefined ? 'GET' : 'POST' }, (response) => {
       let text = ''

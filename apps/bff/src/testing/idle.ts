@@ -1,17 +1,16 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
-import { askControlPort } from '@steward/testing/control-port'
-import { allIoEnded, hasPendingIo, ioProgress, untrackedAgent } from './io.ts'
+import type { ClockChannel } from './clock-channel.ts'
+import { allIoEnded, hasPendingIo, ioProgress } from './io.ts'
 
 /** The servers that run in this process. */
 export const runningTestServers = new Set<{ isBusy(): boolean }>()
-/** The control addresses of the simulators whose clock is held. */
-export const heldSimulators = new Set<string>()
+/** The simulators whose clock is held. */
+export const heldSimulators = new Set<ClockChannel>()
 
 export const isAnythingRunning = (): boolean => runningTestServers.size + heldSimulators.size > 0
 
-/** Sends a request to the control port of every held simulator, without counting as work. */
-export const askSimulators = (path: string, body?: object): Promise<string[]> =>
-  Promise.all([...heldSimulators].map((control) => askControlPort(`${control}${path}`, body, untrackedAgent)))
+export const askSimulators = (seconds: number | 'busy'): Promise<boolean[]> =>
+  Promise.all([...heldSimulators].map((channel) => channel(seconds)))
 
 /** More than a TLS handshake takes, during which no progress shows. */
 const roundTripsUntilBlocked = 5
@@ -33,10 +32,7 @@ export async function finishWork(): Promise<'idle' | 'blocked'> {
     const before = ioProgress()
     await allIoEnded(stalled === 0 && hasPendingIo() ? firstPauseMs : pauseMs)
     const isWorking =
-      ioProgress() !== before ||
-      usesFiles() ||
-      (await askSimulators('/busy')).includes('true') ||
-      ioProgress() !== before
+      ioProgress() !== before || usesFiles() || (await askSimulators('busy')).includes(true) || ioProgress() !== before
     stalled = isWorking ? 0 : stalled + 1
   }
   return 'blocked'

@@ -1,5 +1,6 @@
 import { acquireSimulator } from '@steward/testing/open-simulator'
 import type { Simulator } from '@steward/testing/start-simulator'
+import { clockChannelOf } from './clock-channel.ts'
 import { startTimeMs } from './clock.ts'
 import { heldSimulators } from './idle.ts'
 
@@ -11,7 +12,8 @@ export async function openSimulator(args: readonly string[] = []): Promise<Simul
   const own = args.includes(withActivity) ? args.filter((arg) => arg !== withActivity) : [...args, '--quiet']
   const startMs = startTimeMs()
   const simulator = await acquireSimulator([...own, '--held-at', String(startMs)])
-  heldSimulators.add(simulator.control)
+  const channel = await clockChannelOf(simulator.control)
+  heldSimulators.add(channel)
   // Time may have passed for other worlds while this one's process started.
   const behindMs = startTimeMs() - startMs
   if (behindMs > 0) await simulator.advance(behindMs / 1000)
@@ -20,7 +22,7 @@ export async function openSimulator(args: readonly string[] = []): Promise<Simul
     ...simulator,
     async stop() {
       // By a second call, another test may be using the same process.
-      if (!isStopped) heldSimulators.delete(simulator.control)
+      if (!isStopped) heldSimulators.delete(channel)
       isStopped = true
       await simulator.stop()
     },

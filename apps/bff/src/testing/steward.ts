@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync } from 'node:fs'
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { PassThrough } from 'node:stream'
@@ -37,6 +37,19 @@ export type TestSteward = Steward & {
   end(keepData?: boolean): Promise<void>
 }
 
+const isEmpty = (directory: string) => existsSync(directory) && readdirSync(directory).length === 0
+
+let emptyDatabase: Promise<Buffer> | undefined
+
+/** Each new server begins with a copy of this file, instead of running all migrations again. */
+async function migrateOnce(): Promise<Buffer> {
+  const directory = mkdtempSync(join(tmpdir(), 'steward-empty-'))
+  await (await openDatabase(directory)).destroy()
+  const content = readFileSync(join(directory, 'steward.db'))
+  rmSync(directory, { recursive: true })
+  return content
+}
+
 export async function startSteward(
   env: Record<string, string> = {},
   dataDir = mkdtempSync(join(tmpdir(), 'steward-test-')),
@@ -47,6 +60,7 @@ export async function startSteward(
   const lines: string[] = []
   const sink = new PassThrough()
   sink.on('data', (chunk: Buffer) => lines.push(chunk.toString()))
+  if (isEmpty(dataDir)) writeFileSync(join(dataDir, 'steward.db'), await (emptyDatabase ??= migrateOnce()))
   const database = await openDatabase(dataDir)
   const steward = await buildApp({
     config,

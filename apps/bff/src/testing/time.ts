@@ -16,7 +16,7 @@ let stepsInProgress = 0
 /** Advances all clocks at once, so that a call at which PVE waits takes as long on Steward's clock. */
 export async function advanceAll(ms: number): Promise<void> {
   steps += 1
-  await advanceClocks(ms, askSimulators('/time/advance', { seconds: ms / 1000 }))
+  await advanceClocks(ms, askSimulators(ms / 1000))
 }
 
 async function asStep(work: () => Promise<void>): Promise<void> {

@@ -7,6 +7,7 @@ import type { Simulator } from '../simulator.ts'
 import { runLine } from '../terminal/run-line.ts'
 import { UsageError } from '../usage-error.ts'
 import { serveProxyConnect, isProxyRequest, serveProxyRequest } from '../vendors/proxy.ts'
+import { serveClockChannel } from './clock-channel.ts'
 import { publishImage, setDocker } from './docker.ts'
 import { dumpWorld } from './dump.ts'
 import { applyEvent } from './events.ts'
@@ -24,7 +25,6 @@ const routes: Readonly<Record<string, Route>> = {
     now: simulator.world.now() / 1000,
     scenarios: simulator.scenarios,
   }),
-  'GET /busy': (simulator) => simulator.isBusy(),
   'POST /scenario': changeScenario,
   'POST /time/advance': async (simulator, body) => {
     await simulator.world.scheduler.advance(numberField(body, 'seconds') ?? 0)
@@ -136,9 +136,13 @@ function reply(response: ServerResponse, status: number, data: unknown): void {
  * Starts the control server. It uses plain HTTP on loopback only, because anyone who can reach it controls the world.
  */
 export async function startControlServer(simulator: Simulator, port: number): Promise<void> {
-  const server = createServer((request, response) => void serve(simulator, request, response))
+  const server = createServer(
+    { shouldUpgradeCallback: ({ url }) => url === '/clock' },
+    (request, response) => void serve(simulator, request, response),
+  )
   // Otherwise a busy client might send its next request into a connection that was just closed.
   server.keepAliveTimeout = 0
+  server.on('upgrade', (_, socket) => void serveClockChannel(simulator, socket).catch((error) => socket.destroy(error)))
   server.on('connect', (request, socket) => serveProxyConnect(simulator.world, request, socket))
   try {
     simulator.control = `http://127.0.0.1:${await listen(server, port)}`
