@@ -37,7 +37,7 @@ export function Segmented<V extends string>({ label, value, options, onChange }:
           role="radio"
           lang={option.lang}
           className={cx(
-            'grid h-[calc(var(--spacing-control)-2px)] cursor-pointer place-items-center px-3 text-sm focus-visible:shadow-none focus-visible:inset-ring-2 focus-visible:inset-ring-accent',
+            'grid h-[calc(var(--spacing-control)-2px)] min-w-control cursor-pointer place-items-center px-3 text-sm focus-visible:shadow-none focus-visible:inset-ring-2 focus-visible:inset-ring-accent',
             index > 0 && 'border-s border-line',
             option.value === value
               ? 'bg-selected font-medium text-ink forced-colors:bg-[Highlight] forced-colors:text-[HighlightText] forced-colors:forced-color-adjust-none'
