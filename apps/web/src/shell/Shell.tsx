@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import { Outlet, useMatches, useParams, useRouter } from '@tanstack/react-router'
-import { lazy, Suspense, useEffect, useState, useSyncExternalStore } from 'react'
+import { lazy, Suspense, useEffect, useState } from 'react'
 import {
   loadOfflineCache,
   markUnsavedInput,
@@ -14,6 +14,7 @@ import { ClusterContext, currentCluster } from '../cluster/index.ts'
 import { useT, withPageStrings } from '../messages/index.ts'
 import { loadPalette, Palette } from '../palette/index.ts'
 import { RunHost } from '../runs/index.ts'
+import { useMediaQuery } from '../ui/index.ts'
 import { Banners } from './Banners.tsx'
 import { BottomNavigation } from './BottomNavigation.tsx'
 import { DemoControls, DemoLine } from './DemoControls.tsx'
@@ -37,12 +38,6 @@ function followInput(): () => void {
   addEventListener('input', markUnsavedInput, options)
   addEventListener('input', () => void loadSignInDialog().catch(() => undefined), { ...options, once: true })
   return () => stop.abort()
-}
-
-const railWidth = matchMedia('(width >= 73.8125rem)')
-function followWidth(onChange: () => void): () => void {
-  railWidth.addEventListener('change', onChange)
-  return () => railWidth.removeEventListener('change', onChange)
 }
 
 const maxOpened = [
@@ -75,7 +70,7 @@ export function Shell() {
   // From the matches: the address changes before the next page is shown.
   const isSettings = useMatches({ select: (matches) => /^\/(settings|about)/.test(matches.at(-1)?.fullPath ?? '') })
   const demo = session?.demo
-  const hasRail = useSyncExternalStore(followWidth, () => railWidth.matches)
+  const hasRail = useMediaQuery('(width >= 73.8125rem)')
   const known = session?.clusters ?? []
   const requested = 'cluster' in params ? params.cluster : undefined
   const cluster = known.find(({ id }) => id === requested)?.id ?? currentCluster(known)

@@ -2,7 +2,7 @@ import type { Locale } from '@steward/messages'
 import { type KeyboardEvent, type ReactNode, useMemo } from 'react'
 import { formatDay } from '../../format/index.ts'
 import { type T, useLocale, useT } from '../../messages/index.ts'
-import { cx, StatusIcon } from '../../ui/index.ts'
+import { cx, StatusIcon, useMediaQuery } from '../../ui/index.ts'
 import type { BackupRow } from './backup-rows.ts'
 import { guestNameOf } from './headline.ts'
 import { type Night, type NightState, nightState } from './nights.ts'
@@ -49,7 +49,7 @@ type Props = { row: BackupRow; nights: readonly Night[]; openDay: number | null;
 
 /** A single night is too narrow for a finger. */
 export const NightCells = (props: Props) =>
-  matchMedia('(pointer: coarse), (width < 40.0625rem)').matches ? (
+  useMediaQuery('(pointer: coarse), (width < 40.0625rem)') ? (
     <AllNightsButton {...props} />
   ) : (
     <NightButtons {...props} />

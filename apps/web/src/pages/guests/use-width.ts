@@ -1,15 +1,8 @@
-import { useLayoutEffect, useRef, useState, useSyncExternalStore } from 'react'
+import { useLayoutEffect, useRef, useState } from 'react'
+import { useMediaQuery } from '../../ui/index.ts'
 
 /** Below the breakpoint `sm`. */
-const phoneQuery = '(width < 40.0625rem)'
-
-function onPhoneChange(listener: () => void): () => void {
-  const query = matchMedia(phoneQuery)
-  query.addEventListener('change', listener)
-  return () => query.removeEventListener('change', listener)
-}
-
-export const useIsPhone = (): boolean => useSyncExternalStore(onPhoneChange, () => matchMedia(phoneQuery).matches)
+export const useIsPhone = (): boolean => useMediaQuery('(width < 40.0625rem)')
 
 /** The width of an element in rem; null until it is measured, which happens before the first paint. */
 export function useWidth() {
