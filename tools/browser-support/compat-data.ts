@@ -17,8 +17,10 @@ export const childrenOf = (feature: Identifier | undefined): [string, Identifier
     return child && name !== '__compat' ? [[name, child]] : []
   })
 
+const versionOrder = new Intl.Collator('en', { numeric: true })
+
 const isReached = (version: string | false | undefined, oldest: string): boolean =>
-  typeof version === 'string' && version.replace('≤', '').localeCompare(oldest, 'en', { numeric: true }) <= 0
+  typeof version === 'string' && versionOrder.compare(version.replace('≤', ''), oldest) <= 0
 
 /** Whether one of the browsers lacks a feature. `hasVariant`: whether the code also uses its prefixed or former name. */
 export function isMissing(
