@@ -3,7 +3,8 @@ import { trackPendingRequests } from './follow-requests.ts'
 import { measuredTest as test } from './measured-test.ts'
 import { navigate } from './navigate.ts'
 import { fillRouteParams, type homeLabRouteParams } from './routes.ts'
-import { collectPageErrors, openServer, openSimulator, signInByApi } from './world.ts'
+import { collectPageErrors, reportPolicyViolations } from './page-errors.ts'
+import { openServer, openSimulator, signInByApi } from './world.ts'
 
 export type Visit = {
   page: Page
@@ -38,7 +39,8 @@ export function crawl(title: string, { params, routes, check }: Crawl): void {
       cleanups.unshift(() => server.stop())
       const page = await browser.newPage({ baseURL: server.url })
       cleanups.unshift(() => page.close())
-      const errors = await collectPageErrors(page)
+      await reportPolicyViolations(page)
+      const errors = collectPageErrors(page)
       const refused = collectRefusedRequests(page)
       const loaded = trackPendingRequests(page)
       await signInByApi(page, simulator)

@@ -5,9 +5,11 @@ import axe from 'axe-core'
 export async function accessibilityViolations(page: Page): Promise<string[]> {
   // Loading axe takes longer than most of its checks, so it is injected once per document.
   if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(axe.source)
-  const violations = await page.evaluate(
-    async () => (await axe.run({ resultTypes: ['violations'], selectors: false })).violations,
-  )
+  const violations = await page.evaluate(async () => {
+    // This rule is slow, and what it finds is never serious.
+    const rules = { region: { enabled: false } }
+    return (await axe.run({ resultTypes: ['violations'], selectors: false, rules })).violations
+  })
   return violations
     .filter((item) => item.impact === 'serious' || item.impact === 'critical')
     .flatMap((item) =>

@@ -12,6 +12,17 @@ const executablePath = findBrowser()
 const hoursPastNoon = new Date().getUTCHours() - 12
 const zoneAtNoon = `Etc/GMT${hoursPastNoon < 0 ? '' : '+'}${hoursPastNoon}`
 
+/** As in `testV8Flags`, memory is traded for CPU time. No page lives long enough to repay the most expensive compiler. */
+const pageV8Flags = [
+  '--max-opt=2',
+  '--invocation-count-for-maglev=2000',
+  '--min-semi-space-size=32',
+  '--initial-old-space-size=256',
+  '--no-memory-reducer',
+  '--no-flush-bytecode',
+  '--single-threaded-gc',
+]
+
 export default defineConfig({
   testDir: 'journeys',
   testMatch: '**/*.e2e.ts',
@@ -39,6 +50,7 @@ export default defineConfig({
         '--disable-background-networking',
         '--disable-component-update',
         '--disable-sync',
+        `--js-flags=${pageV8Flags.join(' ')}`,
       ],
     },
   },

@@ -9,11 +9,17 @@ import { acquireSimulator } from '@steward/testing/open-simulator'
 import type { Simulator } from '@steward/testing/start-simulator'
 import { testV8Flags } from '@steward/testing/v8-flags'
 import { measuredTest as base } from './measured-test.ts'
+import { collectPageErrors, reportPolicyViolations } from './page-errors.ts'
+import { relayTo } from './relay.ts'
+import { withSharedTab } from './shared-tab.ts'
 
 export { expect } from '@playwright/test'
 
 /** Matches the overview's headline while no problem is known. The first full scan takes a while. */
 export const noProblemsHeadline = /^(Checking|No problems)/
+
+/** For `test.use`, where backups, copies or migrations take minutes and no test needs to see them running. */
+export const fastTasks = { speed: 150 }
 
 export const phone = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true }
 
@@ -29,10 +35,8 @@ const ownEnv = Object.fromEntries(
 )
 
 /** Starts Steward with its real start command, on a free port and with its own data directory. */
-export async function startServer(
-  env: Record<string, string>,
-  dataDir = mkdtempSync(join(tmpdir(), 'steward-e2e-')),
-): Promise<Server> {
+async function startServer(env: Record<string, string>): Promise<Server> {
+  const dataDir = mkdtempSync(join(tmpdir(), 'steward-e2e-'))
   const child = spawn(process.execPath, [join(import.meta.dirname, '../apps/bff/src/main.ts')], {
     env: { ...ownEnv, ...settings(dataDir), ...env },
     stdio: ['ignore', 'pipe', 'pipe'],
@@ -42,12 +46,8 @@ export async function startServer(
   const url = await new Promise<string>((settle, fail) => {
     const collect = (chunk: Buffer) => {
       output += chunk.toString()
-      // The URL is printed first, and the setup code right after it. A demo has no code.
-      const found = (
-        env['STEWARD_DEMO_CONTROL_URL']
-          ? /Steward is at (\S+)\n/
-          : /Steward is at (\S+)\n[\s\S]*[2-9A-Z]{4}-[2-9A-Z]{4}-[2-9A-Z]{4}/
-      ).exec(output)
+      // The URL is printed first, and a code right after it.
+      const found = /Steward is at (\S+)\n[\s\S]*[2-9A-Z]{4}-[2-9A-Z]{4}-[2-9A-Z]{4}/.exec(output)
       if (found?.[1]) settle(found[1])
     }
     child.stdout.on('data', collect)
@@ -74,7 +74,10 @@ async function end(child: ChildProcess) {
 /** One host process is shared by all tests in this worker. */
 let host: ChildProcess | null = null
 
-async function sendToHost(env: Record<string, string>): Promise<string> {
+type Settings = Record<string, string | undefined>
+type HostedServer = { url: string; setupCode: string | null }
+
+async function sendToHost(env: Settings): Promise<HostedServer> {
   if (host?.exitCode !== null) {
     host = fork(join(import.meta.dirname, '../apps/bff/src/testing/steward-host.ts'), {
       env: ownEnv,
@@ -87,8 +90,9 @@ async function sendToHost(env: Record<string, string>): Promise<string> {
   const ended = once(host, 'exit', done).then(() => Promise.reject(new Error('Steward ended')))
   host.send(env)
   try {
-    const [url]: unknown[] = await Promise.race([answered, ended])
-    return String(url)
+    const [server]: HostedServer[] = await Promise.race([answered, ended])
+    if (!server) throw new Error('Steward did not answer')
+    return server
   } finally {
     // Stops waiting for whichever event did not happen.
     done.abort()
@@ -120,16 +124,18 @@ export function openSimulator(options: Partial<WorldOptions>): Promise<Simulator
 /** Starts Steward in demo mode, connected to the simulator. A worker has one at a time. */
 export async function openServer(
   simulator: Simulator,
-  env: Record<string, string> = {},
-): Promise<Omit<Server, 'output'>> {
+  env: Settings = {},
+): Promise<HostedServer & Pick<Server, 'stop'>> {
   const dataDir = mkdtempSync(join(tmpdir(), 'steward-e2e-'))
+  const { url, setupCode } = await sendToHost({
+    ...settings(dataDir),
+    STEWARD_DEMO_CONTROL_URL: simulator.control,
+    STEWARD_SOURCE_ADDRESS: '192.168.1.20',
+    ...env,
+  })
   return {
-    url: await sendToHost({
-      ...settings(dataDir),
-      STEWARD_DEMO_CONTROL_URL: simulator.control,
-      STEWARD_SOURCE_ADDRESS: '192.168.1.20',
-      ...env,
-    }),
+    url: await relayTo(url),
+    setupCode,
     async stop() {
       await sendToHost({})
       rmSync(dataDir, { recursive: true, force: true })
@@ -149,33 +155,19 @@ export async function signInByApi(page: Page, simulator: Simulator, user = 'root
   await base.expect.poll(async () => (await page.request.get('/readyz')).status(), { intervals: [100] }).toBe(200)
 }
 
-/** Returns a list that grows with each logged error and each violation of the content security policy. */
-export async function collectPageErrors(page: Page): Promise<string[]> {
-  const errors: string[] = []
-  await page.addInitScript(() =>
-    document.addEventListener('securitypolicyviolation', (event) =>
-      console.error(`CSP: ${event.violatedDirective} ${event.blockedURI}`),
-    ),
-  )
-  page.on('console', (message) => {
-    // The browser itself logs failed requests. Tests that provoke one check the page instead.
-    if (message.type() === 'error' && !/Failed to load resource/.test(message.text())) errors.push(message.text())
-  })
-  page.on('pageerror', (error) => errors.push(error.message))
-  return errors
-}
-
 type World = WorldOptions & {
+  /** Whether `page` is a new tab in `context`. Otherwise it is the tab that the worker's tests share. */
+  withOwnContext: boolean
   /** Further settings of the server. */
-  serverEnv: Record<string, string>
+  serverEnv: Settings
   simulator: Simulator
   /** Steward in demo mode, connected to the simulator. */
-  server: Pick<Server, 'url'>
+  server: HostedServer
   /** Starts a further server for `page`, with its own settings. It runs until the test has ended. */
   startOwnServer: (env: Record<string, string>) => Promise<Omit<Server, 'stop'>>
   /**
-   * Signs in through the API, and opens the path directly. Loading the app takes longer than most tests, so it is done
-   * only once.
+   * Signs in through the API, and opens the path directly. Loading the app is expensive, so later pages are opened
+   * with `navigate`.
    */
   openSignedIn: (page: Page, path: string, username?: string) => Promise<void>
   /** Signs in through the API, and opens the overview. */
@@ -229,10 +221,26 @@ export const test = base.extend<World>({
       await page.getByRole('button', { name: 'Sign in', exact: true }).click()
     })
   },
-  // Every test also verifies that nothing violates the content security policy, and that no error is logged.
-  page: async ({ page }, use) => {
-    const errors = await collectPageErrors(page)
-    await use(page)
-    base.expect(errors).toEqual([])
+  withOwnContext: [false, { option: true }],
+  page: async (
+    { browser, context, withOwnContext, serviceWorkers, viewport, isMobile, hasTouch, timezoneId, server },
+    use,
+  ) => {
+    // Every test also verifies that nothing violates the content security policy, and that no error is logged.
+    const run = async (page: Page) => {
+      const errors = collectPageErrors(page)
+      await use(page)
+      base.expect(errors).toEqual([])
+    }
+    if (withOwnContext || serviceWorkers === 'allow') {
+      const page = await context.newPage()
+      await reportPolicyViolations(page)
+      await run(page)
+    } else
+      await withSharedTab(
+        browser,
+        { viewport, isMobile, hasTouch, timezoneId: timezoneId ?? 'UTC', baseURL: server.url },
+        run,
+      )
   },
 })

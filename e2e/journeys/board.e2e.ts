@@ -2,8 +2,6 @@ import { parse } from 'yaml'
 import { fitsViewportWidth, accessibilityViolations } from '../page-checks.ts'
 import { expect, test } from '../world.ts'
 
-test.use({ serviceWorkers: 'allow' })
-
 test(
   'a tablet is paired by its code, shows a service that fails, and starts it by PIN',
   { tag: '@main' },
@@ -30,7 +28,11 @@ test(
     await page.getByLabel('start it', { exact: true }).check()
     await page.getByLabel('PIN for actions').fill('2468')
 
-    const tablet = await browser.newPage({ viewport: { width: 1280, height: 800 }, baseURL: home })
+    const tablet = await browser.newPage({
+      viewport: { width: 1280, height: 800 },
+      baseURL: home,
+      serviceWorkers: 'allow',
+    })
     await tablet.goto('/board')
     await expect(tablet.getByRole('heading', { name: 'Connect this screen' })).toBeVisible()
     const code = await tablet.getByText(/^[A-Z0-9]{3} [A-Z0-9]{3}$/).textContent()

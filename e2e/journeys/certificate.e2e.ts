@@ -7,14 +7,14 @@ import { findProgram } from '@steward/testing/find-program'
 import { fitsViewportWidth, accessibilityViolations } from '../page-checks.ts'
 import { waitForOfflineCache } from '../offline-cache.ts'
 import { inGuestList, inMainMenu } from '../locators.ts'
-import { noProblemsHeadline, expect, startServer, test } from '../world.ts'
+import { noProblemsHeadline, expect, test } from '../world.ts'
 
 const isWanted = (process.env['STEWARD_REQUIRE'] ?? '').split(',').includes('certutil')
 
-test.use({ serviceWorkers: 'allow' })
+test.use({ serviceWorkers: 'allow', serverEnv: { STEWARD_TLS: 'own' } })
 
 test('a browser that trusts only the root certificate opens Steward without a warning, even offline', async ({
-  simulator,
+  server,
   signInByForm,
   launchOptions,
 }) => {
@@ -23,7 +23,6 @@ test('a browser that trusts only the root certificate opens Steward without a wa
     'there is no certutil (node tools/find-certutil.ts gets one)',
   )
   const home = mkdtempSync(join(tmpdir(), 'steward-home-'))
-  const server = await startServer({ STEWARD_DEMO_CONTROL_URL: simulator.control, STEWARD_TLS: 'own' })
   const open = () =>
     chromium.launchPersistentContext(join(home, 'profile'), {
       ...launchOptions,
@@ -67,7 +66,6 @@ test('a browser that trusts only the root certificate opens Steward without a wa
     await expect(inGuestList(trusted, 'jellyfin')).toBeVisible()
     await trusting.close()
   } finally {
-    await server.stop()
     rmSync(home, { recursive: true, force: true })
   }
 })

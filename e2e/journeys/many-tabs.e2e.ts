@@ -33,7 +33,9 @@ async function watchHandOver(context: BrowserContext, held: () => Page[]): Promi
   }
 }
 
-test('eight tabs share one live stream, which another tab takes over when its holder closes or hangs', async ({
+test.use({ withOwnContext: true })
+
+test('tabs share one live stream, which another tab takes over when its holder closes or hangs', async ({
   context,
   page,
   simulator,
@@ -43,7 +45,8 @@ test('eight tabs share one live stream, which another tab takes over when its ho
   const handedOver = await watchHandOver(context, held)
   const guest = '/c/home-lab/guests/105'
   await openSignedIn(page, guest)
-  for (let count = 1; count < 8; count += 1) await (await context.newPage()).goto(guest)
+  // One tab closes, one hangs, and one is left to take over.
+  for (let count = 1; count < 3; count += 1) await (await context.newPage()).goto(guest)
   /** Checks that all tabs but `except` show the new state. */
   const show = async (state: 'running' | 'stopped', except?: Page) => {
     await simulator.event('guest-set', { vmid: 105, state })

@@ -1,15 +1,22 @@
 import type { Page } from '@playwright/test'
 import { trackPendingRequests } from '../follow-requests.ts'
-import config from '../playwright.config.ts'
+import { collectPageErrors } from '../page-errors.ts'
 import { noProblemsHeadline, expect, test } from '../world.ts'
 
-// Playwright disables the back/forward cache in the browsers that it starts, but real users have it.
+// Playwright disables the back/forward cache in the browsers that it starts, but real users have it. As options of the
+// test, these would start another worker, with its own server and simulator.
 test.use({
-  launchOptions: {
-    ...config.use?.launchOptions,
-    ignoreDefaultArgs: ['--disable-back-forward-cache'],
-    // The headless shell only has the cache with this flag.
-    args: [...(config.use?.launchOptions?.args ?? []), '--enable-bfcache'],
+  async page({ playwright, launchOptions }, use) {
+    await using browser = await playwright.chromium.launch({
+      ...launchOptions,
+      ignoreDefaultArgs: ['--disable-back-forward-cache'],
+      // The headless shell only has the cache with this flag.
+      args: [...(launchOptions.args ?? []), '--enable-bfcache'],
+    })
+    const page = await browser.newPage()
+    const errors = collectPageErrors(page)
+    await use(page)
+    expect(errors).toEqual([])
   },
 })
 

@@ -2,6 +2,9 @@ import { trackPendingRequests } from '../follow-requests.ts'
 import { entryKib, pageKib, pageSizeLimitsKib } from '../page-sizes.ts'
 import { noProblemsHeadline, expect, test } from '../world.ts'
 
+// A tab that has cached a file might not report it.
+test.use({ withOwnContext: true })
+
 test('the first files, the overview and the board stay within their size bounds', async ({ page, server, signIn }) => {
   const entry = await entryKib(server.url)
   expect(entry).toBeGreaterThan(50)

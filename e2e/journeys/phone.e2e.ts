@@ -3,7 +3,7 @@ import { waitForOfflineCache } from '../offline-cache.ts'
 import { inGuestList, inMainMenu } from '../locators.ts'
 import { noProblemsHeadline, expect, phone, signInByApi, test } from '../world.ts'
 
-test.use({ ...phone, serviceWorkers: 'allow' })
+test.use(phone)
 
 test('a quick check on the phone: overview, a guest, and back', { tag: '@main' }, async ({ page, signIn }) => {
   await signIn(page)
@@ -23,7 +23,7 @@ test('a quick check on the phone: overview, a guest, and back', { tag: '@main' }
 })
 
 test.describe('a hung shutdown', () => {
-  test.use({ scenario: 'hung-shutdown', serviceWorkers: 'block', viewport: { width: 360, height: 740 } })
+  test.use({ scenario: 'hung-shutdown', viewport: { width: 360, height: 740 } })
 
   test('from opening the app to a rescued guest in two taps', async ({ page, signIn }) => {
     const details = Promise.withResolvers<void>()
@@ -47,19 +47,19 @@ test.describe('a hung shutdown', () => {
   })
 })
 
-test('without a connection the app opens with what it saw last, and says how old it is', async ({
-  page,
-  signIn,
-  context,
-}) => {
-  await signIn(page)
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(noProblemsHeadline)
-  await waitForOfflineCache(page)
-  await context.setOffline(true)
-  await page.goto('/')
-  await inMainMenu(page, 'Guests').tap()
-  await expect(inGuestList(page, 'jellyfin')).toBeVisible()
-  await expect(page.getByText(/^Steward unreachable for/)).toBeVisible({ timeout: 60_000 })
+test.describe('without a connection', () => {
+  test.use({ serviceWorkers: 'allow' })
+
+  test('the app opens with what it saw last, and says how old it is', async ({ page, signIn, context }) => {
+    await signIn(page)
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText(noProblemsHeadline)
+    await waitForOfflineCache(page)
+    await context.setOffline(true)
+    await page.goto('/')
+    await inMainMenu(page, 'Guests').tap()
+    await expect(inGuestList(page, 'jellyfin')).toBeVisible()
+    await expect(page.getByText(/^Steward unreachable for/)).toBeVisible({ timeout: 60_000 })
+  })
 })
 
 test.describe('a service that is down', () => {

@@ -79,42 +79,46 @@ test('a form survives a reload and the end of its session, which hides it until 
   await expect(page.getByText('jellyfin')).toBeVisible()
 })
 
-test('when PVE’s sign-in is down, the code from the terminal opens the last known state', async ({
-  page,
-  simulator,
-  startOwnServer,
-}) => {
-  const node = simulator.nodes[0]
-  const tokenFile = join(mkdtempSync(join(tmpdir(), 'steward-token-')), 'token')
-  writeFileSync(tokenFile, simulator.readingToken)
-  const server = await startOwnServer({
-    STEWARD_PVE_URL: `https://${node?.host}:${node?.port}`,
-    STEWARD_PVE_FINGERPRINT: node?.fingerprint ?? '',
-    STEWARD_PVE_TOKEN_FILE: tokenFile,
-  })
-  await expect.poll(async () => (await fetch(`${server.url}/readyz`)).status).toBe(200)
-  for (const { name } of simulator.nodes) await simulator.event('node-power-off', { node: name })
-  await page.goto(`${server.url}/sign-in`)
-  const code = /read-only view: (\S+)/.exec(server.output())?.[1] ?? ''
-  await page.getByLabel('Terminal code').fill(code)
-  await page.getByRole('button', { name: 'Open read-only' }).click()
-  await expect(page.getByText('opened with a terminal code', { exact: false })).toBeVisible()
-  await expect(page.getByText('alder').first()).toBeVisible()
-  await expect(page.getByText(noProblemsHeadline)).toHaveCount(0)
-})
+test.describe('in a new browser', () => {
+  test.use({ withOwnContext: true })
 
-test('the URL of an unknown cluster keeps the top bar, and a failed sign-out is reported', async ({
-  page,
-  context,
-  openSignedIn,
-}) => {
-  await openSignedIn(page, '/c/nowhere/guests')
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Page not found')
-  // Imitates a tab that was already open when another tab switched to this scenario.
-  await page.goto('/c/healthy/guests')
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('The demo now shows another scenario')
-  await page.getByRole('button', { name: /root@pam/ }).click()
-  await context.setOffline(true)
-  await page.getByRole('button', { name: 'Sign out', exact: true }).click()
-  await expect(page.getByRole('alert')).toBeVisible()
+  test('when PVE’s sign-in is down, the code from the terminal opens the last known state', async ({
+    page,
+    simulator,
+    startOwnServer,
+  }) => {
+    const node = simulator.nodes[0]
+    const tokenFile = join(mkdtempSync(join(tmpdir(), 'steward-token-')), 'token')
+    writeFileSync(tokenFile, simulator.readingToken)
+    const server = await startOwnServer({
+      STEWARD_PVE_URL: `https://${node?.host}:${node?.port}`,
+      STEWARD_PVE_FINGERPRINT: node?.fingerprint ?? '',
+      STEWARD_PVE_TOKEN_FILE: tokenFile,
+    })
+    await expect.poll(async () => (await fetch(`${server.url}/readyz`)).status).toBe(200)
+    for (const { name } of simulator.nodes) await simulator.event('node-power-off', { node: name })
+    await page.goto(`${server.url}/sign-in`)
+    const code = /read-only view: (\S+)/.exec(server.output())?.[1] ?? ''
+    await page.getByLabel('Terminal code').fill(code)
+    await page.getByRole('button', { name: 'Open read-only' }).click()
+    await expect(page.getByText('opened with a terminal code', { exact: false })).toBeVisible()
+    await expect(page.getByText('alder').first()).toBeVisible()
+    await expect(page.getByText(noProblemsHeadline)).toHaveCount(0)
+  })
+
+  test('the URL of an unknown cluster keeps the top bar, and a failed sign-out is reported', async ({
+    page,
+    context,
+    openSignedIn,
+  }) => {
+    await openSignedIn(page, '/c/nowhere/guests')
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText('Page not found')
+    // Imitates a tab that was already open when another tab switched to this scenario.
+    await page.goto('/c/healthy/guests')
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText('The demo now shows another scenario')
+    await page.getByRole('button', { name: /root@pam/ }).click()
+    await context.setOffline(true)
+    await page.getByRole('button', { name: 'Sign out', exact: true }).click()
+    await expect(page.getByRole('alert')).toBeVisible()
+  })
 })
