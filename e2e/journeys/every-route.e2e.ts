@@ -1,6 +1,5 @@
 import { expect, type Page } from '@playwright/test'
 import { crawl, type Visit } from '../crawl.ts'
-import { measuredTest } from '../measured-test.ts'
 import { accessibilityViolations, fitsViewportWidth, smallTouchTargets } from '../page-checks.ts'
 import { homeLabRouteParams as params, routes } from '../routes.ts'
 import { phone, test } from '../world.ts'
@@ -28,14 +27,36 @@ async function switchLanguageAndTheme({ page, loaded }: Visit) {
   await loaded()
 }
 
-crawl('in both languages and themes, axe finds nothing serious, and nothing is wider than the window', {
+/** Runs the checks in a window of a phone's size, with a finger as the pointer. */
+async function asPhone(page: Page, check: () => Promise<void>) {
+  const devtools = await page.context().newCDPSession(page)
+  await devtools.send('Emulation.setTouchEmulationEnabled', { enabled: true })
+  await page.setViewportSize(phone.viewport)
+  expect(await page.evaluate(() => matchMedia('(pointer: coarse)').matches)).toBe(true)
+  await check()
+  await devtools.send('Emulation.setTouchEmulationEnabled', { enabled: false })
+  await devtools.detach()
+}
+
+async function expectToSuitFingers(page: Page) {
+  await expect.poll(() => fitsViewportWidth(page), `${page.url()} on a phone`).toBe(true)
+  expect.soft(await smallTouchTargets(page), page.url()).toEqual([])
+}
+
+crawl('in both languages and themes, axe finds nothing serious, nothing is too wide, and a finger hits each control', {
   params,
   routes: routes.filter((route) => route !== '/board'),
   async check(visit) {
-    const { page, path } = visit
+    const { page, path, loaded } = visit
     expect(await accessibilityViolations(page), path).toEqual([])
     await expectToFit(page, narrowWidths)
-    await switchLanguageAndTheme(visit)
+    await asPhone(page, async () => {
+      await loaded()
+      await expectToSuitFingers(page)
+      await switchLanguageAndTheme(visit)
+      await expectToSuitFingers(page)
+      expect(await accessibilityViolations(page), `${path} on a phone`).toEqual([])
+    })
     await expectToFit(page, narrowWidths.toReversed())
     await page.setViewportSize(desktop)
     expect(await accessibilityViolations(page), path).toEqual([])
@@ -53,20 +74,10 @@ test('the board, which takes its language from the browser, passes the same chec
     await expect(page.locator('html')).toHaveAttribute('lang', locale)
     expect(await accessibilityViolations(page), locale).toEqual([])
     await expectToFit(page, narrowWidths)
+    await asPhone(page, async () => {
+      await expectToSuitFingers(page)
+      expect(await accessibilityViolations(page), locale).toEqual([])
+    })
     await page.close()
   }
-})
-
-measuredTest.describe('on a phone', () => {
-  measuredTest.use(phone)
-  crawl('axe finds nothing serious, nothing is wider than the screen, and a finger hits each control', {
-    params,
-    routes,
-    async check({ page, path }) {
-      expect(page.viewportSize()).toEqual(phone.viewport)
-      expect(await accessibilityViolations(page), path).toEqual([])
-      expect(await fitsViewportWidth(page), path).toBe(true)
-      expect.soft(await smallTouchTargets(page), path).toEqual([])
-    },
-  })
 })
