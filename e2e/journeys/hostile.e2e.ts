@@ -1,27 +1,38 @@
 import { trackPendingRequests } from '../follow-requests.ts'
+import { navigate } from '../navigate.ts'
+import { fitsViewportWidth } from '../page-checks.ts'
 import { expect, test } from '../world.ts'
 
 test.use({ scenario: 'broken-everything' })
-// This test visits forty-five pages in sequence.
-test.setTimeout(300_000)
 
 /** Guests with markup, control characters and right-to-left marks in their names and notes do no harm anywhere. */
 test('hostile names and notes stay text', async ({ page, signIn, simulator }) => {
-  await signIn(page)
-  await expect(page.getByRole('heading', { level: 1 })).toBeVisible()
-  const world = await simulator.ask<{ guests: { vmid: number; name?: string }[] }>('/world')
+  const alerts: string[] = []
+  page.on('dialog', (dialog) => {
+    alerts.push(dialog.message())
+    return dialog.dismiss()
+  })
   const loaded = trackPendingRequests(page)
-  // All pages share one document, so that a script injected into any of them is still detected at the end.
+  await signIn(page)
+  const main = page.getByRole('main')
   const visit = async (path: string) => {
-    await page.evaluate((url) => history.pushState(null, '', url), `/c/broken-everything/${path}`)
+    await navigate(page, `/c/broken-everything/${path}`)
     await loaded()
-    await expect(page.getByRole('heading', { level: 1 })).toBeVisible()
+    // The content security policy would keep such elements from running, so their absence is checked too.
+    await expect(main.locator('script, img, [href^="javascript:"], b:text-is("tag")'), path).toHaveCount(0)
   }
-  for (const path of ['guests', 'nodes', 'storage', 'cluster', 'activity']) await visit(path)
-  for (const { vmid } of world.guests.slice(0, 40)) {
+  for (const path of ['nodes', 'storage', 'cluster', 'activity', 'guests']) await visit(path)
+  await expect(main).toContainText('<img-src=x-onerror=alert(1)>')
+  await visit('guests/109')
+  await expect(main).toContainText('<b>tag</b>')
+  await visit('guests/101')
+  await expect(main).toContainText('Lorem ipsum')
+
+  const { guests } = await simulator.ask<{ guests: { vmid: number }[] }>('/world')
+  for (const { vmid } of guests.slice(0, 40)) {
     await visit(`guests/${vmid}`)
-    await expect(page.getByRole('main')).toContainText(String(vmid))
-    expect(await page.evaluate(() => document.documentElement.scrollWidth <= window.innerWidth + 1)).toBe(true)
+    await expect(main).toContainText(String(vmid))
+    expect(await fitsViewportWidth(page), String(vmid)).toBe(true)
   }
-  expect(await page.evaluate(() => 'hacked' in window)).toBe(false)
+  expect(alerts).toEqual([])
 })
