@@ -1,7 +1,7 @@
 import { fitsViewportWidth } from '../page-checks.ts'
-import { expect, test } from '../world.ts'
+import { expect, fastTasks, test } from '../world.ts'
 
-test.use({ withPast: true })
+test.use({ ...fastTasks, withPast: true })
 
 test('last night is read, a backup is protected, a job is edited and a removed guest is restored', async ({
   page,

@@ -1,9 +1,14 @@
 import { fitsViewportWidth } from '../page-checks.ts'
 import { navigate } from '../navigate.ts'
-import { expect, test } from '../world.ts'
+import { expect, fastTasks, test } from '../world.ts'
+
+test.use(fastTasks)
 
 test('a guest is restored in place from its backup, after its name was typed', async ({ page, openSignedIn }) => {
-  await openSignedIn(page, '/c/home-lab/guests/105')
+  await openSignedIn(page, '/c/home-lab/backups')
+  await expect(page.getByRole('row', { name: /paperless/ }).first()).toBeVisible()
+  await expect(page.getByRole('main'), 'the lab has no Backup Server').not.toContainText('needs PBS')
+  await navigate(page, '/c/home-lab/guests/105')
   await page.getByRole('link', { name: 'Restore', exact: true }).click()
   const backups = page.getByRole('region', { name: 'Backups', exact: true })
   await expect(backups.getByRole('listitem').first()).toContainText('nas')

@@ -2,6 +2,7 @@ import { once } from 'node:events'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { text } from 'node:stream/consumers'
+import { navigate } from '../navigate.ts'
 import { accessibilityViolations } from '../page-checks.ts'
 import { expect, phone, signInByApi, test } from '../world.ts'
 
@@ -85,7 +86,7 @@ test('the household reports that the films stutter, and the owner repairs the ca
   await page.getByRole('link', { name: /Living room reported/ }).click()
   await expect(page.getByText('Further details')).toBeVisible()
   await expect(page.getByText('You do not have permission')).toBeHidden()
-  await page.goto(link.pathname + link.search)
+  await navigate(page, link.pathname + link.search)
   await page.getByRole('button', { name: /^Limit / }).click()
   await page
     .getByRole('dialog')

@@ -14,7 +14,7 @@ async function setUpAllNodes(page: Page) {
   await expect(headline(page)).toHaveText('SSH access works on all 2 nodes', { timeout: 60_000 })
 }
 
-test('one press sets up all nodes and leads back, and others switch container updates and remove it', async ({
+test('one press sets up all nodes and leads back, and others switch container updates, add a QDevice and remove both', async ({
   page,
   openSignedIn,
 }) => {
@@ -35,6 +35,27 @@ test('one press sets up all nodes and leads back, and others switch container up
   await expect(page.getByText('container updates on')).toHaveCount(2)
   await page.getByRole('button', { name: 'Back to “Steward is set up”' }).click()
   await expect(page.getByRole('region', { name: 'SSH access' })).toContainText('Done')
+
+  await test.step('a QDevice is set up by SSH, votes, and is removed', async () => {
+    await navigate(page, '/c/stale-locks/quorum')
+    await page.getByRole('link', { name: 'Set up QDevice' }).click()
+    await page.getByLabel('Address of the external host').fill('192.168.1.9')
+    await page.getByRole('button', { name: 'Show plan' }).click()
+    await openDetails(page)
+    await page.getByRole('button', { name: 'Show commands' }).click()
+    await expect(page.getByText('ssh-copy-id -i /root/.ssh/id_rsa root@192.168.1.9')).toBeVisible()
+    await expect(page.getByText('Run by Steward on attic by SSH')).toBeVisible()
+    await page.getByLabel('Type “pvecm qdevice setup 192.168.1.9” to confirm').fill('pvecm qdevice setup 192.168.1.9')
+    await page.getByRole('button', { name: 'Set up QDevice on 192.168.1.9' }).click()
+    await expect(headline(page)).toHaveText('The QDevice on 192.168.1.9 is set up')
+
+    await navigate(page, '/c/stale-locks/quorum')
+    await expect(page.getByText('QDevice connected and voting')).toBeVisible({ timeout: 60_000 })
+    await page.getByRole('link', { name: 'Remove QDevice' }).click()
+    await page.getByLabel('Type “pvecm qdevice remove” to confirm').fill('pvecm qdevice remove')
+    await page.getByRole('button', { name: 'Remove QDevice' }).click()
+    await expect(headline(page)).toHaveText('The QDevice was removed')
+  })
 
   await navigate(page, channel)
   await page.getByRole('button', { name: 'Remove SSH access' }).click()
@@ -152,27 +173,4 @@ test.describe('on a phone', () => {
     expect(await fitsViewportWidth(page)).toBe(true)
     expect(await accessibilityViolations(page)).toEqual([])
   })
-})
-
-test('a QDevice is set up by SSH, votes, and is removed before another node joins', async ({ page, openSignedIn }) => {
-  await openSignedIn(page, channel)
-  await setUpAllNodes(page)
-  await navigate(page, '/c/stale-locks/quorum')
-  await page.getByRole('link', { name: 'Set up QDevice' }).click()
-  await page.getByLabel('Address of the external host').fill('192.168.1.9')
-  await page.getByRole('button', { name: 'Show plan' }).click()
-  await openDetails(page)
-  await page.getByRole('button', { name: 'Show commands' }).click()
-  await expect(page.getByText('ssh-copy-id -i /root/.ssh/id_rsa root@192.168.1.9')).toBeVisible()
-  await expect(page.getByText('Run by Steward on attic by SSH')).toBeVisible()
-  await page.getByLabel('Type “pvecm qdevice setup 192.168.1.9” to confirm').fill('pvecm qdevice setup 192.168.1.9')
-  await page.getByRole('button', { name: 'Set up QDevice on 192.168.1.9' }).click()
-  await expect(headline(page)).toHaveText('The QDevice on 192.168.1.9 is set up')
-
-  await navigate(page, '/c/stale-locks/quorum')
-  await expect(page.getByText('QDevice connected and voting')).toBeVisible({ timeout: 60_000 })
-  await page.getByRole('link', { name: 'Remove QDevice' }).click()
-  await page.getByLabel('Type “pvecm qdevice remove” to confirm').fill('pvecm qdevice remove')
-  await page.getByRole('button', { name: 'Remove QDevice' }).click()
-  await expect(headline(page)).toHaveText('The QDevice was removed')
 })

@@ -1,7 +1,7 @@
 import { navigate } from '../navigate.ts'
-import { expect, test } from '../world.ts'
+import { expect, fastTasks, test } from '../world.ts'
 
-test.use({ scenario: 'home-lab' })
+test.use(fastTasks)
 
 const key = 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ0wqW3H8v0m5wq7lqv9m6d2sJq8yTtYd0m1rjv2yQx9 lena'
 

@@ -1,10 +1,10 @@
 import { fitsViewportWidth, accessibilityViolations } from '../page-checks.ts'
 import { headline } from '../locators.ts'
 import { navigate, openDetails } from '../navigate.ts'
-import { expect, test } from '../world.ts'
+import { expect, fastTasks, test } from '../world.ts'
 
 test.setTimeout(240_000)
-test.use({ scenario: 'joinable' })
+test.use({ ...fastTasks, scenario: 'joinable' })
 
 const password = 'steward-demo'
 

@@ -5,12 +5,20 @@ test.use({ withPast: true, withBackgroundActivity: true })
 
 const soon = { timeout: 90_000 }
 
-test('a visitor enters with one press, breaks four things and repairs each', async ({ page }) => {
+test('a visitor enters with one press, finds schedules and restore tests, breaks four things and repairs each', async ({
+  page,
+}) => {
   const headline = page.getByRole('heading', { level: 1 })
   const toOverview = () => page.getByRole('link', { name: 'Overview', exact: true }).click()
   await page.goto('/')
   await page.getByRole('button', { name: 'Enter the demo' }).click()
   await expect(headline).toHaveText('No problems', soon)
+
+  await expect(page.getByRole('region', { name: 'Coming up' })).toContainText('Take snapshots of home-assistant', soon)
+  await page.getByRole('link', { name: 'Backups', exact: true }).click()
+  await page.getByRole('link', { name: 'Restore tests' }).click()
+  await expect(page.getByRole('row', { name: /pihole/ })).toContainText('Proven: the copy booted', soon)
+  await toOverview()
 
   await tryFailure(page, 'Fill a storage')
   await expect(headline).toHaveText(/nas is 9\d.% full/, soon)
@@ -54,13 +62,4 @@ test('a visitor enters with one press, breaks four things and repairs each', asy
   await page.getByRole('link', { name: 'Activity', exact: true }).first().click()
   const rows = page.getByRole('region', { name: 'Changes' }).getByRole('listitem')
   await expect(rows.filter({ hasText: 'Delete old-laptop.raw' })).toContainText('root')
-})
-
-test('the demo has schedules and past restore tests', async ({ page }) => {
-  await page.goto('/')
-  await page.getByRole('button', { name: 'Enter the demo' }).click()
-  await expect(page.getByRole('region', { name: 'Coming up' })).toContainText('Take snapshots of home-assistant', soon)
-  await page.getByRole('link', { name: 'Backups', exact: true }).click()
-  await page.getByRole('link', { name: 'Restore tests' }).click()
-  await expect(page.getByRole('row', { name: /pihole/ })).toContainText('Proven: the copy booted', soon)
 })

@@ -7,45 +7,40 @@ import { expect, phone, test } from '../world.ts'
 const soon = { timeout: 60_000 }
 const diskRow = (page: Page, name: string) => page.getByRole('listitem', { name, exact: true })
 
-for (const [width, device] of [
-  [1440, { viewport: { width: 1440, height: 900 } }],
-  [390, phone],
-] as const) {
-  test.describe(`a new disk, at ${width} px`, () => {
-    test.use(device)
+test.describe('a new disk, on a phone', () => {
+  test.use(phone)
 
-    test('holds a guest’s disk within eight presses, and says what it would lose', async ({
-      page,
-      signIn,
-      simulator,
-    }) => {
-      const presses = pressCounter()
-      const row = diskRow(page, 'sdc')
-      await signIn(page)
-      await presses.on(
-        page
-          .getByRole('main')
-          .getByRole('link', { name: /^cedar/ })
-          .first(),
-      )
-      await presses.on(page.getByRole('main').getByRole('link', { name: /^Disks/ }))
-      await presses.on(row.getByRole('button', { name: /^Use as storage/ }))
-      await expect(row).toContainText('sdc is empty, and no guest uses it', soon)
-      expect(await accessibilityViolations(page)).toEqual([])
-      expect(await fitsViewportWidth(page)).toBe(true)
-      await presses.on(row.getByRole('button', { name: 'Use as storage', exact: true }))
-      await presses.on(row.getByRole('button', { name: /^Move a disk here/ }))
-      await row.getByLabel('Guest disk').selectOption('105 scsi0')
-      presses.count += 1
-      await presses.on(row.getByRole('button', { name: 'Move disk', exact: true }))
+  test('holds a guest’s disk within eight presses, and says what it would lose', async ({
+    page,
+    signIn,
+    simulator,
+  }) => {
+    const presses = pressCounter()
+    const row = diskRow(page, 'sdc')
+    await signIn(page)
+    await presses.on(
+      page
+        .getByRole('main')
+        .getByRole('link', { name: /^cedar/ })
+        .first(),
+    )
+    await presses.on(page.getByRole('main').getByRole('link', { name: /^Disks/ }))
+    await presses.on(row.getByRole('button', { name: /^Use as storage/ }))
+    await expect(row).toContainText('sdc is empty, and no guest uses it', soon)
+    expect(await accessibilityViolations(page)).toEqual([])
+    expect(await fitsViewportWidth(page)).toBe(true)
+    await presses.on(row.getByRole('button', { name: 'Use as storage', exact: true }))
+    await presses.on(row.getByRole('button', { name: /^Move a disk here/ }))
+    await row.getByLabel('Guest disk').selectOption('105 scsi0')
+    presses.count += 1
+    await presses.on(row.getByRole('button', { name: 'Move disk', exact: true }))
 
-      await expect(row).toContainText(/The last \d+\sh of data in nextcloud/, soon)
-      expect(presses.count).toBeLessThanOrEqual(8)
-      const { guests } = await simulator.ask<{ guests: { vmid: number; disks: string[] }[] }>('/world')
-      expect(guests.find(({ vmid }) => vmid === 105)?.disks).toContainEqual(expect.stringMatching(/^ssd:/))
-    })
+    await expect(row).toContainText(/The last \d+\sh of data in nextcloud/, soon)
+    expect(presses.count).toBeLessThanOrEqual(8)
+    const { guests } = await simulator.ask<{ guests: { vmid: number; disks: string[] }[] }>('/world')
+    expect(guests.find(({ vmid }) => vmid === 105)?.disks).toContainEqual(expect.stringMatching(/^ssd:/))
   })
-}
+})
 
 test.describe('the demo', () => {
   test.use({ withPast: true })

@@ -1,8 +1,8 @@
 import { navigate } from '../navigate.ts'
 import { accessibilityViolations } from '../page-checks.ts'
-import { expect, test } from '../world.ts'
+import { expect, fastTasks, test } from '../world.ts'
 
-test.use({ scenario: 'home-lab' })
+test.use(fastTasks)
 
 const key = 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ0wqW3H8v0m5wq7lqv9m6d2sJq8yTtYd0m1rjv2yQx9 lena'
 const soon = { timeout: 60_000 }

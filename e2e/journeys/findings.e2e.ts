@@ -1,10 +1,11 @@
+import type { Page } from '@playwright/test'
 import { navigate } from '../navigate.ts'
-import { noProblemsHeadline, expect, test } from '../world.ts'
+import { expect, noProblemsHeadline, phone, test } from '../world.ts'
 
 test.describe('a shutdown that the guest ignores', () => {
   test.use({ scenario: 'hung-shutdown', speed: 4 })
 
-  test('is shown on the overview, explained on the guest, and can be ignored with a reason', async ({
+  test('is shown on the overview, explained on the guest, and can be ignored with a reason, or ended on a phone', async ({
     page,
     signIn,
   }) => {
@@ -36,16 +37,13 @@ test.describe('a shutdown that the guest ignores', () => {
     await expect(page.getByText('Guest ignores the shutdown request')).toBeVisible()
     await expect(page.getByText('--overrule-shutdown 1')).toBeVisible()
     await expect(page.getByText(/\brm .*\/var\/lock/)).toHaveCount(0)
-  })
 
-  test('is ended on a phone with two presses', async ({ page, signIn }) => {
-    await page.setViewportSize({ width: 390, height: 844 })
-    await signIn(page)
-    const row = page.getByRole('article').filter({ hasText: 'mail: reboot hangs' })
-    await row.getByRole('button', { name: 'Force stop mail' }).click({ timeout: 90_000 })
-    await page.getByRole('dialog').getByRole('button', { name: 'Force stop mail' }).click()
+    await page.setViewportSize(phone.viewport)
+    await navigate(page, '/c/hung-shutdown')
+    await page.getByRole('article').getByRole('button', { name: 'Force stop dns' }).click()
+    await page.getByRole('dialog').getByRole('button', { name: 'Force stop dns' }).click()
     await expect(
-      page.getByRole('listitem').filter({ has: page.getByRole('link', { name: 'mail', exact: true }) }),
+      page.getByRole('listitem').filter({ has: page.getByRole('link', { name: 'dns', exact: true }) }),
     ).toContainText('stopped')
   })
 })
@@ -66,24 +64,35 @@ test('every rule is listed with what it needs, and a threshold can be changed', 
   await expect(rule.getByText('Warning level 70 %')).toBeVisible()
 })
 
-for (const [scenario, list] of [
-  ['neglected', 'guests'],
-  ['neglected', 'nodes'],
-  ['broken-everything', 'storage'],
-] as const)
-  test.describe(`the list of ${list}`, () => {
-    test.use({ scenario })
+async function followLastMark(page: Page) {
+  await page
+    .getByRole('link', { name: /^\d+ problems?$/ })
+    .last()
+    .click({ timeout: 60_000 })
+  await page.waitForURL('**/findings?id=*')
+}
 
-    test('marks rows that have a problem, and the mark scrolls to that problem', async ({ page, openSignedIn }) => {
-      await openSignedIn(page, `/c/${scenario}/${list}`)
-      const mark = page.getByRole('link', { name: /^\d+ problems?$/ }).last()
-      await expect(mark).toBeVisible({ timeout: 60_000 })
-      await mark.click()
-      await page.waitForURL('**/findings?id=*')
-      // A storage's failure has a cause, and so a page of its own.
-      if (list === 'storage') return expect(page.getByRole('region', { name: 'Evidence' })).toBeInViewport()
+test.describe('the lists of guests and nodes', () => {
+  test.use({ scenario: 'neglected' })
+
+  test('mark rows that have a problem, and the mark scrolls to that problem', async ({ page, signIn }) => {
+    await signIn(page)
+    for (const list of ['guests', 'nodes']) {
+      await navigate(page, `/c/neglected/${list}`)
+      await followLastMark(page)
       const opened = page.getByRole('article').filter({ has: page.getByRole('button', { expanded: true }) })
-      await expect(opened.last()).toBeInViewport()
+      await expect(opened.last(), list).toBeInViewport()
       await expect(page.getByText('Data used').first()).toBeVisible()
-    })
+    }
   })
+})
+
+test.describe('the list of storages', () => {
+  test.use({ scenario: 'broken-everything' })
+
+  test('marks a failed one, and the mark opens the page of its cause', async ({ page, openSignedIn }) => {
+    await openSignedIn(page, '/c/broken-everything/storage')
+    await followLastMark(page)
+    await expect(page.getByRole('region', { name: 'Evidence' })).toBeInViewport()
+  })
+})

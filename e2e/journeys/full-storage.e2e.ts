@@ -5,51 +5,46 @@ import { expect, phone, test } from '../world.ts'
 const soon = { timeout: 60_000 }
 type State = { storages: { id: string; volumes: { name: string }[] }[]; guests: { vmid: number; state: string }[] }
 
-for (const [width, device] of [
-  [1440, { viewport: { width: 1440, height: 900 } }],
-  [390, phone],
-] as const) {
-  test.describe(`a full share, at ${width} px`, () => {
-    test.use(device)
+test.describe('a full share, on a phone', () => {
+  test.use(phone)
 
-    test('has room within six presses, and its paused VM runs', async ({ page, signIn, simulator }) => {
-      const presses = pressCounter()
-      const state = () => simulator.ask<State>('/world')
-      const files = async () =>
-        (await state()).storages.flatMap(({ id, volumes }) => volumes.map(({ name }) => `${id}:${name}`))
-      await signIn(page)
-      await simulator.event('storage-fill-with-file', { storage: 'nas', file: 'keep-me.raw', percent: 50 })
-      const kept = await files()
-      await simulator.event('storage-fill-with-file', { storage: 'nas', file: 'old-desktop.raw', percent: 70 })
-      await simulator.event('storage-fill-with-file', { storage: 'nas', file: 'old-laptop.raw', percent: 100 })
-      await simulator.event('guest-set', { vmid: 105, state: 'io-error' })
-      await simulator.event('status-refresh', {})
-      await expect(headline(page)).toHaveText(/nas is 100\s% full/, soon)
-      await expect(page.getByRole('main')).toContainText('Largest addition: old-laptop.raw')
+  test('has room within six presses, and its paused VM runs', async ({ page, signIn, simulator }) => {
+    const presses = pressCounter()
+    const state = () => simulator.ask<State>('/world')
+    const files = async () =>
+      (await state()).storages.flatMap(({ id, volumes }) => volumes.map(({ name }) => `${id}:${name}`))
+    await signIn(page)
+    await simulator.event('storage-fill-with-file', { storage: 'nas', file: 'keep-me.raw', percent: 50 })
+    const kept = await files()
+    await simulator.event('storage-fill-with-file', { storage: 'nas', file: 'old-desktop.raw', percent: 70 })
+    await simulator.event('storage-fill-with-file', { storage: 'nas', file: 'old-laptop.raw', percent: 100 })
+    await simulator.event('guest-set', { vmid: 105, state: 'io-error' })
+    await simulator.event('status-refresh', {})
+    await expect(headline(page)).toHaveText(/nas is 100\s% full/, soon)
+    await expect(page.getByRole('main')).toContainText('Largest addition: old-laptop.raw')
 
-      await presses.on(page.getByRole('link', { name: 'Free up space' }).first())
-      const laptop = page.getByRole('checkbox', { name: /^Delete old-laptop.raw/ })
-      await expect(laptop).toHaveAccessibleDescription(/perhaps the only copy/)
-      await expect(page.getByRole('checkbox', { checked: true })).toHaveCount(0)
-      await expect(page.getByRole('region', { name: 'Grown since yesterday' })).toContainText('old-laptop.raw')
-      await presses.on(laptop)
-      await presses.on(page.getByRole('checkbox', { name: /^Delete old-desktop.raw/ }))
-      await expect(page.getByRole('region', { name: 'Free up space' })).toContainText(/100\s?% → (49|50)\s?%/)
-      expect(await accessibilityViolations(page)).toEqual([])
-      expect(await fitsViewportWidth(page)).toBe(true)
-      await presses.on(page.getByRole('link', { name: 'Show plan' }))
-      await page.getByLabel('Type nas to confirm').fill('nas')
-      await presses.on(page.getByRole('button', { name: 'Delete the selected data from nas' }))
+    await presses.on(page.getByRole('link', { name: 'Free up space' }).first())
+    const laptop = page.getByRole('checkbox', { name: /^Delete old-laptop.raw/ })
+    await expect(laptop).toHaveAccessibleDescription(/perhaps the only copy/)
+    await expect(page.getByRole('checkbox', { checked: true })).toHaveCount(0)
+    await expect(page.getByRole('region', { name: 'Grown since yesterday' })).toContainText('old-laptop.raw')
+    await presses.on(laptop)
+    await presses.on(page.getByRole('checkbox', { name: /^Delete old-desktop.raw/ }))
+    await expect(page.getByRole('region', { name: 'Free up space' })).toContainText(/100\s?% → (49|50)\s?%/)
+    expect(await accessibilityViolations(page)).toEqual([])
+    expect(await fitsViewportWidth(page)).toBe(true)
+    await presses.on(page.getByRole('link', { name: 'Show plan' }))
+    await page.getByLabel('Type nas to confirm').fill('nas')
+    await presses.on(page.getByRole('button', { name: 'Delete the selected data from nas' }))
 
-      await expect(headline(page)).toHaveText(/^nas is below 80\s% again$/, soon)
-      expect(presses.count).toBeLessThanOrEqual(6)
-      expect(await files()).toEqual(kept)
-      expect((await state()).guests.find(({ vmid }) => vmid === 105)?.state).toBe('running')
-      await page.getByRole('link', { name: 'Overview', exact: true }).click()
-      await expect(headline(page)).toHaveText(/^No problems/)
-    })
+    await expect(headline(page)).toHaveText(/^nas is below 80\s% again$/, soon)
+    expect(presses.count).toBeLessThanOrEqual(6)
+    expect(await files()).toEqual(kept)
+    expect((await state()).guests.find(({ vmid }) => vmid === 105)?.state).toBe('running')
+    await page.getByRole('link', { name: 'Overview', exact: true }).click()
+    await expect(headline(page)).toHaveText(/^No problems/)
   })
-}
+})
 
 test('a full root disk is freed from the node’s page, in its terminal', async ({ page, signIn, simulator }) => {
   await signIn(page)

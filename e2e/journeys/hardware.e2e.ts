@@ -1,23 +1,10 @@
 import { accessibilityViolations } from '../page-checks.ts'
-import { inGuestList, inMainMenu, progress } from '../locators.ts'
+import { progress } from '../locators.ts'
 import { navigate, openDetails } from '../navigate.ts'
 import { expect, test } from '../world.ts'
 
-test('a VM is made from an ISO image, and gets one more disk and another network card', async ({ page, signIn }) => {
-  await signIn(page)
-  await inMainMenu(page, 'Guests').click()
-  // The overview has the same menu.
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(/^Guests/)
-  await page.getByRole('button', { name: 'Create', exact: true }).click()
-  await page.getByRole('menuitem', { name: 'Create VM' }).click()
-  await page.getByLabel('ISO image').last().selectOption({ label: 'debian-13.1.0-amd64-netinst.iso' })
-  await page.getByRole('textbox', { name: 'Name' }).fill('office')
-  await page.getByRole('button', { name: 'Show plan' }).click()
-  await page.getByRole('button', { name: 'Create VM office' }).click()
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('office is running', { timeout: 60_000 })
-  await inMainMenu(page, 'Guests').click()
-  await inGuestList(page, 'office').click()
-
+test('a VM gets one more disk and another network card', async ({ page, openSignedIn }) => {
+  await openSignedIn(page, '/c/home-lab/guests/101')
   await page.getByRole('link', { name: 'Hardware', exact: true }).click()
   await page.getByRole('button', { name: 'Add disk' }).click()
   const disk = page.getByRole('group', { name: 'Add disk' })
@@ -25,7 +12,7 @@ test('a VM is made from an ISO image, and gets one more disk and another network
   await openDetails(page)
   await expect(disk).toContainText(/--scsi1 \S+:8,/)
   await disk.getByRole('button', { name: 'Add disk' }).click()
-  await expect(progress(page)).toContainText('Add a disk of 8 GiB to office Done', { timeout: 60_000 })
+  await expect(progress(page)).toContainText('Add a disk of 8 GiB to home-assistant Done', { timeout: 60_000 })
   await expect(page.getByRole('region', { name: 'Disks' })).toContainText('scsi1')
 
   const network = page.getByRole('region', { name: 'Network' })
@@ -33,7 +20,7 @@ test('a VM is made from an ISO image, and gets one more disk and another network
   await network.getByLabel('VLAN tag').fill('20')
   await expect(network).toContainText('tag=20')
   await network.getByRole('button', { name: 'Add network device' }).click()
-  await expect(progress(page)).toContainText('Add a network card to office Done', { timeout: 60_000 })
+  await expect(progress(page)).toContainText('Add a network card to home-assistant Done', { timeout: 60_000 })
   await expect(network).toContainText('VLAN tag 20')
 })
 
@@ -78,4 +65,20 @@ test('more memory with a reboot takes three presses on the guest’s page, and i
   await page.getByRole('button', { name: /^Undo: Memory 6.GiB → 8.GiB/ }).click({ timeout: 60_000 })
   await page.getByRole('dialog').getByRole('button', { name: 'Put back settings of nextcloud' }).click()
   await expect(page.getByRole('region', { name: 'Settings' })).toContainText(/6.GiB · pending/, { timeout: 60_000 })
+})
+
+test('a Windows VM gets its drivers without leaving the form', async ({ page, openSignedIn }) => {
+  await openSignedIn(page, '/c/home-lab/runs/ask?runbook=vm-create')
+  await page.getByLabel('Name', { exact: true }).fill('desktop')
+  await page.getByLabel('Guest OS').selectOption('windows')
+  await page.getByLabel('ISO image', { exact: true }).selectOption({ index: 2 })
+  await page.getByRole('button', { name: 'Download virtio-win.iso' }).click()
+  await page
+    .getByRole('dialog')
+    .getByRole('button', { name: /^Download virtio-win.iso/ })
+    .click()
+  await expect(page.getByLabel('VirtIO driver ISO')).toHaveValue(/:iso\/virtio-win.iso$/, { timeout: 60_000 })
+  await page.getByRole('button', { name: 'Show plan' }).click()
+  await page.getByRole('button', { name: /^Create.* desktop/ }).click()
+  await expect(page.getByRole('row', { name: /desktop/ })).toContainText(/on \w+ · next backup/, { timeout: 60_000 })
 })

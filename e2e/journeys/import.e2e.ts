@@ -1,5 +1,8 @@
+import { navigate } from '../navigate.ts'
 import { fitsViewportWidth, accessibilityViolations } from '../page-checks.ts'
-import { expect, test } from '../world.ts'
+import { expect, fastTasks, test } from '../world.ts'
+
+test.use(fastTasks)
 
 test.setTimeout(150_000)
 
@@ -14,10 +17,13 @@ function image(): Buffer {
   return file
 }
 
-test('a disk image becomes a VM, and a disk of another one, without a shell', async ({ page, signIn, simulator }) => {
-  await signIn(page)
+test('a disk image becomes a VM, and a disk of another one, without a shell', async ({
+  page,
+  openSignedIn,
+  simulator,
+}) => {
   await simulator.event('storage-set', { storage: 'local', content: 'iso,vztmpl,backup' })
-  await page.goto('/c/home-lab/guests')
+  await openSignedIn(page, '/c/home-lab/guests')
   await page.getByRole('button', { name: 'Create', exact: true }).click()
   await page.getByRole('menuitem', { name: 'Import disk' }).click()
   await page.getByLabel('Storage for the image file').selectOption('local')
@@ -49,7 +55,7 @@ test('a disk image becomes a VM, and a disk of another one, without a shell', as
     timeout: 60_000,
   })
 
-  await page.goto('/c/home-lab/guests/101/hardware')
+  await navigate(page, '/c/home-lab/guests/101/hardware')
   await page.getByRole('link', { name: 'Import disk' }).click()
   await expect(page.getByLabel('Import to')).toHaveValue('existing')
   await page.getByLabel('Storage for the image file').selectOption('local')

@@ -1,10 +1,11 @@
 import { accessibilityViolations } from '../page-checks.ts'
-import { noProblemsHeadline, expect, test } from '../world.ts'
+import { expect, test } from '../world.ts'
 
-test('the components work by keyboard, and axe finds nothing serious while they are open', async ({ page, signIn }) => {
-  await signIn(page)
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(noProblemsHeadline)
-  await page.goto('/kit')
+test('the components work by keyboard, and axe finds nothing serious while they are open', async ({
+  page,
+  openSignedIn,
+}) => {
+  await openSignedIn(page, '/kit')
   const light = page.getByRole('region', { name: 'light' })
   await expect(light).toBeVisible()
   await expect(page.getByRole('region', { name: 'dark' })).toBeVisible()

@@ -49,3 +49,10 @@ for (const device of [{ viewport: { width: 1440, height: 900 }, hasTouch: false 
       await expect(page.getByRole('heading', { name: 'Now', exact: true })).toBeVisible()
     })
   })
+
+test('a node’s ranking marks a guest that has stopped since', async ({ page, openSignedIn, simulator }) => {
+  await openSignedIn(page, '/c/home-lab/nodes/cedar')
+  await expect(page.getByLabel(/^Memory.*by guest/i)).toContainText('nextcloud')
+  await simulator.event('guest-set', { vmid: 105, state: 'stopped' })
+  await expect(page.getByLabel(/^Memory.*by guest/i)).toContainText(/nextcloud.*stopped/, { timeout: 60_000 })
+})

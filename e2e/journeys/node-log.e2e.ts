@@ -1,3 +1,4 @@
+import { navigate } from '../navigate.ts'
 import { fitsViewportWidth, accessibilityViolations } from '../page-checks.ts'
 import { expect, test } from '../world.ts'
 
@@ -19,7 +20,7 @@ test('a stopped service appears in the live log, and its problem leads to its un
   await expect(stopped).toBeVisible()
   expect(await accessibilityViolations(page)).toEqual([])
 
-  await page.goto('/c/home-lab/findings')
+  await navigate(page, '/c/home-lab/findings')
   const problem = page
     .getByRole('article')
     .filter({ hasText: 'alder' })

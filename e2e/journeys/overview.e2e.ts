@@ -62,7 +62,7 @@ test('the headline waits for late problems, and the demo banner switches the sce
   await page.unrouteAll({ behavior: 'wait' })
   await page.getByLabel('Demo scenario').selectOption('three-nodes-one-dead')
   await expect(page).toHaveURL(/three-nodes-one-dead/)
-  await expect(page.getByRole('heading', { level: 1 })).not.toHaveText(noProblemsHeadline)
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('blue is offline')
 })
 
 test.describe('a single node', () => {
@@ -83,7 +83,7 @@ test.describe('a token without permissions', () => {
   test.use({ scenario: 'poor-token' })
   test('is never shown as an empty, healthy cluster, and the missing permission is named', async ({ page, signIn }) => {
     await signIn(page)
-    await expect(page.getByRole('heading', { level: 1 })).not.toHaveText(noProblemsHeadline)
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText(/permission/i)
 
     await page.getByRole('link', { name: 'Cluster', exact: true }).click()
     await expect(page.getByRole('heading', { level: 1 })).toHaveText('Quorum unknown')

@@ -2,11 +2,9 @@ import { expect, test } from '../world.ts'
 
 test('an administrator enables the nightly backup, downloads one, and sees how to restore it', async ({
   page,
-  signIn,
+  openSignedIn,
 }) => {
-  await signIn(page)
-  await page.waitForURL('**/c/**')
-  await page.goto('/settings')
+  await openSignedIn(page, '/settings')
   await page.getByRole('link', { name: 'Backup of Steward' }).click()
   await page.getByLabel('Password for nightly backups').fill('correct horse')
   await page.getByLabel('Repeat password').fill('correct house')

@@ -1,6 +1,10 @@
+import { navigate } from '../navigate.ts'
 import { noProblemsHeadline, expect, test } from '../world.ts'
 
-test('Ctrl-K opens a guest and the quorum page by keyboard alone', async ({ page, signIn }) => {
+test('search opens pages by keyboard alone, and takes a verb in the other language and asks for its guest', async ({
+  page,
+  signIn,
+}) => {
   await signIn(page)
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(noProblemsHeadline)
   await page.keyboard.press('Control+k')
@@ -17,10 +21,8 @@ test('Ctrl-K opens a guest and the quorum page by keyboard alone', async ({ page
   await expect(page.getByRole('option', { name: /Quorum/ })).toBeVisible()
   await page.keyboard.press('Enter')
   await expect(page.getByRole('heading', { level: 1, name: /any 1 node can fail/ })).toBeFocused()
-})
 
-test('search takes a verb alone, in the other language too, and asks for the guest', async ({ page, openSignedIn }) => {
-  await openSignedIn(page, '/c/home-lab/nodes')
+  await navigate(page, '/c/home-lab/nodes')
   await page.getByRole('button', { name: 'Search' }).click()
   await page.getByRole('combobox', { name: 'Search' }).fill('创建快照')
   await page.getByRole('option', { name: /^Take snapshot …/ }).click()

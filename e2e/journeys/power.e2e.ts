@@ -1,4 +1,5 @@
 import { pressCounter } from '../locators.ts'
+import { navigate } from '../navigate.ts'
 import { expect, test } from '../world.ts'
 
 const soon = { timeout: 120_000 }
@@ -51,4 +52,15 @@ test('a UPS is set up and rehearsed, and a power cut then leads the overview', a
   await simulator.event('mains-off')
   await expect(headline).toContainText(/battery/i, soon)
   await expect(page.getByRole('button', { name: 'Shut down now' })).toBeVisible()
+})
+
+test('a node that was shut down here says by whom, and can be woken', async ({ page, openSignedIn }) => {
+  await openSignedIn(page, '/c/home-lab/nodes/birch')
+  await page.getByRole('group', { name: 'Actions' }).getByText('Shutdown').click()
+  await page.getByLabel('Type birch to confirm').fill('birch')
+  await page.getByRole('button', { name: 'Shut down birch' }).click()
+  await expect(page).toHaveURL(/runs\/\d+/)
+  await navigate(page, '/c/home-lab')
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('birch was shut down by root', soon)
+  await expect(page.getByRole('button', { name: 'Wake birch' })).toBeVisible()
 })

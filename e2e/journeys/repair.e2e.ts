@@ -1,7 +1,7 @@
 import { openDetails } from '../navigate.ts'
 import { fitsViewportWidth, accessibilityViolations } from '../page-checks.ts'
 import { headline, manualStep, runCommand } from '../locators.ts'
-import { expect, phone, test } from '../world.ts'
+import { expect, fastTasks, phone, test } from '../world.ts'
 
 test.describe('a node is permanently dead', () => {
   test.use({ scenario: 'three-nodes-one-dead' })
@@ -55,7 +55,7 @@ test.describe('a removed node has left guests', () => {
 })
 
 test.describe('a node needs maintenance', () => {
-  test.use({ scenario: 'maintenance' })
+  test.use({ ...fastTasks, scenario: 'maintenance' })
 
   test('its guests are moved or shut down, and come back afterwards', async ({ page, openSignedIn }) => {
     await openSignedIn(page, '/c/maintenance/nodes/alder')

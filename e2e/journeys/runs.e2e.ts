@@ -1,7 +1,7 @@
 import { fitsViewportWidth, accessibilityViolations } from '../page-checks.ts'
 import { headline, inGuestList, inMainMenu, manualStep, progress } from '../locators.ts'
 import { navigate, openDetails } from '../navigate.ts'
-import { expect, phone, test } from '../world.ts'
+import { expect, fastTasks, phone, test } from '../world.ts'
 
 test.describe('a hung shutdown, on a phone', () => {
   test.use({ scenario: 'hung-shutdown', ...phone })
@@ -98,21 +98,17 @@ test.describe('locks', () => {
     },
   )
 
-  test(
-    'a running backup’s lock is not cleared, and its owner is named',
-    { tag: '@main' },
-    async ({ page, openSignedIn }) => {
-      await openSignedIn(page, '/c/stale-locks/guests/102')
-      await page.getByRole('group', { name: 'Actions' }).getByLabel('More actions').click()
-      await page.getByRole('menuitem', { name: 'Unlock' }).click()
-      await expect(page.getByText(/Task vzdump of \S+ is running and holds the lock \(backup\)/)).toBeVisible()
-      const start = page.getByRole('button', { name: 'Unlock backup-alive' })
-      await expect(start).toHaveAttribute('aria-disabled', 'true')
-      await start.click({ force: true })
-      await page.goto('/c/stale-locks/runs')
-      await expect(page.getByText('No changes yet')).toBeVisible()
-    },
-  )
+  test('a running backup’s lock is not cleared, and its owner is named', async ({ page, openSignedIn }) => {
+    await openSignedIn(page, '/c/stale-locks/guests/102')
+    await page.getByRole('group', { name: 'Actions' }).getByLabel('More actions').click()
+    await page.getByRole('menuitem', { name: 'Unlock' }).click()
+    await expect(page.getByText(/Task vzdump of \S+ is running and holds the lock \(backup\)/)).toBeVisible()
+    const start = page.getByRole('button', { name: 'Unlock backup-alive' })
+    await expect(start).toHaveAttribute('aria-disabled', 'true')
+    await start.click({ force: true })
+    await page.goto('/c/stale-locks/runs')
+    await expect(page.getByText('No changes yet')).toBeVisible()
+  })
 
   test('a step that needs a shell waits for the user, and can be cancelled', async ({ page, openSignedIn }) => {
     await openSignedIn(page, '/c/stale-locks/guests/108')
@@ -149,6 +145,8 @@ test.describe('locks', () => {
 })
 
 test.describe('several guests', () => {
+  test.use(fastTasks)
+
   test('are shut down and started as one run, also after a double click', async ({ page, openSignedIn }) => {
     await openSignedIn(page, '/c/home-lab/guests')
     for (const [act, title] of [

@@ -49,7 +49,15 @@ test('the plan of a larger change offers a save point, which then waits for its 
   openSignedIn,
 }) => {
   const input = JSON.stringify({ guests: { 101: { onboot: false }, 102: { onboot: false } } })
-  await openSignedIn(page, `/c/home-lab/runs/new?runbook=guests-wanted&input=${encodeURIComponent(input)}`)
+  await openSignedIn(page, '/c/home-lab/guests/104/snapshots')
+  // The guest's menu leaves out what its tabs offer.
+  await expect(page.getByRole('link', { name: 'Create save point' })).toBeVisible()
+  await page.getByRole('button', { name: 'More actions: paperless' }).click()
+  await expect(page.getByRole('menuitem', { name: 'Remove' })).toBeEnabled()
+  await expect(page.getByRole('menuitem', { name: /^Edit|Test restore|save point/ })).toHaveCount(0)
+  await page.keyboard.press('Escape')
+
+  await navigate(page, `/c/home-lab/runs/new?runbook=guests-wanted&input=${encodeURIComponent(input)}`)
   await page.getByRole('button', { name: 'Create a save point for 2 guests first' }).click()
   const dialog = page.getByRole('dialog')
   await expect(dialog.getByText(/^Removed automatically on /)).toBeVisible()

@@ -1,4 +1,6 @@
-import { expect, test } from '../world.ts'
+import { expect, fastTasks, test } from '../world.ts'
+
+test.use(fastTasks)
 
 test('a nightly shutdown is made from its plan, run once, paused and removed', async ({ page, openSignedIn }) => {
   await openSignedIn(page, '/c/home-lab/guests/110')

@@ -1,7 +1,9 @@
-import { openDetails } from '../navigate.ts'
+import { navigate, openDetails } from '../navigate.ts'
 import { readFile } from 'node:fs/promises'
 import { fitsViewportWidth } from '../page-checks.ts'
-import { expect, test } from '../world.ts'
+import { expect, fastTasks, test } from '../world.ts'
+
+test.use(fastTasks)
 
 test.describe('a new owner', () => {
   test.use({ scenario: 'single-node' })
@@ -69,7 +71,7 @@ test.describe('a new owner', () => {
       .click()
     await expect(page.getByText(/^Backup from .* on pbs$/)).toBeVisible({ timeout: 90_000 })
 
-    await page.goto(`/c/single-node/guests/${new URL(page.url()).searchParams.get('vmid')}/backups`)
+    await navigate(page, `/c/single-node/guests/${new URL(page.url()).searchParams.get('vmid')}/backups`)
     await page.getByRole('link', { name: 'Single files' }).first().click()
     await page.getByRole('link', { name: 'root.pxar.didx', exact: true }).click()
     await page.getByRole('link', { name: 'home', exact: true }).click()
@@ -79,7 +81,7 @@ test.describe('a new owner', () => {
     expect((await file).suggestedFilename()).toBe('notes.txt')
     expect(await readFile(await (await file).path(), 'utf8')).toBe('Water the plants.\n')
 
-    await page.goto('/c/single-node/findings')
+    await navigate(page, '/c/single-node/findings')
     await page.getByRole('button', { name: 'Key is saved' }).click()
     await page.getByLabel('Where is the copy?').fill('password manager')
     await page.getByRole('dialog').getByRole('button', { name: 'Key is saved' }).click()
@@ -97,7 +99,7 @@ test.describe('two nodes', () => {
     await page.getByRole('button', { name: 'Apply' }).click()
     await expect(page.getByText('keep-daily=7,keep-monthly=6,keep-weekly=4', { exact: true })).toBeVisible()
 
-    await page.goto('/c/two-nodes/backups/replication')
+    await navigate(page, '/c/two-nodes/backups/replication')
     await page.getByRole('button', { name: 'Add replication job' }).click()
     await page.getByLabel('Guest', { exact: true }).selectOption('103')
     await page.getByRole('group').getByRole('button', { name: 'Add replication job' }).click()
@@ -123,7 +125,7 @@ test.describe('two nodes', () => {
     await page.getByRole('button', { name: 'Apply' }).click()
     await expect(job).toContainText('Every 5 minutes')
 
-    await page.goto('/c/two-nodes/cluster/pools')
+    await navigate(page, '/c/two-nodes/cluster/pools')
     await page.getByRole('button', { name: 'Add pool' }).click()
     await page.getByLabel('Name').fill('steward-restore-tests')
     await page.getByRole('group').getByRole('button', { name: 'Add pool' }).click()

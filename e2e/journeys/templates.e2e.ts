@@ -1,6 +1,8 @@
 import { fitsViewportWidth, accessibilityViolations } from '../page-checks.ts'
 import { navigate } from '../navigate.ts'
-import { expect, test } from '../world.ts'
+import { expect, fastTasks, test } from '../world.ts'
+
+test.use(fastTasks)
 
 test('a cloud image becomes a tested template, without a shell', { tag: '@main' }, async ({ page, openSignedIn }) => {
   await openSignedIn(page, '/c/home-lab/guests')
@@ -46,7 +48,7 @@ test('a cloud image becomes a tested template, without a shell', { tag: '@main' 
   await expect(page.getByText('debian-13-test')).toHaveCount(0)
 })
 
-test('the library shows outdated templates and what blocks a removal, and rebuilds next to the old one', async ({
+test('the library shows outdated templates and what blocks a removal, and a rebuild’s plan survives a reload', async ({
   page,
   openSignedIn,
 }) => {
@@ -78,7 +80,10 @@ test('the library shows outdated templates and what blocks a removal, and rebuil
   await expect(page.getByLabel('User')).toHaveValue('home')
   await page.getByLabel('Install the guest agent').uncheck()
   await page.getByRole('button', { name: 'Show plan' }).click()
-  await page.getByRole('button', { name: 'Create template debian-13-template-2' }).click()
+  const start = page.getByRole('button', { name: 'Create template debian-13-template-2' })
+  await expect(start).toBeVisible()
+  await page.reload()
+  await start.click()
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Template debian-13-template-2 is ready to clone', {
     timeout: 60_000,
   })

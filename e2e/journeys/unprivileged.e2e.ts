@@ -1,4 +1,6 @@
-import { expect, test } from '../world.ts'
+import { expect, fastTasks, test } from '../world.ts'
+
+test.use(fastTasks)
 
 test('a container is made unprivileged, and only its original is offered for removal', async ({
   page,

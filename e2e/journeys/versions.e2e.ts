@@ -1,4 +1,5 @@
 import { changeDirectlyInPve } from '../change-in-pve.ts'
+import { navigate } from '../navigate.ts'
 import { fitsViewportWidth, accessibilityViolations } from '../page-checks.ts'
 import { expect, test } from '../world.ts'
 
@@ -58,7 +59,7 @@ test('a manually disabled backup job is found in the cluster’s versions, and i
   })
   await expect(page.getByRole('region', { name: 'Changes' })).toContainText(/enabled\s*1 → 0/, { timeout: 60_000 })
 
-  await page.goto('/c/home-lab/runs')
+  await navigate(page, '/c/home-lab/runs')
   await page.getByRole('link', { name: 'Versions' }).click()
   await page.getByLabel('Settings', { exact: true }).selectOption('HA, jobs and cluster')
   await expect(page.getByRole('link', { name: /^Backup job backup-5f1c2a90/ })).toBeVisible()
