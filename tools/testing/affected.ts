@@ -43,6 +43,6 @@ export function affectedStages(files: readonly string[]): readonly Stage[] {
   // Playwright matches the pattern against a test's file name, title and tags.
   const patterns = files.filter(isJourney).map((file) => ` ${file.replace('e2e/journeys/', '')}`)
   if (changesApp) patterns.push('@main')
-  if (patterns.length > 0) stages.push(browserStage('browser', '--pass-with-no-tests', '--grep', patterns.join('|')))
+  if (patterns.length > 0) stages.push(browserStage('--pass-with-no-tests', '--grep', patterns.join('|')))
   return withBrowserSetup(stages)
 }

@@ -16,14 +16,16 @@ const node = (...args: string[]): Command => [process.execPath, ...args]
 
 export const vitest = (...args: string[]): Command => node('tools/run-tests.ts', ...args)
 
-export const browserStage = (name: string, ...args: string[]): Stage => ({
-  name,
+/** Does nothing if the sources are those of the last build. */
+const buildWeb = node('tools/build-web.ts', '--quick')
+const playwright = (...args: string[]): Command =>
+  node('e2e/node_modules/@playwright/test/cli.js', 'test', '--config', 'e2e', ...args)
+
+/** Builds the web app, checks the build, and runs the journeys that the arguments select. */
+export const browserStage = (...args: string[]): Stage => ({
+  name: 'browser',
   needsBrowser: true,
-  groups: [
-    [node('tools/build-web.ts', '--quick')],
-    [node('tools/browser-support/check.ts')],
-    [node('e2e/node_modules/@playwright/test/cli.js', 'test', '--config', 'e2e', ...args)],
-  ],
+  groups: [[buildWeb], [node('tools/browser-support/check.ts'), playwright(...args)]],
 })
 
 const fast: readonly Stage[] = [
@@ -37,11 +39,12 @@ const fast: readonly Stage[] = [
     ],
   },
   { name: 'unit', groups: [[vitest('--mode', 'fast')], [node('tools/testing/check-coverage.ts')]] },
-  browserStage('browser', '--grep', '@main', '--workers', '2'),
+  // Each further worker would start a browser, a server and a simulator, at the cost of three journeys.
+  browserStage('--grep', '@main', '--workers', '1'),
 ]
 const slow: readonly Stage[] = [
   { name: 'unit-slow', groups: [[vitest('--mode', 'slow')]] },
-  browserStage('browser-slow', '--grep-invert', '@main'),
+  { name: 'browser-slow', needsBrowser: true, groups: [[buildWeb], [playwright('--grep-invert', '@main')]] },
 ]
 const byName = new Map([
   ['fast', fast],
