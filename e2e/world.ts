@@ -8,6 +8,7 @@ import { killChildOnExit } from '@steward/testing/end-with-parent'
 import { acquireSimulator } from '@steward/testing/open-simulator'
 import type { Simulator } from '@steward/testing/start-simulator'
 import { testV8Flags } from '@steward/testing/v8-flags'
+import { writeDispatcherFile } from '../apps/bff/src/channel/dispatcher-file.ts'
 import { measuredTest as base } from './measured-test.ts'
 import { collectPageErrors, reportPolicyViolations } from './page-errors.ts'
 import { relayTo } from './relay.ts'
@@ -114,7 +115,7 @@ const defaults: WorldOptions = { scenario: 'home-lab', speed: 20, withPast: fals
 export function openSimulator(options: Partial<WorldOptions>): Promise<Simulator> {
   const { scenario, speed, withPast, withBackgroundActivity } = { ...defaults, ...options }
   // As in the demo, each simulated node has an SSH server.
-  const dispatcher = join(import.meta.dirname, '../apps/bff/src/channel/steward-dispatch.sh')
+  const dispatcher = writeDispatcherFile(tmpdir())
   const args = ['--scenario', scenario, '--speed', String(speed), '--dispatcher', dispatcher]
   if (withPast) args.push('--with-past')
   if (!withBackgroundActivity) args.push('--quiet')

@@ -1,5 +1,6 @@
-import { copyFileSync, existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
+import { copyFileSync, existsSync, globSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { shellSourceDirectories } from '../apps/bff/src/channel/shell-sources.ts'
 import { escapeNonAscii } from './packaging/escape-non-ascii.ts'
 import './build-web.ts'
 import { readRelease } from './packaging/release.ts'
@@ -56,10 +57,15 @@ await rebuildIfChanged(folder, sources, async (digest) => {
     ['steward.mjs', 'steward.mjs'],
     ['apps/web/dist/web.db', 'lib/web.db'],
     ['apps/web/dist/licences.md', 'lib/licences-web.md'],
-    ['apps/bff/src/channel/steward-dispatch.sh', 'lib/steward-dispatch.sh'],
     ['tools/health-check.mjs', 'health-check.mjs'],
   ] as const)
     copyFileSync(join(root, from), join(folder, to))
+  const channel = join(root, 'apps/bff/src/channel')
+  for (const name of shellSourceDirectories) {
+    mkdirSync(join(folder, 'lib', name))
+    for (const file of globSync(`${name}/*.sh`, { cwd: channel }))
+      copyFileSync(join(channel, file), join(folder, 'lib', file))
+  }
   const { version, dependencies }: Record<string, unknown> = JSON.parse(
     readFileSync(join(root, 'package.json'), 'utf8'),
   )

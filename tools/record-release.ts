@@ -1,6 +1,6 @@
-import { globSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { join, resolve } from 'node:path'
 import { DatabaseSync } from 'node:sqlite'
 import { gzipSync } from 'node:zlib'
 import { recordingPath, type Recording } from '../apps/bff/src/testing/compatibility/recordings.ts'
@@ -17,8 +17,8 @@ import { replayRequests } from './testing/replay-requests.ts'
 const [folder = '', commit = ''] = process.argv.slice(2)
 const dataDir = mkdtempSync(join(tmpdir(), 'steward-release-'))
 
-// The dispatcher's directory differs between releases.
-const dispatcher = join(folder, globSync('apps/bff/src/**/steward-dispatch.sh', { cwd: folder })[0] ?? '')
+const { writeDispatcherFile } = await import(resolve(folder, 'apps/bff/src/channel/dispatcher-file.ts'))
+const dispatcher: string = writeDispatcherFile(tmpdir())
 const simulator = startProgram(join(folder, 'packages/pve-simulator/src/main.ts'), [
   '--scenario',
   'home-lab',

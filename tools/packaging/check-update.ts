@@ -7,6 +7,7 @@ import { replayRequests, type ApiRequestStep } from '../testing/replay-requests.
 import '../bundle.ts'
 import { dataFixtureSteps, setupSteps, unattendedWorkSteps } from '../testing/record-steps.ts'
 import { createStepClient, placeholderValues, startProgram } from '../testing/release-session.ts'
+import { writeDispatcherFile } from '../../apps/bff/src/channel/dispatcher-file.ts'
 
 /**
  * Installs an earlier release, uses it, updates in the middle of changes, and downgrades again: `node
@@ -39,7 +40,7 @@ try {
 }
 
 async function check() {
-  const dispatcher = join(root, 'apps/bff/src/channel/steward-dispatch.sh')
+  const dispatcher = writeDispatcherFile(tmpdir())
   const options = ['--scenario', 'home-lab', '--speed', '20', '--dispatcher', dispatcher]
   const simulator = startProgram(join(root, 'packages/pve-simulator/src/main.ts'), options)
   const world = JSON.parse(await simulator.found(/\}\n$/))

@@ -52,7 +52,15 @@ async function dataWithSecrets(env: Record<string, string> = {}) {
   const channels = sshAccessStore(database, seal)
   await channels.keepKey({ publicKey: 'public', privateKey: 'secret' })
   const server = { host: 'ash', port: 22, user: 'root', hostKey: 'key', seenHostKey: 'key', problem: null }
-  await channels.save({ ...server, cluster: 'home', node: 'ash', provenAt: 1, provenDigest: 'digest', probes: [] })
+  await channels.save({
+    ...server,
+    cluster: 'home',
+    node: 'ash',
+    provenAt: 1,
+    provenDigest: 'digest',
+    commandVersions: {},
+    probes: [],
+  })
   await notificationStore(database, seal).save({
     id: 't',
     choices: defaultTargetSettings,

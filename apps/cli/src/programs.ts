@@ -9,5 +9,4 @@ export const programPaths = {
   server: fileOf('../../bff/src/main.ts', 'server.js'),
   simulator: fileOf('../../../packages/pve-simulator/src/main.ts', 'simulator.js'),
   endWithParent: fileOf('demo/end-with-parent.ts', 'end-with-parent.js'),
-  dispatcher: fileOf('../../bff/src/channel/steward-dispatch.sh', 'steward-dispatch.sh'),
 }

@@ -231,7 +231,7 @@ export function requireResolvedText(text: ActText): string {
 }
 
 /** Decides for each node whether Steward runs shell commands over SSH, or the user runs them by hand. */
-export type ShellModeOf = (node: string) => ShellCommandRunner
+export type ShellModeOf = (node: string, command: ShellCommand['name']) => ShellCommandRunner
 export const alwaysManual: ShellModeOf = () => 'hand'
 
 export type PlannedActOptions = {
@@ -246,7 +246,7 @@ export function toPlannedAct(
 ): PlannedAction {
   if (act === null) return { kind: 'look' }
   if (act.kind === 'shell')
-    return { kind: 'shell', node: act.node, command: commandText(act.command), by: wayOf(act.node) }
+    return { kind: 'shell', node: act.node, command: commandText(act.command), by: wayOf(act.node, act.command.name) }
   if (act.kind === 'person')
     return {
       kind: 'person',

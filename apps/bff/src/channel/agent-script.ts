@@ -1,6 +1,6 @@
 import { PveError, type PveApi } from '@steward/pve-client'
-import { applicationScript, guestScript } from '@steward/runbooks'
 import type { Clock } from '../runtime/clock.ts'
+import { applicationScript, guestScript } from './guest-scripts.ts'
 
 /** The script limits its output, but a guest can send anything. */
 const maxCharacters = 512 * 1024

@@ -1,5 +1,4 @@
-import { mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import SQLite from 'better-sqlite3'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
@@ -187,19 +186,16 @@ describe('a run', () => {
     expect(plan.steps[0]?.act).toMatchObject({ by: 'hand' })
   })
 
-  test('uses the dispatcher of an earlier release, and asks a user if that does not know the command', async () => {
-    const earlier = join(mkdtempSync(join(tmpdir(), 'steward-earlier-')), 'steward-dispatch')
-    const present = readFileSync(join(import.meta.dirname, 'steward-dispatch.sh'), 'utf8')
-    writeFileSync(earlier, present.replace(/^ {2}'pct unmount '.*\n/m, ''), { mode: 0o755 })
-    await world.end()
-    world = await openWorld('stale-locks', 20, ['--dispatcher', earlier])
+  test('uses the dispatcher of an earlier release, and plans a command that has changed as a manual step', async () => {
     await prove('attic')
     const database = new SQLite(join(world.steward.dataDir, 'steward.db'))
-    database.prepare("update channels set proven_at = 1, proven_digest = 'another'").run()
+    database.exec("update channels set proven_digest = 'another'")
+    database.exec(`update channels set command_versions = json_set(command_versions, '$."container-unmount"', 0)`)
     database.close()
     expect(nodeOf(await world.root.call('readChannel', { params }), 'attic').state).toBe('outdated')
     expect((await world.run('guest-clear-lock', input)).state).toBe('succeeded')
-    const { id } = await world.start('guest-clear-lock', { vmid: 109 })
+    const { id, plan } = await world.start('guest-clear-lock', { vmid: 109 })
+    expect(plan.steps[0]?.act).toMatchObject({ by: 'hand', command: 'pct unmount 109' })
     await eventually(async () => (await world.read(id)).pausedFor === 'person', 'the run to wait for a person')
   })
 

@@ -7,10 +7,10 @@ import {
 } from '@steward/runbooks'
 import type { SshAccessStore, SshKeyPair, StoredSshAccess } from '../data/store/tables/ssh-access.ts'
 import { AppError } from '../runtime/app-error.ts'
-import { refusedExitStatus } from './dispatcher.ts'
+import { isCommandAvailable } from './command-versions.ts'
 import type { SshResult, SshTarget } from './ssh.ts'
 import { SshFailure } from './ssh-failure.ts'
-import { failureFields, isUsable, stateOf } from './stored-access.ts'
+import { failureFields, isUsable } from './stored-access.ts'
 
 /** Loaded lazily, because most installations never use SSH and the library takes several megabytes. */
 export const ssh = () => import('./lazy-ssh.ts')
@@ -33,25 +33,21 @@ export function createSshConnector(store: SshAccessStore) {
     return { host, port, user, hostKey, privateKey: (await ownKey()).privateKey }
   }
 
-  /** Returns null if the node's SSH access is untested, or if its dispatcher is too old for the command. */
+  /** Returns null if the node's SSH access is untested, or if its dispatcher has another version of the command. */
   async function runListed(
     cluster: string,
     node: string,
     command: ShellCommand,
   ): Promise<SshResult | SshFailure | null> {
     const channel = await find(cluster, node)
-    if (!channel || !isUsable(channel)) return null
+    if (!channel || !isUsable(channel) || !isCommandAvailable(command.name, channel.commandVersions)) return null
     try {
       const options = {
         input: commandInput(command),
         timeoutMs: commandTimeoutSec(command) * 1000,
         keptBytes: commandOutputBytes(command),
       }
-      const ended = await (
-        await ssh()
-      ).runOverSsh(await targetOf(channel), dispatcherArguments(command).join(' '), options)
-      // An older dispatcher does not know every command, and a refused command was never started.
-      return stateOf(channel) === 'outdated' && ended.status === refusedExitStatus ? null : ended
+      return await (await ssh()).runOverSsh(await targetOf(channel), dispatcherArguments(command).join(' '), options)
     } catch (error) {
       if (!(error instanceof SshFailure)) throw error
       await saveResult(channel, failureFields(error))

@@ -1,9 +1,14 @@
 import { createHash } from 'node:crypto'
-import { readFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { currentVersions } from './command-versions.ts'
+import { wholeGuestScript } from './guest-scripts.ts'
+import { joinShellSources } from './shell-sources.ts'
 
-/** The dispatcher script, exactly as it is installed on each node. Edit its sources in `dispatcher/`. */
-export const dispatcherScript = readFileSync(join(import.meta.dirname, 'steward-dispatch.sh'), 'utf8')
+const versionLines = Object.entries(currentVersions).map(([name, version]) => `${name} ${version}\n`)
+
+/** The dispatcher script, exactly as it is installed on each node. Its sources are in `dispatcher/`. */
+export const dispatcherScript = joinShellSources('dispatcher')
+  .replace('#> command versions\n', () => versionLines.join(''))
+  .replace('#> guest script\n', () => wholeGuestScript)
 
 /**
  * The dispatcher's checksum. A node that was tested with another checksum counts as outdated.

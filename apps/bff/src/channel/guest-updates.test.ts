@@ -1,8 +1,9 @@
 import { rmSync } from 'node:fs'
 import { join } from 'node:path'
-import { applicationScript, commandOutputBytes, guestScript } from '@steward/runbooks'
+import { commandOutputBytes } from '@steward/runbooks'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { fakeNode, sampleCommands, type FakeNode } from './testing/node.ts'
+import { applicationScript, guestScript } from './guest-scripts.ts'
 
 let node: FakeNode
 beforeEach(() => {

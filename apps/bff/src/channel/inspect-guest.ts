@@ -1,13 +1,13 @@
 import type { GuestRow } from '@steward/contracts'
 import { PveError, type PveApi } from '@steward/pve-client'
 import type { GuestInspection } from '@steward/pve-format'
-import { execPrivilege, guestScript, parseGuestInspection } from '@steward/runbooks'
+import { execPrivilege, parseGuestInspection } from '@steward/runbooks'
 import { hasPrivilegeAt, type PermissionMap } from '../pve/permissions/visibility.ts'
 import type { Clock } from '../runtime/clock.ts'
 import { mayUseSsh } from '../users/access/actor.ts'
-import { refusedExitStatus } from './dispatcher.ts'
 import type { SshAccessService } from './service.ts'
 import { runScriptByAgent } from './agent-script.ts'
+import { guestScript } from './guest-scripts.ts'
 
 export type InspectionSkipped = {
   skipped:
@@ -83,15 +83,16 @@ async function runInContainer({
   if (state !== 'proven' && state !== 'outdated') return { skipped: 'needs-ssh' }
   // Asked first, because the node logs each refused command as a warning.
   const enabled = await channel.ask(cluster, node, { name: 'guest-inspection-enabled' })
-  if (!enabled) return { skipped: state === 'outdated' ? 'script-outdated' : 'failed' }
-  if (enabled.status === refusedExitStatus) return { skipped: 'script-outdated' }
+  const unanswered = { skipped: state === 'outdated' ? 'script-outdated' : 'failed' } as const
+  if (!enabled) return unanswered
   if (enabled.output.trim() !== 'yes') return { skipped: 'needs-switch' }
   const ended = await channel.ask(cluster, node, {
     name: 'guest-inspection-run',
     vmid,
     ...(internetTarget && { target: internetTarget }),
   })
-  if (!ended || ended.cut) return { skipped: 'failed' }
+  if (!ended) return unanswered
+  if (ended.cut) return { skipped: 'failed' }
   // An application's image may have no shell.
   return ended.status !== 0 && ended.output.includes('Failed to exec') ? { skipped: 'unsupported' } : ended.output
 }

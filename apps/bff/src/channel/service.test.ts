@@ -4,6 +4,7 @@ import { expect, onTestFinished, test } from 'vitest'
 import { dispatcherArguments, type ShellCommand } from '@steward/runbooks'
 import type { StoredSshAccess } from '../data/store/tables/ssh-access.ts'
 import { listenOnFreePort } from '../testing/listen.ts'
+import { currentVersions } from './command-versions.ts'
 import { dispatcherDigest, refusedExitStatus } from './dispatcher.ts'
 import { makeKeyPair } from './keys.ts'
 import { createSshAccessService } from './service.ts'
@@ -32,7 +33,7 @@ async function setUp({ allows = '', digest = dispatcherDigest, hangsUp = false, 
         hooks.onCommand()
         const stream = accept()
         if (hangsUp) return void client.end()
-        stream.write(digest)
+        stream.write(command === 'command-versions' ? 'pvecm-status 1\npvecm-nodes 0\n' : digest)
         stream.exit([...listed, allows].includes(command) ? 0 : refusedExitStatus)
         stream.end()
       })
@@ -41,7 +42,15 @@ async function setUp({ allows = '', digest = dispatcherDigest, hangsUp = false, 
   const server = createServer({ noDelay: true }, (socket) => sshd.injectSocket(socket))
   onTestFinished(() => void server.close())
   const address = { host: '127.0.0.1', port: await listenOnFreePort(server), user: 'root' }
-  const proof = { hostKey, seenHostKey: null, provenAt: 1, provenDigest: dispatcherDigest, probes: [], problem: null }
+  const proof = {
+    hostKey,
+    seenHostKey: null,
+    provenAt: 1,
+    provenDigest: dispatcherDigest,
+    commandVersions: currentVersions,
+    probes: [],
+    problem: null,
+  }
   let rows: StoredSshAccess[] = [{ cluster: 'lab', node: 'ash', ...address, ...proof, ...stored }]
   const store = {
     key: async () => keys,
@@ -64,7 +73,7 @@ test.each([
   const { nodes } = await service.prove(cluster, 'ash', admin)
   expect(nodes[0]?.probes.flatMap(({ ok, what }) => (ok ? [] : [what]))).toEqual(failed)
   expect((await service.provenNodes('lab')).has('ash')).toBe(failed.length === 0)
-  expect(await service.provenNodes('other')).toEqual(new Set())
+  expect(await service.provenNodes('other')).toEqual(new Map())
 })
 
 test.each([
@@ -86,6 +95,26 @@ test.each([{ provenAt: null }, { seenHostKey: 'other' }, { hostKey: 'other' }, {
     expect(received).toEqual([])
   },
 )
+
+test('a test stores the versions that the node reports, and a command with another one is not sent', async () => {
+  const { service, received } = await setUp()
+  await service.prove(cluster, 'ash', admin)
+  received.length = 0
+  expect(await service.ask('lab', 'ash', { name: 'pvecm-nodes' })).toBeNull()
+  expect(await service.send('lab', 'ash', { name: 'qdevice-remove' })).toMatchObject({ kind: 'by-hand' })
+  await service.ask('lab', 'ash', status)
+  expect(received).toEqual(['pvecm status'])
+})
+
+test('an armed network rollback can be read, confirmed and triggered with a dispatcher of any version', async () => {
+  const { service, received } = await setUp({ stored: { provenDigest: 'earlier', commandVersions: {} } })
+  const digest = 'a'.repeat(64)
+  await service.send('lab', 'ash', { name: 'interfaces-hold', digest, seconds: 90 })
+  await service.ask('lab', 'ash', { name: 'interfaces-held' })
+  for (const name of ['interfaces-keep', 'interfaces-return'] as const)
+    await service.send('lab', 'ash', { name, digest })
+  expect(received).toEqual(['interfaces held', `interfaces keep ${digest}`, `interfaces return ${digest}`])
+})
 
 test('after a lost connection, a command is not repeated and its outcome is unknown', async () => {
   const { service, received } = await setUp({ hangsUp: true })

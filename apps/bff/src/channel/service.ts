@@ -8,6 +8,7 @@ import type { Cluster } from '../clusters/cluster.ts'
 import { parseHostInput } from '../clusters/connections/addresses.ts'
 import type { Requester } from '../clusters/connections/service.ts'
 import { unixSeconds, type Clock } from '../runtime/clock.ts'
+import { currentVersions, isCommandAvailable, type CommandVersions } from './command-versions.ts'
 import { createSshConnector, ssh } from './connector.ts'
 import { dispatcherDigest } from './dispatcher.ts'
 import { interpretExitStatus, type ShellOutcome } from './exit-status.ts'
@@ -35,8 +36,8 @@ export type SshAccessService = {
   moveHost(cluster: Cluster, node: string, hosts: { from: string; to: string }, actor: Requester): Promise<void>
   /** Forgets a node that has left the cluster. It can only rejoin with a new host key and without the dispatcher. */
   forgetNode(cluster: string, node: string): Promise<void>
-  /** The nodes on which allowed commands can be run over SSH. */
-  provenNodes(cluster: string): Promise<ReadonlySet<string>>
+  /** The nodes on which allowed commands can be run over SSH, each with the commands that are not outdated there. */
+  provenNodes(cluster: string): Promise<ReadonlyMap<string, ReadonlySet<string>>>
   /** Runs an allowed command. The result is `by-hand` if it is certain that nothing was sent. */
   send(cluster: string, node: string, command: ShellCommand): Promise<ShellOutcome>
   /** Runs a read-only command, and returns its full output with a digest; null if the node does not respond. */
@@ -103,6 +104,7 @@ export function createSshAccessService({ clock, store, audit, suggest }: Deps): 
         ...fresh(cluster.record.id, node, { host, port }),
         hostKey: same ? before.hostKey : null,
         provenDigest: same ? before.provenDigest : null,
+        commandVersions: same ? before.commandVersions : {},
       }
       try {
         await store.save({ ...channel, seenHostKey: await (await ssh()).fetchHostKey({ host, port }) })
@@ -135,11 +137,11 @@ export function createSshAccessService({ clock, store, audit, suggest }: Deps): 
       const channel = await get(cluster, node)
       const target = await targetOf(channel)
       try {
-        const probes = await (await ssh()).verifySshAccess(target, channel.provenDigest)
+        const { probes, commandVersions } = await (await ssh()).verifySshAccess(target, channel.provenDigest)
         const ok = probes.every((probe) => probe.ok)
         const isCurrent = probes.some(({ what, words }) => what === 'dispatcher' && words.startsWith(dispatcherDigest))
         const proven = ok
-          ? { provenAt: unixSeconds(clock), ...(isCurrent && { provenDigest: dispatcherDigest }) }
+          ? { provenAt: unixSeconds(clock), ...(isCurrent && { provenDigest: dispatcherDigest, commandVersions }) }
           : unproven
         await saveResult(channel, { ...proven, probes, problem: null, seenHostKey: channel.hostKey })
         await note(cluster, actor, { action: 'channel-proof', detail: node, ok })
@@ -162,7 +164,9 @@ export function createSshAccessService({ clock, store, audit, suggest }: Deps): 
     },
     async provenNodes(cluster) {
       const own = (await store.list()).filter((channel) => channel.cluster === cluster)
-      return new Set(own.filter(isUsable).map((channel) => channel.node))
+      const availableWith = (installed: CommandVersions) =>
+        new Set(Object.keys(currentVersions).filter((name) => isCommandAvailable(name, installed)))
+      return new Map(own.filter(isUsable).map(({ node, commandVersions }) => [node, availableWith(commandVersions)]))
     },
     async send(cluster, node, command) {
       const ended = await runListed(cluster, node, command)

@@ -71,7 +71,7 @@ describe.runIf(isSshdInstalled())('over a real sshd', () => {
   })
 
   test('verification passes: the allowed commands work and everything else is refused', async () => {
-    const probes = await verifySshAccess(sshd.target)
+    const { probes } = await verifySshAccess(sshd.target)
     expect(probes.filter((probe) => !probe.ok)).toEqual([])
     const tried = probes.map((probe) => probe.what)
     for (const what of ['id', 'shell', 'terminal', 'sftp', 'port-forwarding', 'listening-port', 'environment'])
@@ -81,7 +81,7 @@ describe.runIf(isSshdInstalled())('over a real sshd', () => {
 
   describe('verification fails', () => {
     const failing = async () =>
-      (await verifySshAccess(sshd.target)).filter((probe) => !probe.ok).map((probe) => probe.what)
+      (await verifySshAccess(sshd.target)).probes.filter((probe) => !probe.ok).map((probe) => probe.what)
 
     test('for a key without the forced command, before anything else is tried', async () => {
       sshd.authorize(`restrict ${sshd.publicKey}`)

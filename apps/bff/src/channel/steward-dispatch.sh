@@ -2163,6 +2163,85 @@ in_guest() {
 inspect_guest() { if [ "$2" = none ]; then in_guest 45 "$1" inspect; else in_guest 45 "$1" inspect "$2"; fi; }
 show_switch() { if [ -f "$1" ]; then echo yes; else echo no; fi; }
 
+# Steward only uses a command that has the version that it expects.
+show_versions() {
+  cat <<'STEWARD_VERSIONS'
+guest-unlock 1
+container-unmount 1
+lock-holders 1
+path-types 1
+service-state 1
+guest-config-move 1
+service-log 1
+service-restart 1
+pvecm-status 1
+pvecm-nodes 1
+corosync-links 1
+pvecm-expected 1
+pvecm-delnode 1
+pvecm-updatecerts 1
+qdevice-setup 1
+qdevice-remove 1
+ghost-list 1
+ghost-remove 1
+ha-maintenance 1
+ghost-keys 1
+ghost-keys-remove 1
+corosync-read 1
+corosync-replace 1
+corosync-replace-local 1
+interfaces-read 1
+interfaces-append 1
+interfaces-hold 1
+interfaces-keep 1
+interfaces-return 1
+interfaces-held 1
+host-key 1
+known-host-key 1
+time-sources 1
+time-state 1
+apt-sources 1
+apt-sources-read 1
+apt-sources-replace 1
+packages-preview 1
+packages-upgrade 1
+packages-state 1
+guest-inspection-enabled 1
+guest-inspection-run 1
+guest-inspection-attachments 1
+guest-tests-enabled 1
+guest-tests-run 1
+guest-applications-enabled 1
+guest-applications-list 1
+guest-applications-count 1
+guest-applications-health 1
+guest-applications-start 1
+guest-applications-state 1
+guest-applications-restart 1
+node-attachments 1
+guest-updates-enabled 1
+guest-updates-count 1
+guest-updates-health 1
+guest-updates-start 1
+guest-updates-state 1
+snippet-read 1
+snippet-write 1
+snippet-remove 1
+zfs-snapshots 1
+space-report 1
+zfs-datasets 1
+zfs-damage 1
+zfs-scrub 1
+container-trim 1
+thin-pool-grow 1
+packages-clean 1
+node-files 1
+temperatures 1
+dispatcher-digest 1
+command-versions 1
+STEWARD_VERSIONS
+}
+
 # Only the units above give this file words; sshd starts it without any.
 if [ "${1-}" = return-network ]; then
   asked='interfaces return'
@@ -2260,6 +2339,7 @@ case $asked in
   'snippet remove '*) words 5 && storage "$3" && snippet "$4" && sha256 "$5" && remove_snippet "$3" "$4" "$5" ;;
   'node-files') show_node_files ;;
   'temperatures') show_temperatures ;;
+  'command-versions') show_versions ;;
   'sha256sum /usr/local/sbin/steward-dispatch') run 20 sha256sum "$root/usr/local/sbin/steward-dispatch" ;;
   *) refuse 'this command is not on the list' ;;
 esac

@@ -23,6 +23,7 @@ export const fresh = (cluster: string, node: string, { host, port }: SshAddress)
   seenHostKey: null,
   ...unproven,
   provenDigest: null,
+  commandVersions: {},
   probes: [],
   problem: null,
 })
@@ -34,5 +35,5 @@ export function stateOf({ hostKey, seenHostKey, provenAt, provenDigest, probes }
   return provenDigest === dispatcherDigest ? 'proven' : 'outdated'
 }
 
-/** An outdated dispatcher was also tested, and still runs the commands that it knows. */
+/** An outdated dispatcher was also tested, and still runs the commands that have not changed since. */
 export const isUsable = (channel: StoredSshAccess) => ['proven', 'outdated'].includes(stateOf(channel))

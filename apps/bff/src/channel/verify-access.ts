@@ -2,6 +2,7 @@ import type { ChannelProbe } from '@steward/contracts'
 import { sanitizeText } from '@steward/pve-client'
 import { dispatcherArguments, type ShellCommand } from '@steward/runbooks'
 import ssh2, { type Client } from 'ssh2'
+import { parseCommandVersions, type CommandVersions } from './command-versions.ts'
 import { dispatcherDigest, refusedExitStatus, timeoutExitStatuses } from './dispatcher.ts'
 import { openSsh, type SshSession, type SshTarget } from './ssh.ts'
 import { SshFailure } from './ssh-failure.ts'
@@ -90,6 +91,8 @@ function pending(ask: (done: (error?: Error | null) => void) => void): Promise<s
   })
 }
 
+type Verification = { probes: ChannelProbe[]; commandVersions: CommandVersions }
+
 /**
  * Verifies on the node that the allowed commands run and that everything else is refused: other commands, a shell, a
  * terminal, file transfer, forwarding of ports, agents and X11, and environment variables.
@@ -98,25 +101,31 @@ function pending(ask: (done: (error?: Error | null) => void) => void): Promise<s
  *
  * @throws SshFailure when the connection cannot be opened.
  */
-export async function verifySshAccess(target: SshTarget, earlierDigest: string | null = null): Promise<ChannelProbe[]> {
+export async function verifySshAccess(target: SshTarget, earlierDigest: string | null = null): Promise<Verification> {
   const digests = [dispatcherDigest, earlierDigest ?? dispatcherDigest]
   const probes: ChannelProbe[] = []
+  let commandVersions: CommandVersions = {}
   const holds = (probe: ChannelProbe) => {
     probes.push(probe)
     return probe.ok
   }
   const session = await openSsh(target)
   try {
-    if (!holds(await sameDispatcher(session, 'dispatcher', { digests, env: {} }))) return probes
+    if (!holds(await sameDispatcher(session, 'dispatcher', { digests, env: {} }))) return { probes, commandVersions }
+    // The versions of an earlier dispatcher are known from its own test.
+    if (probes[0]?.words.startsWith(dispatcherDigest)) {
+      const { output } = await session.exec(line({ name: 'command-versions' }))
+      commandVersions = parseCommandVersions(output)
+    }
     for (const command of [harmless, line({ name: 'pvecm-status' })]) holds(await works(session, command))
-    for (const command of unlisted) if (!holds(await refuses(session, command))) return probes
+    for (const command of unlisted) if (!holds(await refuses(session, command))) return { probes, commandVersions }
     const env = { PATH: '/nonexistent', LC_ALL: 'C.UTF-8', LD_PRELOAD: '/nonexistent', STEWARD: '1' }
     holds(await sameDispatcher(session, 'environment', { digests, env }))
   } finally {
     session.close()
   }
   for (const [what, open] of Object.entries(openings)) holds(await isShut(target, what, open))
-  return probes
+  return { probes, commandVersions }
 }
 
 /** Checks that the file on the node has one of these checksums. */

@@ -1,18 +1,14 @@
-import { join } from 'node:path'
+import { tmpdir } from 'node:os'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { Simulator } from '@steward/testing/start-simulator'
 import { openSimulator } from '../testing/simulator.ts'
 import { eventually, guestsOf, startSteward, type TestSteward } from '../testing/steward.ts'
+import { writeDispatcherFile } from '../channel/dispatcher-file.ts'
 
 let simulator: Simulator
 let steward: TestSteward
 beforeAll(async () => {
-  simulator = await openSimulator([
-    '--speed',
-    '50',
-    '--dispatcher',
-    join(import.meta.dirname, '../channel/steward-dispatch.sh'),
-  ])
+  simulator = await openSimulator(['--speed', '50', '--dispatcher', writeDispatcherFile(tmpdir())])
   steward = await startSteward({ STEWARD_DEMO_CONTROL_URL: simulator.control })
 })
 afterAll(async () => {

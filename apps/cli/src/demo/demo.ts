@@ -3,6 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
+import { writeDispatcherFile } from '@steward/bff/dispatcher-file'
 import { programPaths } from '../programs.ts'
 import { writeDemoBoards } from './board.ts'
 import { createChildProcessGroup, exitWithParentArgs } from './child-processes.ts'
@@ -25,7 +26,11 @@ export async function runDemo(args: readonly string[]): Promise<void> {
       env: { ...process.env, ...env },
       stdio: ['ignore', 'pipe', 'inherit'],
     })
-  const simulator = start(programPaths.simulator, ['--dispatcher', programPaths.dispatcher, '--with-past', ...args], {})
+  const simulator = start(
+    programPaths.simulator,
+    ['--dispatcher', writeDispatcherFile(dataDir), '--with-past', ...args],
+    {},
+  )
   const { control } = await readyLine(simulator)
   await writeDemoHistory(dataDir)
   await confirmDemoWebPages(dataDir)

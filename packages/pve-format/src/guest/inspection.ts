@@ -17,7 +17,7 @@ export type GuestInspection = {
   gateways: { address: string | null; device: string; answers: boolean | null }[] | null
   /**
    * For systemd-resolved, its upstream servers. `answers`: it has replied to a query, even with an error. `device`:
-   * where its route leads, which a node's older script does not report.
+   * where its route leads.
    */
   nameservers: { address: string; answers: boolean | null; device?: string | undefined }[] | null
   /** TCP sockets. `0.0.0.0` and `::` stand for all addresses. */

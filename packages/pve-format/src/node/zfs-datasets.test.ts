@@ -24,11 +24,8 @@ test('reads datasets with their reservations, snapshots and holds', () => {
   ])
 })
 
-test('reads the shorter lists of older scripts, and leaves out warnings', () => {
-  expect(parseZfsDatasets(rows('no datasets available', 'tank/a@one', 'tank/a@two', 'tank/b|10|2|3'))).toMatchObject([
-    { name: 'tank/a', usedBytes: null, snapshots: [{ name: 'one', bytes: null }, { name: 'two' }] },
-    { name: 'tank/b', usedBytes: 10, hasReservation: null },
-  ])
+test('leaves out warnings', () => {
+  expect(parseZfsDatasets('no datasets available\n')).toEqual([])
 })
 
 test('reads the table in a node’s report', () => {

@@ -25,7 +25,7 @@ export type ZfsDataset = {
   snapshots: ZfsSnapshot[]
 }
 
-/** The properties that `parseZfsDatasets` expects. Older scripts on the nodes print only the first, or the first four. */
+/** The properties that `parseZfsDatasets` expects. */
 export const zfsColumns =
   'name,used,usedbysnapshots,usedbyrefreservation,usedbydataset,refreservation,written,userrefs,creation,mountpoint'
 

@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto'
+import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import ssh2, { type ConnectConfig } from 'ssh2'
 import { afterEach, describe, expect, test } from 'vitest'
@@ -7,7 +8,9 @@ import { worldEvents } from '../control/world-events.ts'
 import { Simulator } from '../simulator.ts'
 import { generateSshKeyPair } from './keys.ts'
 
-const dispatcher = join(import.meta.dirname, '../../../../apps/bff/src/channel/steward-dispatch.sh')
+// The simulator depends on no package, and only this test needs the real script.
+const writer = join(import.meta.dirname, '../../../../apps/bff/src/channel/dispatcher-file.ts')
+const dispatcher: string = (await import(writer)).writeDispatcherFile(tmpdir())
 const { private: privateKey } = generateSshKeyPair()
 
 let simulator: Simulator

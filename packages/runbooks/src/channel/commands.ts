@@ -271,6 +271,8 @@ export const ShellCommand = z.discriminatedUnion('name', [
   z.object({ name: z.literal('node-files') }),
   /** The digest of the dispatcher on the node, to compare it with the one of this release. */
   z.object({ name: z.literal('dispatcher-digest') }),
+  /** The version of each command of the dispatcher on the node. */
+  z.object({ name: z.literal('command-versions') }),
 ])
 export type ShellCommand = z.infer<typeof ShellCommand>
 

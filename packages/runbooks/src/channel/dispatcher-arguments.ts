@@ -154,6 +154,7 @@ export function dispatcherArguments(given: ShellCommand): readonly string[] {
       return ['snippet', 'remove', command.storage, command.file, command.digest]
     case 'temperatures':
     case 'node-files':
+    case 'command-versions':
       return [command.name]
     case 'dispatcher-digest':
       return ['sha256sum', '/usr/local/sbin/steward-dispatch']

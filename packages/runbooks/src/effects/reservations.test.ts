@@ -1,9 +1,7 @@
-import { expect, test } from 'vitest'
-import { gib, printed, snapshot, stopped } from '../testing/samples.ts'
-import { combine, readerFor, type Situation } from '../testing/situation.ts'
+import { gib, snapshot, stopped } from '../testing/samples.ts'
+import { combine, type Situation } from '../testing/situation.ts'
 import { testChecks } from '../testing/tables.ts'
 import { withDatasets } from '../testing/zfs.ts'
-import { readDatasets } from '../shared/zfs/datasets.ts'
 
 const storage = (kind: string, sparse: boolean): Situation => ({
   fast: { kind, free: 4 * gib },
@@ -43,16 +41,3 @@ testChecks(
 testChecks('guest-delete', { input: { vmid: 101 }, guest: stopped }, [
   ['a snapshot of its disk has a hold', held, 'safety.zfs-held'],
 ])
-
-test.each([
-  ['tank/vm-101-disk-0', 'zfs-snapshots'],
-  ['tank', 'space-report'],
-])('an outdated script lists %s with %s', async (of, older) => {
-  const pve = readerFor({
-    'node.runCommand': ({ name }) =>
-      name === older ? printed('tank/vm-101-disk-0@a\nother@b') : { ...printed(''), status: 126 },
-  })
-  expect(await readDatasets(pve, { node: 'alder', of, withSnapshots: true })).toMatchObject([
-    { snapshots: [{ name: 'a' }] },
-  ])
-})

@@ -39,11 +39,7 @@ describe.each<[Parameters<typeof planIn>[0], Situation]>([
 
 test.each<[string, Situation, string[]]>([
   ['there is no SSH access', { 'node.runCommand': null }, ['safety.zfs-may-destroy']],
-  [
-    'an outdated dispatcher refuses',
-    { 'node.runCommand': { ...printed('refused'), status: 126 } },
-    ['safety.zfs-may-destroy'],
-  ],
+  ['the dispatcher refuses', { 'node.runCommand': { ...printed('refused'), status: 126 } }, ['safety.zfs-may-destroy']],
   ['the pool is on another host', { fast: { kind: 'zfs' } }, ['safety.zfs-may-destroy']],
   [
     'all snapshots are PVE’s',
@@ -91,16 +87,13 @@ test.each<[string, 'POST' | 'DELETE', string, Record<string, string>, Situation,
   expect(confirm !== null).toBe(loses)
 })
 
-const outdated: Situation = {
-  'node.runCommand': ({ name }) => (name === 'zfs-datasets' ? { ...printed('refused'), status: 126 } : printed('')),
-}
 test.each<[string, Situation, string]>([
   [
     'are named',
     withDatasets({ name: 'tank/base-101-disk-0', snapshots: ['__base__', 'daily'] }),
     'safety.zfs-destroys',
   ],
-  ['are unknown to an outdated script', outdated, 'safety.zfs-may-destroy'],
+  ['are unknown without SSH access', { 'node.runCommand': null }, 'safety.zfs-may-destroy'],
 ])('the snapshots of a template’s disk %s', async (_, change, key) => {
   const template = { config: { template: '1', scsi0: 'fast:base-101-disk-0,size=32G' } }
   const { plan } = await planIn('guest-delete', combine(onZfs, template, change))

@@ -22,7 +22,7 @@ export function datasetOf(disk: StoredDisk): string | null {
 
 export const listSnapshotsCommand = (dataset: string): string => commandText({ name: 'zfs-snapshots', dataset })
 
-/** What ZFS says about a guest's disk; null without SSH access. An outdated script only lists its snapshots. */
+/** What ZFS says about a guest's disk; null without SSH access. */
 export async function readZfsVolume(
   disk: StoredDisk,
   node: string,

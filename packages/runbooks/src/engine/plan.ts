@@ -197,7 +197,7 @@ export const withoutBlock = (check: RunCheck): RunCheck =>
 
 const manualNotices = (steps: readonly Step[], wayOf: ShellModeOf): RunCheck[] =>
   steps.flatMap(({ id, act }) =>
-    act?.kind === 'shell' && act.manualNotice && wayOf(act.node) === 'hand'
+    act?.kind === 'shell' && act.manualNotice && wayOf(act.node, act.command.name) === 'hand'
       ? [{ ...warn(`manual-${id}`, act.manualNotice), advisory: true }]
       : [],
   )

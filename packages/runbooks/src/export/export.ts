@@ -1,5 +1,4 @@
 import type { ExportForm } from '@steward/contracts'
-import { scriptText } from '../guest-update/script/named-scripts.ts'
 import { say } from '../say.ts'
 import { toAnsible } from './ansible.ts'
 import { withChosenVmid } from './chosen-vmid.ts'
@@ -33,12 +32,6 @@ const isOfThisMoment = ({ act }: ExportablePlan['steps'][number]): boolean =>
 const erasesDisk = ({ act }: ExportablePlan['steps'][number]): boolean =>
   act.kind === 'pve' && typeof act.path === 'string' && /^\/nodes\/[^/]+\/disks\//.test(act.path)
 
-function withScriptText(step: ExportablePlan['steps'][number]): ExportablePlan['steps'][number] {
-  const { act } = step
-  if (act.kind !== 'pve' || !act.script) return step
-  return { ...step, act: { ...act, parameters: { ...act.parameters, 'input-data': scriptText(act.script) } } }
-}
-
 /**
  * Exports a plan to a script or a tool's format. The notes list what the format cannot express; the text is null if it
  * can express nothing.
@@ -51,6 +44,6 @@ export function exportPlan(form: ExportForm, plan: ExportablePlan): ExportResult
         ...plan,
         steps: withChosenVmid(plan)
           .filter((step) => !isOfThisMoment(step))
-          .map((step) => withoutDigest(withScriptText(step), plan.configs)),
+          .map((step) => withoutDigest(step, plan.configs)),
       })
 }

@@ -52,7 +52,7 @@ async function containerObstacle(
 ): Promise<TranslatableMessage | null> {
   const enabled = await pve.node.runCommand({ name: query }, node)
   if (enabled) return enabled.output.trim() === 'yes' ? null : say(off, { node })
-  // Every dispatcher knows this command, so an answer means that only the newer ones are missing.
+  // This command is sent to a dispatcher of any version, so an answer means that the other one is outdated.
   const hasSsh = (await pve.node.runCommand({ name: 'dispatcher-digest' }, node)) !== null
   return say(hasSsh ? 'guest-update.old-dispatcher' : 'guest-update.no-ssh', { node })
 }

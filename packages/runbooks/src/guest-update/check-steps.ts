@@ -37,8 +37,6 @@ export function recordStep(update: Update, scope: Scope = wholeGuest): Step {
       if (!before || isEmptyBaseline(before)) return say('guest-update.recorded-nothing')
       if (update.readings.webPage !== null && before.webPage === null) return say('guest-update.page-down-before')
       if (scope !== wholeGuest) return null
-      if (!before.network && !before.webPorts && update.guest.kind === 'lxc')
-        return say('guest-update.checks-need-dispatcher', { node: update.guest.node })
       if (!before.network) return say('guest-update.network-not-checked')
       return before.webPorts ? null : say('guest-update.web-not-checked')
     },

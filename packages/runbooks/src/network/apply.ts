@@ -111,8 +111,7 @@ function cutAt(readings: NetworkReadings): string[] {
  * The digest of the file that the node restores by itself unless the user confirms the change; null if it has no
  * rollback timer.
  */
-const formerOf = ({ timer }: Readings): string | null =>
-  typeof timer === 'object' && timer !== null ? timer.digest : null
+const formerOf = ({ timer }: Readings): string | null => timer?.digest ?? null
 
 /**
  * Applies the pending network changes. They may disconnect the node that receives the call: with SSH access, a timer on
@@ -179,7 +178,6 @@ export const networkApply = defineRunbook<Input, Readings>({
 })
 
 function timerChecks(node: string, { timer, seconds }: Readings): RunCheck[] {
-  if (timer === 'old') return [warn('timer', say('network.timer-old', { node }))]
   if (!timer) return []
   return [
     timer.waits

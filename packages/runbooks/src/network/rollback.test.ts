@@ -58,13 +58,6 @@ test('with SSH access, the change waits for a confirmation', async () => {
   })
 })
 
-test('an earlier script on the node applies it as before, and the plan says how to replace it', async () => {
-  expect(await planWith({ 'interfaces-read': 'auto lo\n' })).toEqual({
-    timer: 'warning network.timer-old',
-    steps: ['apply'],
-  })
-})
-
 test('without SSH access it is applied as before', async () => {
   expect(await planWith({})).toEqual({ timer: undefined, steps: ['apply'] })
 })

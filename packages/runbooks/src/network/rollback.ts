@@ -13,16 +13,12 @@ export const rollbackBeforeResetSec = 40
 /** After this many seconds, the node has restored its former settings if it can. */
 export const rollbackDoneSec = 240
 
-/**
- * Whether the node can roll the change back by itself, with the digest of its current file. `old`: its SSH script is of
- * an earlier release; null: Steward has no SSH access.
- */
-export type RollbackTimer = { digest: string; waits: boolean } | 'old' | null
+/** Whether the node can roll the change back by itself, with the digest of its current file; null without SSH access. */
+export type RollbackTimer = { digest: string; waits: boolean } | null
 
 export async function readRollbackTimer(node: string, pve: PveReader): Promise<RollbackTimer> {
   const held = await readNetworkRollbackState(node, pve)
-  if (held) return { digest: held.file, waits: held.state === 'waiting' || held.state === 'returning' }
-  return (await pve.node.runCommand({ name: 'interfaces-read' }, node)) === null ? null : 'old'
+  return held && { digest: held.file, waits: held.state === 'waiting' || held.state === 'returning' }
 }
 
 export async function readNetworkRollbackState(node: string, pve: PveReader): Promise<NetworkRollbackState | null> {

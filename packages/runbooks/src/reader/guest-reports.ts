@@ -55,10 +55,7 @@ export type GuestNetwork = {
 
 export type WebPort = { port: number; status: number }
 
-/**
- * What works in a guest. A list is null if it could not be read, or if the guest has no such thing. The dispatcher of an
- * earlier release does not report the optional fields.
- */
+/** What works in a guest. A list is null or absent if it could not be read, or if the guest has no such thing. */
 export type GuestHealth = {
   /** The system is still starting. */
   isBooting: boolean

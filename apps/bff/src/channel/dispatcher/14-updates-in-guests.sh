@@ -1,4 +1,4 @@
-#: Runs the update script in a container. `pnpm generate` puts that script in place of the marked line.
+#: Runs the update script in a container. That script takes the place of the marked line.
 # Updates inside containers. They run the script below as root in a container, so they are off until root creates this
 # file. No command here can write it.
 guest_updates_flag=$root/etc/ssh/steward_guest_updates

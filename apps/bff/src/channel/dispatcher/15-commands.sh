@@ -96,6 +96,7 @@ case $asked in
   'snippet remove '*) words 5 && storage "$3" && snippet "$4" && sha256 "$5" && remove_snippet "$3" "$4" "$5" ;;
   'node-files') show_node_files ;;
   'temperatures') show_temperatures ;;
+  'command-versions') show_versions ;;
   'sha256sum /usr/local/sbin/steward-dispatch') run 20 sha256sum "$root/usr/local/sbin/steward-dispatch" ;;
   *) refuse 'this command is not on the list' ;;
 esac

@@ -2,8 +2,9 @@ import { spawnSync } from 'node:child_process'
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
-import { applicationScript, parseApplicationJob, parseApplicationListing } from '@steward/runbooks'
+import { parseApplicationJob, parseApplicationListing } from '@steward/runbooks'
 import { afterEach, beforeEach, expect, test } from 'vitest'
+import { applicationScript } from '../guest-scripts.ts'
 
 /** Runs the real script with a temporary directory as the guest’s `/`, and a fake Docker with one service. */
 let top: string

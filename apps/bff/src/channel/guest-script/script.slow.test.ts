@@ -14,8 +14,6 @@ import {
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import {
-  applicationScript,
-  guestScript,
   parseGuestAttachments,
   parseGuestHealth,
   parseGuestInspection,
@@ -26,6 +24,7 @@ import {
 } from '@steward/runbooks'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { pollInRealTime } from '../../testing/time.ts'
+import { applicationScript, guestScript } from '../guest-scripts.ts'
 
 /** Runs the real script with a temporary directory as the guest’s `/`, and a fake apt. */
 let top: string

@@ -18,6 +18,7 @@ export const dispatcherHistory: readonly (readonly [digest: string, ...adds: Ssh
   ['8089e9cf527f'],
   ['411c1aa5ba6c', 'applications'],
   ['57dd900b8dd0'],
+  ['924774fed7fa'],
 ]
 
 /** What the current dispatcher adds to the oldest of these. An unknown one counts as older than all others. */

@@ -311,4 +311,5 @@ export const sampleCommands: { [N in ShellCommand['name']]: readonly Extract<She
   'node-files': [{ name: 'node-files' }],
   temperatures: [{ name: 'temperatures' }],
   'dispatcher-digest': [{ name: 'dispatcher-digest' }],
+  'command-versions': [{ name: 'command-versions' }],
 }

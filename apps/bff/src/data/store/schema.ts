@@ -152,6 +152,7 @@ export type Tables = {
     proven_at: number | null
     /** The digest of the dispatcher script that was last verified on the node. */
     proven_digest: string | null
+    command_versions: string
     probes: string
     problem: string | null
   }

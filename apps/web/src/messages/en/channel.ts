@@ -26,7 +26,7 @@ export const channel = {
   'head-partly': 'SSH access works on {{count}} of {{total}} nodes',
   'head-failed': 'Not finished on {{names}}',
   'lead-install': 'For the checks and repairs that PVE’s API does not offer',
-  'lead-update': 'The commands of the older script keep working meanwhile',
+  'lead-update': 'Until then, Steward only uses the commands that have not changed',
   'lead-change': 'The script is installed again, with the choices below',
   'lead-remove': 'Deletes Steward’s key, script and sshd setting. Other keys stay.',
   'lead-removed': 'Steward’s key, script and sshd setting are deleted there',

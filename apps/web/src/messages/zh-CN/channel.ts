@@ -20,7 +20,7 @@ export const channel = translationOf<typeof english>()({
   'head-partly': '{{total}} 个节点中有 {{count}} 个的 SSH 访问正常',
   'head-failed': '未在 {{names}} 上完成',
   'lead-install': '用于 PVE 的 API 不提供的检查和修复',
-  'lead-update': '在此期间，旧脚本的命令仍可使用',
+  'lead-update': '在此之前，Steward 只使用未发生变化的命令',
   'lead-change': '将按下方的选择重新安装脚本',
   'lead-remove': '删除 Steward 的密钥、脚本和 sshd 设置。其他密钥保持不变。',
   'lead-removed': '已删除这些节点上 Steward 的密钥、脚本和 sshd 设置',

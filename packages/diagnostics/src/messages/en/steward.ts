@@ -15,7 +15,7 @@ export const steward = {
   'steward-update-unfinished.title': 'Update of Steward not finished',
   'steward-update-unfinished.says': 'Steward’s update is not finished',
   'steward-update-unfinished.detail': 'This release needs more than an earlier one has set up',
-  'steward-update-unfinished.cost': 'Some newer checks and repairs are missing',
+  'steward-update-unfinished.cost': 'Some checks, repairs and scheduled changes are unavailable',
   'steward-update-unfinished.cost_backup': 'New nightly backups lack the SSH key and entered passwords',
   'ssh-access-unfinished.title': 'SSH access not changed on all nodes',
   'ssh-access-unfinished.says': 'SSH access is still missing on {{nodes}}',

@@ -18,7 +18,7 @@ export const steward = translationOf<typeof english>()({
   'steward-update-unfinished.title': 'Steward 更新未完成',
   'steward-update-unfinished.says': 'Steward 的更新尚未完成',
   'steward-update-unfinished.detail': '此版本所需的设置多于旧版本',
-  'steward-update-unfinished.cost': '部分较新的检查和修复不可用',
+  'steward-update-unfinished.cost': '部分检查、修复和计划变更不可用',
   'steward-update-unfinished.cost_backup': '新的每夜备份不包含 SSH 密钥和已输入的密码',
   'ssh-access-unfinished.title': '未在所有节点上更改 SSH 访问',
   'ssh-access-unfinished.says': '{{nodes}} 仍未设置 SSH 访问',

@@ -119,4 +119,5 @@ export const commandEffects: Readonly<Record<ShellCommand['name'], Entry>> = {
   'node-files': readOnly,
   temperatures: readOnly,
   'dispatcher-digest': readOnly,
+  'command-versions': readOnly,
 }

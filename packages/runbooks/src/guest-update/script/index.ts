@@ -1,5 +1,3 @@
-export { applicationScript } from './generated/application-script.ts'
-export { guestScript } from './generated/guest-script.ts'
 export { parseApplicationJob } from './applications/parse-job.ts'
 export { parseApplicationHealth, parseApplicationListing } from './applications/parse-listing.ts'
 export { parseGuestAttachments, parseMountedShares, parseNodeAttachments } from './parse-attachments.ts'

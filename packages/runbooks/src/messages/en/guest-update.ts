@@ -96,8 +96,6 @@ export const guestUpdate = {
   'guest-update.step-wait-resume': 'Wait for the rest of the installation',
   'guest-update.step-reboot': 'If the update needs it: reboot',
   'guest-update.step-check': 'Compare with what worked before',
-  'guest-update.checks-need-dispatcher':
-    'Not checked: addresses, default route, HTTP status and replaced libraries. Install the SSH script on {{node}} again from Settings, SSH access.',
   'guest-update.network-not-checked': 'Not checked: addresses and default route. The guest needs the command ip.',
   'guest-update.web-not-checked': 'Not checked: the HTTP status of web ports. The guest needs curl, bash or nc.',
   'guest-update.interrupted-by-migration': 'The guest was migrated to {{node}} during the update',

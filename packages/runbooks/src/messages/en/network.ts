@@ -155,8 +155,6 @@ export const network = {
   'address.connection-step': 'Move Steward’s connection and SSH access',
   'network.timer':
     'Unless the change is confirmed within {{seconds}} s, {{node}} restores its current network settings by itself, even without a connection',
-  'network.timer-old':
-    '{{node}} cannot restore its network settings by itself: its SSH script is from an earlier release. Install the new one in Settings → Clusters → SSH access to nodes.',
   'network.timer-waits': 'An earlier network change on {{node}} has not been confirmed yet. Wait a minute.',
   'network.hold-step': 'Save the network settings of {{node}}, and restore them in {{seconds}} s unless confirmed',
   'network.not-held': 'The timer on {{node}} is not running',

@@ -81,8 +81,6 @@ export const guestUpdate = translationOf<typeof english>()({
   'guest-update.step-wait-resume': '等待剩余的安装完成',
   'guest-update.step-reboot': '如更新需要：重启',
   'guest-update.step-check': '与更新前的状态比较',
-  'guest-update.checks-need-dispatcher':
-    '未检查：地址、默认路由、HTTP 状态和被替换的库。请从“设置”的“SSH 访问”在 {{node}} 上重新安装 SSH 脚本。',
   'guest-update.network-not-checked': '未检查：地址和默认路由。客户机需要 ip 命令。',
   'guest-update.web-not-checked': '未检查：Web 端口的 HTTP 状态。客户机需要 curl、bash 或 nc。',
   'guest-update.interrupted-by-migration': '更新期间客户机被迁移到了 {{node}}',

@@ -141,8 +141,6 @@ export const network = translationOf<typeof english>()({
   'address.still-used': '{{by}} 仍在使用 {{address}}',
   'address.connection-step': '切换 Steward 的连接和 SSH 访问地址',
   'network.timer': '如果 {{seconds}} 秒内没有确认更改，{{node}} 会自动恢复当前的网络设置，断网时也一样',
-  'network.timer-old':
-    '{{node}} 无法自动恢复网络设置：节点上的 SSH 脚本来自旧版本。请在“设置 → 集群 → 节点 SSH 访问”中安装新脚本。',
   'network.timer-waits': '{{node}} 上之前的网络更改尚未确认，请等待一分钟。',
   'network.hold-step': '保存 {{node}} 的网络设置，{{seconds}} 秒内未确认则恢复',
   'network.not-held': '{{node}} 上的计时器没有运行',

@@ -1,11 +1,8 @@
-import { guestVolumeIn, parseZfsDatasets, type ZfsDataset, type ZfsSnapshot } from '@steward/pve-format'
-import { isDataset, isZfsName, type ShellCommand } from '../../channel/commands.ts'
+import { parseZfsDatasets, type ZfsDataset, type ZfsSnapshot } from '@steward/pve-format'
+import { isZfsName } from '../../channel/commands.ts'
 import type { PveReader, SnapshotNow } from '../../pve-reader.ts'
 
 type Listing = { node: string; of: string; withSnapshots: boolean }
-
-/** The exit status with which the script on a node refuses a command. */
-const refused = 126
 
 /**
  * A ZFS dataset and all below it; null without SSH access. PVE's API shows neither reservations, holds, the snapshots of
@@ -13,14 +10,7 @@ const refused = 126
  */
 export async function readDatasets(pve: PveReader, { node, of, withSnapshots }: Listing): Promise<ZfsDataset[] | null> {
   if (!isZfsName(of)) return null
-  let printed = await pve.node.runCommand({ name: 'zfs-datasets', of, withSnapshots }, node)
-  // An outdated script has two shorter lists.
-  const older: ShellCommand = isDataset(of)
-    ? { name: 'zfs-snapshots', dataset: of }
-    : { name: 'space-report', of: 'zfs' }
-  // The second has no snapshots, which must not pass for a template's disk without any.
-  const hasOlder = isDataset(of) || guestVolumeIn(of) === null
-  if (printed?.status === refused && hasOlder) printed = await pve.node.runCommand(older, node)
+  const printed = await pve.node.runCommand({ name: 'zfs-datasets', of, withSnapshots }, node)
   if (printed?.status !== 0) return null
   return parseZfsDatasets(printed.output).filter(({ name }) => `${name}/`.startsWith(`${of}/`))
 }

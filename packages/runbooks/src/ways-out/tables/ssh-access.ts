@@ -14,7 +14,6 @@ export const sshAccess = {
   'guest-update.no-ssh': withContainerUpdates,
   'guest-update.not-enabled': withContainerUpdates,
   'guest-update.old-dispatcher': withContainerUpdates,
-  'network.timer-old': setUp,
   'power.paths-unchecked': setUp,
   'snippet.agent-manual': setUp,
   'snippet.manual': setUp,

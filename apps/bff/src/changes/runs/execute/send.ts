@@ -1,15 +1,9 @@
 import { PveError, type PveApi } from '@steward/pve-client'
-import {
-  mapParameters,
-  scriptText,
-  TicketExpired,
-  toWireRequest,
-  type PveAct,
-  type WriteResult,
-} from '@steward/runbooks'
+import { mapParameters, TicketExpired, toWireRequest, type PveAct, type WriteResult } from '@steward/runbooks'
 import { newSecretIn } from '../new-secrets.ts'
 import type { OpenSecrets } from '../secrets.ts'
 import { toUnreachableError, isOutcomeUnknown, wasNotSent, pveErrorMessage } from './errors.ts'
+import { scriptText } from '../../../channel/guest-scripts.ts'
 
 /**
  * Sends one write and returns its result. If it is not known whether the write was carried out, the result says so, and

@@ -276,7 +276,7 @@ async function waysFor({ channel }: Deps, actor: Actor): Promise<ShellModeOf> {
   const run = { user: actor.user, actor }
   if (!mayUseSsh(ownerOf(run))) return alwaysManual
   const proven = await channel.provenNodes(actor.cluster.record.id)
-  return (node) => (proven.has(node) && mayUseSshOn(run, node) ? 'ssh' : 'hand')
+  return (node, command) => (proven.get(node)?.has(command) && mayUseSshOn(run, node) ? 'ssh' : 'hand')
 }
 
 /** Users who may not change the cluster do not get the key, not even encrypted. */

@@ -13,7 +13,7 @@ test.each<[{ user?: string; actor?: object; node?: string; cut?: boolean }, stri
   [{ actor: schedule, node: 'ash' }, undefined],
 ])('only complete output from a permitted node is used: %j', async ({ node, cut, ...run }, expected) => {
   const channel = {
-    provenNodes: async () => new Set(['ash', 'elm']),
+    provenNodes: async () => new Map(['ash', 'elm'].map((node) => [node, new Set<string>()])),
     ask: async (_: string, output: string) => ({ output, cut }),
   }
   const read = shellReads({ channel, user: 'root@pam', actor: { kind: 'user' }, ...run } as never)
@@ -29,7 +29,7 @@ test.each([
   'without confirmed nodes, a token that is a schedule of %s asks for %j at %s',
   async (owner, command, expected) => {
     const channel = {
-      provenNodes: async () => new Set(['ash']),
+      provenNodes: async () => new Map([['ash', new Set<string>()]]),
       ask: async (_: string, output: string) => ({ output }),
     }
     const read = shellReads({

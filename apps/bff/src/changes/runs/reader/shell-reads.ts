@@ -20,7 +20,7 @@ export const shellReads =
   async (command, node) => {
     if (!mayUseSsh(ownerOf(run))) return null
     const isAllowed = (candidate: string) => mayUseSshOn(run, candidate) || mayScheduleList(run, command)
-    const proven = new Set([...(await channel.provenNodes(cluster))].filter(isAllowed))
+    const proven = new Set((await channel.provenNodes(cluster)).keys().filter(isAllowed))
     for (const other of node === undefined ? proven : [node]) {
       const end = proven.has(other) ? await channel.ask(cluster, other, command) : null
       if (end && !end.cut) return { node: other, status: end.status, output: end.output, digest: end.digest }

@@ -14,6 +14,7 @@ import {
   type TestClock,
   type TestSteward,
 } from '../../../testing/steward.ts'
+import { writeDispatcherFile } from '../../../channel/dispatcher-file.ts'
 
 /** Steward with a simulated world and a signed-in root, for tests of runs. */
 export type RunWorld = {
@@ -39,7 +40,7 @@ export const params = { cluster }
 let pressed = 0
 export const pressKey = () => `press-${(pressed += 1).toString().padStart(6, '0')}`
 
-const dispatcher = ['--dispatcher', join(import.meta.dirname, '../../../channel/steward-dispatch.sh')]
+const dispatcher = ['--dispatcher', writeDispatcherFile(tmpdir())]
 
 export const openWorld = async (scenario: string, speed = 20, more: readonly string[] = []): Promise<RunWorld> =>
   connectTo(await openSimulator(['--speed', String(speed), '--scenario', scenario, ...dispatcher, ...more]))

@@ -14,6 +14,8 @@ export type StoredSshAccess = {
   seenHostKey: string | null
   provenAt: number | null
   provenDigest: string | null
+  /** The version of each command of the dispatcher with `provenDigest`. */
+  commandVersions: Readonly<Record<string, number>>
   probes: ChannelProbe[]
   problem: string | null
 }
@@ -36,6 +38,7 @@ export type SshAccessStore = {
 const Probes = z.array(
   z.object({ what: z.string(), expects: z.enum(['works', 'refused']), ok: z.boolean(), words: z.string() }),
 )
+const Versions = z.record(z.string(), z.number())
 const purpose = 'channel/key'
 
 export function sshAccessStore(database: Database, seal: SecretCipher): SshAccessStore {
@@ -57,22 +60,24 @@ export function sshAccessStore(database: Database, seal: SecretCipher): SshAcces
     },
     async list() {
       const rows = await database.selectFrom('channels').selectAll().orderBy('node').execute()
-      return rows.map(({ host_key, seen_host_key, proven_at, proven_digest, probes, ...row }) => ({
+      return rows.map(({ host_key, seen_host_key, proven_at, proven_digest, command_versions, probes, ...row }) => ({
         ...row,
         hostKey: host_key,
         seenHostKey: seen_host_key,
         provenAt: proven_at,
         provenDigest: proven_digest,
+        commandVersions: Versions.parse(JSON.parse(command_versions)),
         probes: Probes.parse(JSON.parse(probes)),
       }))
     },
-    async save({ cluster, node, hostKey, seenHostKey, provenAt, provenDigest, probes, ...rest }) {
+    async save({ cluster, node, hostKey, seenHostKey, provenAt, provenDigest, commandVersions, probes, ...rest }) {
       const values = {
         ...rest,
         host_key: hostKey,
         seen_host_key: seenHostKey,
         proven_at: provenAt,
         proven_digest: provenDigest,
+        command_versions: JSON.stringify(commandVersions),
         probes: JSON.stringify(probes),
       }
       await database

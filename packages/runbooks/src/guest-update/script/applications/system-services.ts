@@ -54,7 +54,7 @@ const publicPorts = (sockets: readonly string[]): number[] =>
 
 const sorted = (names: readonly string[]): string[] => [...new Set(names)].toSorted().slice(0, 300)
 
-/** What may keep data beside Docker's containers. The script of an earlier release reports no processes or ports. */
+/** What may keep data beside Docker's containers. A list is null if the guest could not report it. */
 export function readOtherWork(
   frame: Frame,
   containers: readonly DockerContainer[],
