@@ -90,7 +90,7 @@ async function openHangingGuest(page: Page) {
 }
 
 async function repairQuorum(page: Page) {
-  await page.goto('/c/two-nodes-one-down/quorum')
+  await page.goto('/c/two-nodes-one-down/cluster/quorum')
   await page.getByRole('button', { name: 'Let north work alone' }).click()
   await page.getByLabel('Type south to confirm').fill('south')
   await page.getByRole('button', { name: 'Confirm and lower the votes' }).click()

@@ -37,7 +37,7 @@ test('one press sets up all nodes and leads back, and others switch container up
   await expect(page.getByRole('region', { name: 'SSH access' })).toContainText('Done')
 
   await test.step('a QDevice is set up by SSH, votes, and is removed', async () => {
-    await navigate(page, '/c/stale-locks/quorum')
+    await navigate(page, '/c/stale-locks/cluster/quorum')
     await page.getByRole('link', { name: 'Set up QDevice' }).click()
     await page.getByLabel('Address of the external host').fill('192.168.1.9')
     await page.getByRole('button', { name: 'Show plan' }).click()
@@ -49,7 +49,7 @@ test('one press sets up all nodes and leads back, and others switch container up
     await page.getByRole('button', { name: 'Set up QDevice on 192.168.1.9' }).click()
     await expect(headline(page)).toHaveText('The QDevice on 192.168.1.9 is set up')
 
-    await navigate(page, '/c/stale-locks/quorum')
+    await navigate(page, '/c/stale-locks/cluster/quorum')
     await expect(page.getByText('QDevice connected and voting')).toBeVisible({ timeout: 60_000 })
     await page.getByRole('link', { name: 'Remove QDevice' }).click()
     await page.getByLabel('Type “pvecm qdevice remove” to confirm').fill('pvecm qdevice remove')

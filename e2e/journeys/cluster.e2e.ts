@@ -65,6 +65,6 @@ test('a standalone node becomes a cluster, and another one joins it with its gue
   await expect(page.getByRole('link', { name: 'joinable' })).toBeVisible()
   await expect(page.getByRole('link', { name: 'second' })).toHaveCount(0)
 
-  await navigate(page, '/c/joinable/quorum')
+  await navigate(page, '/c/joinable/cluster/quorum')
   await expect(headline(page)).toHaveText(/^Quorate/)
 })

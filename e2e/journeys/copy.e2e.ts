@@ -20,7 +20,7 @@ test('a downloaded copy of the cluster contains no names', async ({ page, signIn
   expect(world.guests.map(({ vmid }: { vmid: number }) => vmid)).toEqual([101, 102, 301, 302])
 
   // The demo does not offer to start another demo.
-  await navigate(page, '/c/ghost-node/quorum')
+  await navigate(page, '/c/ghost-node/cluster/quorum')
   await expect(page.getByRole('heading', { level: 1 })).toContainText('Quorate')
   await expect(page.getByText('on a copy')).toHaveCount(0)
 })

@@ -33,7 +33,7 @@ test.describe('a shutdown that the guest ignores', () => {
     await mail.getByRole('heading').getByRole('button').click()
     await expect(page.getByText('the owner is on the way').first()).toBeVisible()
 
-    await navigate(page, '/c/hung-shutdown/guests/101?do=diagnose')
+    await navigate(page, '/c/hung-shutdown/guests/101/diagnose')
     await expect(page.getByText('Guest ignores the shutdown request')).toBeVisible()
     await expect(page.getByText('--overrule-shutdown 1')).toBeVisible()
     await expect(page.getByText(/\brm .*\/var\/lock/)).toHaveCount(0)

@@ -28,7 +28,7 @@ test('a USB device is passed through with its consequences shown first, and a sn
   page,
   openSignedIn,
 }) => {
-  await openSignedIn(page, '/c/home-lab/guests/105/hardware?edit=add-device')
+  await openSignedIn(page, '/c/home-lab/guests/105/attach')
   await page.getByRole('link', { name: 'USB', exact: true }).click()
   await page.getByRole('radio', { name: /zigbee/ }).check()
   await expect(page.getByText('The guest can be migrated only while stopped, and only to birch')).toBeVisible()

@@ -15,7 +15,7 @@ test('a user with access to two guests sees and starts them, and sees no nodes o
   expect(await accessibilityViolations(page)).toEqual([])
   expect(await fitsViewportWidth(page)).toBe(true)
   const cluster = new URL(page.url()).pathname.replace(/\/mine$/, '')
-  for (const place of ['', '/nodes', '/storage', '/quorum', '/guests']) {
+  for (const place of ['', '/nodes', '/storage', '/cluster/quorum', '/guests']) {
     await navigate(page, `${cluster}${place}`)
     await expect(page).toHaveURL(/\/mine$/)
   }

@@ -97,7 +97,7 @@ test.describe('an administrator who is not root', () => {
     let isRefused = true
     await page.routeWebSocket(/consoles/, (socket) => (isRefused ? socket.close() : socket.connectToServer()))
     await signIn(page, 'lena@pve')
-    await navigate(page, '/c/two-nodes-one-down/quorum')
+    await navigate(page, '/c/two-nodes-one-down/cluster/quorum')
     await page.getByRole('button', { name: 'Let north work alone' }).click(soon)
     await page.getByLabel('Type south to confirm').fill('south')
     await page.keyboard.press('Enter')

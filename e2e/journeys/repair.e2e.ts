@@ -84,7 +84,7 @@ test.describe('corosync.conf', () => {
   test.use({ scenario: 'maintenance' })
 
   test('votes and links are edited in a form, and the plan shows the difference', async ({ page, openSignedIn }) => {
-    await openSignedIn(page, '/c/maintenance/quorum')
+    await openSignedIn(page, '/c/maintenance/cluster/quorum')
     await page.getByRole('button', { name: 'Edit links and votes' }).click()
     const alder = page.getByRole('group', { name: 'alder' })
     await alder.getByLabel('Votes').fill('2')

@@ -51,19 +51,7 @@ const home = createRoute({
 })
 
 /** Pages that are of no use without permission to see the cluster itself. */
-const clusterPlaces = new Set([
-  '',
-  'nodes',
-  'storage',
-  'cluster',
-  'quorum',
-  'findings',
-  'rules',
-  'history',
-  'health',
-  'updates',
-  'backups',
-])
+const clusterPlaces = new Set(['', 'nodes', 'storage', 'cluster', 'findings', 'rules', 'history', 'updates', 'backups'])
 
 const cluster = createRoute({
   getParentRoute: () => inside,
@@ -119,15 +107,6 @@ const guest = createRoute({
   getParentRoute: () => cluster,
   path: 'guests/$vmid/{-$tab}',
   validateSearch: search.guestSearch,
-  beforeLoad: ({ params, search: given }) => {
-    if (given.edit === 'add-device' || given.edit === 'add-folder')
-      throw redirect({
-        ...paths.attach(params.cluster, params.vmid),
-        search: given.edit === 'add-folder' ? { kind: 'directory' } : {},
-        replace: true,
-      })
-    if (given.do === 'diagnose') throw redirect({ ...paths.diagnose(params.cluster, params.vmid), replace: true })
-  },
   loader: ({ params }) =>
     void loadGuestPage().then(
       (found) => found.prefetchGuestPage(params.cluster, params.vmid, params.tab),
@@ -201,7 +180,6 @@ const clusterPages = [
     'BackupFilesPage',
     search.backupFilesSearch,
   ),
-  clusterPage('quorum', () => import('./pages/cluster/ClusterPage.tsx'), 'ClusterPage'),
   clusterPage('history', () => import('./pages/history/HistoryPage.tsx'), 'HistoryPage', search.historySearch),
   clusterPage(
     'versions',
@@ -210,7 +188,6 @@ const clusterPages = [
     search.versionsSearch,
   ),
   clusterPage('versions/$of', () => import('./pages/versions/VersionsPage.tsx'), 'VersionsPage', search.versionsSearch),
-  clusterPage('health', () => import('./pages/cluster/ClusterPage.tsx'), 'HealthPage'),
   clusterPage('updates/{-$tab}', () => import('./pages/updates/UpdatesPage.tsx'), 'UpdatesPage'),
   clusterPage('activity', () => import('./pages/activity/ActivityPage.tsx'), 'ActivityPage', search.activitySearch),
   clusterPage('findings', () => import('./pages/findings/FindingsPage.tsx'), 'FindingsPage', search.findingsSearch),

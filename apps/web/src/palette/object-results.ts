@@ -87,7 +87,8 @@ function pagesOfGuest(t: T, cluster: string, guest?: GuestRow): PageTab[] {
     ...settings.map(({ id: key, tab, label }) => ({
       key,
       label: label(t),
-      link: { ...paths.guest(cluster, id, tab), search: { edit: key } },
+      link:
+        key === 'add-device' ? paths.attach(cluster, id) : { ...paths.guest(cluster, id, tab), search: { edit: key } },
     })),
     ...(guest?.template ? [] : symptoms).map((symptom) => ({
       key: `symptom-${symptom}`,

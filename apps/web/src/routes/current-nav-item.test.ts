@@ -5,7 +5,7 @@ test.each([
   ['/c/lab', undefined, 'overview'],
   ['/c/lab/guests/105/hardware', undefined, 'guests'],
   ['/c/lab/guests/templates', undefined, 'templates'],
-  ['/c/lab/quorum', undefined, 'cluster'],
+  ['/c/lab/cluster/quorum', undefined, 'cluster'],
   ['/c/lab/updates', undefined, 'updates'],
   ['/c/lab/versions/guest', undefined, 'history'],
   ['/c/lab/runs/12', undefined, 'history'],

@@ -9,8 +9,6 @@ const bySegment = new Map<string, NavItemKey>([
   ['nodes', 'nodes'],
   ['storage', 'storage'],
   ['cluster', 'cluster'],
-  ['quorum', 'cluster'],
-  ['health', 'cluster'],
   ['backups', 'backups'],
   ['backup-files', 'backups'],
   ['updates', 'updates'],

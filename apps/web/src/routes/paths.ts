@@ -1,7 +1,7 @@
 import type { VersionKind, RunbookId } from '@steward/contracts'
 import type { planSearch } from './search.ts'
 import type { ScheduleSearch } from './search.ts'
-import type { BackupTab, GuestTab, NodeTab, StorageTab } from './tabs.ts'
+import type { BackupTab, ClusterTab, GuestTab, NodeTab, StorageTab } from './tabs.ts'
 
 type PlanSearch = ReturnType<typeof planSearch>
 type AskSearch = {
@@ -48,7 +48,6 @@ export const paths = {
     ({ to: '/c/$cluster/nodes/$node/{-$tab}', params: { cluster, node, tab: segmentOf(tab) } }) as const,
   nodeLog: (cluster: string, node: string, search: { unit?: string; q?: string; at?: string }) =>
     ({ to: '/c/$cluster/nodes/$node/{-$tab}', params: { cluster, node, tab: 'log' }, search }) as const,
-  health: (cluster: string) => ({ to: '/c/$cluster/health', params: { cluster } }) as const,
   updates: (cluster: string, tab?: 'packages' | 'repositories' | 'history') =>
     ({ to: '/c/$cluster/updates/{-$tab}', params: { cluster, tab } }) as const,
   storages: (cluster: string) => ({ to: '/c/$cluster/storage', params: { cluster } }) as const,
@@ -57,7 +56,7 @@ export const paths = {
       to: '/c/$cluster/storage/$node/$storage/{-$tab}',
       params: { cluster, node, storage, tab: segmentOf(tab) },
     }) as const,
-  cluster: (cluster: string, tab?: 'ha' | 'power' | 'users' | 'pools' | 'firewall' | 'options') =>
+  cluster: (cluster: string, tab?: ClusterTab) =>
     ({ to: '/c/$cluster/cluster/{-$tab}', params: { cluster, tab } }) as const,
   backups: (cluster: string, tab?: Exclude<BackupTab, 'jobs'>) =>
     ({ to: '/c/$cluster/backups/{-$tab}', params: { cluster, tab } }) as const,
@@ -67,7 +66,6 @@ export const paths = {
   firstBackup: (cluster: string) => ({ to: '/c/$cluster/backups/setup', params: { cluster } }) as const,
   backupFiles: (cluster: string, search: { node?: string; volume?: string; path?: string }) =>
     ({ to: '/c/$cluster/backup-files', params: { cluster }, search }) as const,
-  quorum: (cluster: string) => ({ to: '/c/$cluster/quorum', params: { cluster } }) as const,
   history: (cluster: string) => ({ to: '/c/$cluster/history', params: { cluster } }) as const,
   /** The settings history. `id`: VMID, node or storage. */
   allVersions: (cluster: string) => ({ to: '/c/$cluster/versions', params: { cluster } }) as const,

@@ -26,8 +26,8 @@ export const firstBackupSearch = picked('storage', 'vmid')
 /** `path`: a directory in the backup, in base64. */
 export const backupFilesSearch = pickedUpTo(5500)('node', 'volume', 'path')
 export const findingsSearch = picked('q', 'severity', 'state', 'area', 'id')
-/** `edit`: the setting whose row is open. `do=diagnose` is the former address of the Diagnose page. */
-export const guestSearch = picked('tab', 'span', 'days', 'edit', 'do', 'from', 'port', 'application')
+/** `edit`: the setting whose row is open. */
+export const guestSearch = picked('tab', 'span', 'days', 'edit', 'from', 'port', 'application')
 /** `at`: the past time (Unix seconds) at which the guest was slow. */
 export const diagnoseSearch = picked('symptom', 'at', 'timeframe')
 /** `replace`: the setting that is chosen again, such as `dev0`. */

@@ -15,7 +15,7 @@ export const tabsOfCluster = (t: T, cluster: string): PageTab[] =>
   clusterTabs.map((key) => ({
     key,
     label: t(`shell:tab-${key}`),
-    link: key === 'quorum' || key === 'health' ? paths[key](cluster) : paths.cluster(cluster, key),
+    link: paths.cluster(cluster, key),
   }))
 
 export const tabsOfBackups = (t: T, cluster: string): PageTab[] =>

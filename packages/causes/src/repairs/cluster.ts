@@ -1,8 +1,8 @@
 import type { InputOf } from '@steward/contracts'
 import { form, page, plan, type RepairBuilder } from './builders.ts'
 
-export const repairQuorum = page(['What to do', '处理方法'], 'quorum')
-export const showClusterLinks = page(['Show cluster links', '查看集群链路'], 'quorum')
+export const repairQuorum = page(['What to do', '处理方法'], 'cluster/quorum')
+export const showClusterLinks = page(['Show cluster links', '查看集群链路'], 'cluster/quorum')
 export const repairNode = page(['What to do', '处理方法'], 'nodes/{{node}}')
 export const showNodeLoad = page(['Show top guests', '查看占用最高的客户机'], 'nodes/{{node}}')
 export const showJournal = page(['Show log', '查看日志'], 'nodes/{{node}}/log')

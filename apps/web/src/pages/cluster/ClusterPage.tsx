@@ -18,7 +18,6 @@ export function ClusterPage() {
   if (tab === 'power') return <PowerPage />
   return tab === 'users' ? <UsersPage /> : <Page tab={tab} />
 }
-export const HealthPage = () => <Page tab="health" />
 
 function Page({ tab }: { tab: ClusterTab }) {
   const t = useT()

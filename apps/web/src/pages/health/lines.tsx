@@ -86,7 +86,7 @@ export function NetworkLines() {
   })
   return (
     <ul className="text-sm">
-      <Line name={<Link {...paths.quorum(cluster)}>{t('shell:quorum')}</Link>}>
+      <Line name={<Link {...paths.cluster(cluster, 'quorum')}>{t('shell:quorum')}</Link>}>
         {clusterStatus ? t(`cluster:head-${clusterStatus.quorum.state}`) : '…'}
       </Line>
       {nodes.map((node, at) => {

@@ -100,7 +100,7 @@ function WhatToDo({ node, loss, children }: Props) {
       {quorate === false && (
         <Notice tone="critical">
           {t('node:lostNoQuorum')}{' '}
-          <Link {...paths.quorum(cluster)} className="link">
+          <Link {...paths.cluster(cluster, 'quorum')} className="link">
             {t('cluster:toQuorum')}
           </Link>
         </Notice>

@@ -85,7 +85,7 @@ export function OverviewSummaries({ clusterData, now, brief, headline }: Props) 
         headline !== 'quorum-split' && (
           <Answer
             label={t(quorum.state === 'lost' || quorum.state === 'split' ? 'overview:quorum' : 'overview:loss')}
-            link={paths.quorum(cluster)}
+            link={paths.cluster(cluster, 'quorum')}
             text={summarizeNodeLoss(t, quorum, memoryHeadroomOf(clusterData.nodes), quorumTone)}
           >
             <Voters quorum={quorum} />
