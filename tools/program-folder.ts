@@ -10,24 +10,12 @@ import { copyNodeRuntime } from './packaging/node-runtime.ts'
  */
 const root = join(import.meta.dirname, '..')
 
-/** Entry points of earlier releases, kept because users call them from units, compose files and their own scripts. */
-const earlier = {
-  'apps/bff/src/main.ts': "import '../../../lib/server.js'",
-  'apps/bff/src/restore.ts': "process.argv.splice(2, 0, 'restore')\nawait import('../../../lib/steward.js')",
-  'tools/demo.ts': "process.argv.splice(2, 0, 'demo')\nawait import('../lib/steward.js')",
-  'tools/health-check.mjs': "import '../health-check.mjs'",
-}
-
 /** `node` is a directory with `bin/node` and `LICENSE` to include. */
 type Options = { node?: string; architectures?: readonly string[] }
 
 export function writeProgramDirectory(to: string, { node, architectures = [process.arch] }: Options = {}): void {
   cpSync(join(root, 'dist/steward'), to, { recursive: true, filter: (path) => !path.endsWith('.made-of') })
   copySqlite(join(to, 'node_modules/better-sqlite3'), architectures)
-  for (const [name, text] of Object.entries(earlier)) {
-    mkdirSync(dirname(join(to, name)), { recursive: true })
-    writeFileSync(join(to, name), `${text}\n`)
-  }
   if (node !== undefined) copyNode(node, to)
   chmodSync(join(to, 'steward.mjs'), 0o755)
   normalizeModes(to)

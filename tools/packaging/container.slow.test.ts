@@ -69,7 +69,7 @@ test('the start command of the image serves from a production install', async ()
   })
   expect((await fetch(`${url}/healthz`)).status).toBe(200)
   expect((await fetch(`${url}/readyz`)).status).toBe(503)
-  const check = execFileSync(process.execPath, [join(copy, 'tools/health-check.mjs')], {
+  const check = execFileSync(process.execPath, [join(copy, 'health-check.mjs')], {
     env: { STEWARD_PORT: new URL(url).port },
   })
   expect(check.toString()).toBe('')

@@ -3,8 +3,8 @@ import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node
 import { join } from 'node:path'
 
 /**
- * Node needs libatomic, which a minimal Debian lacks. The package cannot depend on it: the update.sh that users already
- * have installs with dpkg alone, also in containers without internet.
+ * Node needs libatomic, which a minimal Debian lacks. The package does not depend on it, because it must also
+ * install where there is no internet.
  */
 const nodeCommand = `#!/bin/sh
 runtime=$(dirname "$(readlink -f "$0")")/runtime

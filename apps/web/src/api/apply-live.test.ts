@@ -66,9 +66,15 @@ test('a patch for an older version of a list is ignored', () => {
 
 test('a hello with other versions makes lists be read again', () => {
   const { client, isStale } = holding(1)
-  applyLiveMessage(client, 'home', { type: 'hello', now: 100, versions, build: 'a' })
+  applyLiveMessage(client, 'home', { type: 'hello', now: 100, versions, build: 'a', readAt: null })
   expect(isStale()).toBe(false)
-  applyLiveMessage(client, 'home', { type: 'hello', now: 100, versions: { ...versions, nodes: 2 }, build: 'a' })
+  applyLiveMessage(client, 'home', {
+    type: 'hello',
+    now: 100,
+    versions: { ...versions, nodes: 2 },
+    build: 'a',
+    readAt: null,
+  })
   expect(isStale()).toBe(true)
 })
 
@@ -79,7 +85,7 @@ test('a hello says how old the lists are, so that a new page need not wait for t
 
 test('a list that was under way when its patch came is read again', () => {
   const client = new QueryClient()
-  applyLiveMessage(client, 'late', { type: 'hello', now: 100, versions, build: 'a' })
+  applyLiveMessage(client, 'late', { type: 'hello', now: 100, versions, build: 'a', readAt: null })
   applyLiveMessage(client, 'late', patch(1, 2))
   const late = ['listNodes', { params: { cluster: 'late' } }]
   client.setQueryData<CollectionReply<NodeRow>>(late, { version: 1, readAt: 100, rows: [] })
@@ -91,7 +97,7 @@ test('after a pause the quorum and the connection are read again', () => {
   const client = new QueryClient()
   const statusKey = ['readCluster', { params: { cluster: 'home' } }]
   client.setQueryData(statusKey, { id: 'home' })
-  applyLiveMessage(client, 'home', { type: 'hello', now: 100, versions, build: 'a' })
+  applyLiveMessage(client, 'home', { type: 'hello', now: 100, versions, build: 'a', readAt: null })
   expect(client.getQueryState(statusKey)?.isInvalidated).toBe(true)
 })
 

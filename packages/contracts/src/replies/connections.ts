@@ -13,7 +13,6 @@ export const CertificateDetails = z
     altNames: z.array(z.string()),
     selfSigned: z.boolean(),
     trusted: z.boolean().describe("The system's certificate store trusts the certificate for this host name."),
-    trustedBySystem: z.boolean().exactOptional().describe('The same as `trusted`.'),
   })
   .describe("What a user needs in order to decide whether to trust a node's certificate. Dates are Unix seconds.")
 export type CertificateDetails = z.infer<typeof CertificateDetails>

@@ -74,11 +74,7 @@ export const LiveMessage = z
         now: z.number().describe("The server's clock."),
         versions: z.record(CollectionName, z.int()).describe('The versions to which the next patches apply.'),
         build: z.string(),
-        readAt: z
-          .number()
-          .nullable()
-          .exactOptional()
-          .describe('When the lists were last read; null if never. Absent from older servers.'),
+        readAt: z.number().nullable().describe('When the lists were last read; null if never.'),
       })
       .describe('The first message of a stream.'),
     z.object({ type: z.literal('patch'), collection: CollectionName, patch: ListPatch }),

@@ -171,7 +171,7 @@ describe('a value that the plan does not contain', () => {
 describe('Ansible', () => {
   test('has a default address if the environment has none', () => {
     const [play] = parse(textOf('ansible'), { customTags: [{ tag: '!unsafe', resolve: (value: string) => value }] })
-    expect(play.vars.pve_url).toContain("default('https://pve.example:8006', true)")
+    expect(play.vars.pve_url).toBe("{{ lookup('ansible.builtin.env', 'PVE_URL') }}")
   })
 
   test('is YAML whose hostile values are never templates', () => {

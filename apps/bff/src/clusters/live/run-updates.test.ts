@@ -29,11 +29,9 @@ test('many saves become one message, with the runs and whether the list has chan
   vi.advanceTimersByTime(500)
   publish(record({ state: 'succeeded', endedAt: 1 }))
   vi.advanceTimersByTime(500)
-  expect(sent.filter(({ type }) => type === 'runs')).toEqual([
+  expect(sent).toEqual([
     { type: 'runs', ids: [7, 8, 3], listed: true, justStarted: true },
     { type: 'runs', ids: [7], listed: false, justStarted: true },
     { type: 'runs', ids: [7], listed: true },
   ])
-  // Programs written for earlier releases wait for this message.
-  expect(sent.filter(({ type }) => type !== 'runs')).toEqual(Array(3).fill({ type: 'changed', topic: 'runs' }))
 })

@@ -31,8 +31,6 @@ export function createRunUpdatePublisher(publish: (message: LiveMessage) => void
     timer ??= setTimeout(
       () => {
         publish({ type: 'runs', ids: [...changed], listed, ...(justStarted && { justStarted }) })
-        // The message of earlier releases, which programs wait for.
-        publish({ type: 'changed', topic: 'runs' })
         changed.clear()
         listed = false
         justStarted = true
