@@ -4,11 +4,12 @@ import { errorCodes, passThrough } from '@steward/contracts'
 import { listEndpoints, type RouteAccess } from '@steward/contracts/schemas'
 import { pveCalls, pveValidationMethods, versionDifferences } from '@steward/pve-client'
 import { resourceSources } from '@steward/runbooks'
+import { dispatcherScript } from '../apps/bff/src/channel/dispatcher.ts'
 import { migrations } from '../apps/bff/src/data/store/migrations/migrations.ts'
 import { causesPage } from './generate/causes-page.ts'
+import { documentedRoutesModule, publicEndpointNames } from './generate/documented-routes.ts'
+import { publicInterface, readSnapshot, snapshotFile } from './generate/public-interface.ts'
 import { resourceCatalog } from './generate/resource-catalog.ts'
-import { joinShellSources } from './generate/shell-sources.ts'
-import { guestScriptModule, joinGuestScript, scriptParts } from './generate/guest-script.ts'
 import { inlineCode, generatedPage, markdownTable } from './generate/markdown.ts'
 import { pveWrites } from './generate/pve-writes.ts'
 import { releaseNotesPage } from './generate/release-notes-page.ts'
@@ -17,7 +18,7 @@ import { runbookInputs } from './generate/runbook-inputs.ts'
 import { textPlaces } from './generate/text-places.ts'
 
 /**
- * Writes docs/generated, the list of rules, the guests' update script, the dispatcher, a copy of the lockfile, and the version in the deployment
+ * Writes docs/generated, the list of rules, a copy of the lockfile, and the version in the deployment
  * files. With `--check`, it fails and names the files that were out of date.
  */
 const root = join(import.meta.dirname, '..')
@@ -31,6 +32,8 @@ const accessLabels: Record<RouteAccess, string> = {
   embed: 'embed key',
   webhook: 'PVE’s notification key',
 }
+
+const publicNames = publicEndpointNames()
 
 const pages: Record<string, string> = {
   'causes.md': causesPage(),
@@ -49,14 +52,15 @@ const pages: Record<string, string> = {
   ),
   'endpoints.md': generatedPage(
     'Endpoints',
-    'Requests other than GET must not come from another site, and need the header `x-steward` unless they have an API token. An administrator has Sys.Modify on `/`; during the initial setup, the setup code is enough. See [API](../api.md).',
+    'Requests other than GET must not come from another site, and need the header `x-steward` unless they have an API token. An administrator has Sys.Modify on `/`; during the initial setup, the setup code is enough. Internal endpoints serve the web app, and [may change](../compatibility.md) in any release. See [API](../api.md).',
     `${markdownTable(
-      ['Name', 'Method', 'Path', 'Access', 'Summary'],
+      ['Name', 'Method', 'Path', 'Access', 'Use', 'Summary'],
       listEndpoints().map((endpoint) => [
         endpoint.name,
         endpoint.method,
         inlineCode(endpoint.path),
         accessLabels[endpoint.access],
+        publicNames.has(endpoint.name) ? 'public' : 'internal',
         endpoint.summary,
       ]),
     )}\n\n## Passed on to PVE\n\n\`GET /api/clusters/:cluster/pve/…\` with the user’s own ticket.\n\n${markdownTable(
@@ -120,20 +124,11 @@ put(join(root, 'packages/contracts/src/generated/runbooks.ts'), runbookInputs())
 put(join(root, 'packages/contracts/src/generated/resources.ts'), resourceCatalog())
 put(join(root, 'packages/contracts/src/generated/text-places.ts'), textPlaces())
 put(join(root, 'packages/runbooks/src/generated/pve-writes.ts'), pveWrites())
+put(join(root, 'packages/contracts/src/generated/documented-endpoints.ts'), documentedRoutesModule())
+// Lines are only added here. A test fails for one that no longer holds.
+put(snapshotFile, `${[...new Set([...readSnapshot(), ...publicInterface()])].toSorted().join('\n')}\n`)
 
-const guestUpdate = join(root, 'packages/runbooks/src/guest-update/script')
-const guestScript = joinGuestScript(join(guestUpdate, 'source'))
-for (const { file, name, without } of scriptParts)
-  put(
-    join(guestUpdate, 'generated', file),
-    guestScriptModule(name, joinGuestScript(join(guestUpdate, 'source'), without)),
-  )
-
-const channel = join(root, 'apps/bff/src/channel')
-put(
-  join(channel, 'steward-dispatch.sh'),
-  joinShellSources(join(channel, 'dispatcher')).replace('#> guest script\n', () => guestScript),
-)
+put(join(root, 'apps/bff/src/channel/steward-dispatch.sh'), dispatcherScript)
 
 // npm drops the lockfile from a package that it installs from a git URL, so `build-once.mjs` needs this copy.
 put(join(root, 'tools/generated/pnpm-lock.yaml'), readFileSync(join(root, 'pnpm-lock.yaml'), 'utf8'))

@@ -24,7 +24,6 @@ export function textPlaces(): string {
     basePath: '',
     cookies: { session: '', board: '' },
     runbookInputs: {},
-    toActionInput: (action) => action,
   })
   const print = (schema: JsonSchema | undefined) =>
     JSON.stringify(Object.fromEntries(placesIn(schema, components.schemas)))

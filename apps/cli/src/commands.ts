@@ -23,7 +23,7 @@ const host = () => new Option('--host <address>', 'the address to listen on: 0.0
 const dataDir = () => new Option('--data-dir <folder>', 'the directory with the database and the key')
 const passwordFile = () => new Option('--password-file <file>', 'a file with the password, instead of typing it')
 
-function createProgram(): Command {
+export function createProgram(): Command {
   const program = new Command('steward')
     .description('Steward monitors Proxmox VE clusters, explains problems and fixes them safely.')
     .configureHelp({ subcommandTerm: (command) => `steward ${command.name()} ${usageOf(command)}`.trim() })

@@ -1,4 +1,5 @@
 import { errorCodes } from '../errors.ts'
+import { documentedEndpoints } from '../generated/documented-endpoints.ts'
 import * as replies from '../replies/index.ts'
 import { areaNames, listEndpoints, type Endpoint, type RouteArea } from '../schemas/index.ts'
 import { schemaRef, toJsonSchemas } from './json-schemas.ts'
@@ -12,8 +13,6 @@ export type OpenApiOptions = {
   cookies: CookieNames
   /** The input schema of each runbook, by ID. */
   runbookInputs: Readonly<Record<string, JsonSchema>>
-  /** Converts a schedule's action as it is stored to the one that requests send. */
-  toActionInput: (action: JsonSchema) => JsonSchema
 }
 
 const areaDescriptions: Readonly<Record<RouteArea, string>> = {
@@ -51,7 +50,7 @@ const introduction = [
     'poll `readRun` until `endedAt` is set or `state` is `needs-attention`.',
   'Messages, problems and errors have a sentence in `text`: in English, or in Simplified Chinese with ' +
     '`Accept-Language: zh-CN`. Times are Unix seconds and sizes are bytes, unless a description names another unit. ' +
-    'Later releases may add fields and enum values, so ignore unknown ones.',
+    'Later releases may add fields and enum values, so ignore unknown ones. An unknown field in a request is an error.',
 ].join('\n\n')
 
 const json = 'application/json'
@@ -59,13 +58,7 @@ const endpointParts = ['params', 'query', 'body', 'response'] as const
 type EndpointSchemas = { [Part in (typeof endpointParts)[number]]?: JsonSchema | undefined }
 
 /** Generates the OpenAPI document from the same schemas that validate requests and define the types of responses. */
-export function buildOpenApi({
-  version,
-  basePath,
-  cookies,
-  runbookInputs,
-  toActionInput,
-}: OpenApiOptions): OpenApiDocument {
+export function buildOpenApi({ version, basePath, cookies, runbookInputs }: OpenApiOptions): OpenApiDocument {
   const endpoints = listEndpoints()
   // An endpoint's own schemas are converted in the same pass, so that they refer to the named ones.
   const own = endpoints.flatMap((endpoint) =>
@@ -98,7 +91,6 @@ export function buildOpenApi({
         ...converted.named,
         ...Object.fromEntries(Object.entries(runbookInputs).map(([id, input]) => [inputName(id), input])),
         RunRequest: runRequest(runbookInputs),
-        ScheduleActionInput: { oneOf: converted.named['ScheduleAction']?.oneOf?.map(toActionInput) ?? [] },
       },
       responses: {
         BadRequest: errorResponse(400),
@@ -134,22 +126,25 @@ function errorResponse(status?: number): ApiResponse {
   }
 }
 
+const internalNote = 'Internal: it serves the web app, and may change in any release.'
+
 function operationOf(endpoint: Endpoint, { params, query, body, response = {} }: EndpointSchemas): ApiOperation {
   const { name, summary, area, access, method, rawBody, mediaType = json, statuses = [200] } = endpoint
   const error = (component: string) => ({ $ref: `#/components/responses/${component}` })
-  const content = body
-    ? { [json]: { schema: withRunRequest(withActionInput(body)) } }
-    : rawBody && { [rawBody]: { schema: {} } }
+  const content = body ? { [json]: { schema: withRunRequest(body) } } : rawBody && { [rawBody]: { schema: {} } }
   const responseFor = (status: number): ApiResponse =>
     bodiless[status] ?? {
       description: status === 200 ? 'Success.' : 'The check failed.',
       content: { [mediaType]: { schema: response } },
     }
+  const security = securityOf(endpoint)
+  const isInternal = access !== 'token' && !documentedEndpoints.has(name)
   return {
     operationId: name,
     summary,
     tags: [area],
-    ...securityOf(endpoint),
+    ...security,
+    ...(isInternal && { 'x-internal': true, description: `${security.description} ${internalNote}` }),
     parameters: [...parametersOf('path', params), ...parametersOf('query', query)],
     ...(content && { requestBody: { required: true, content } }),
     responses: {
@@ -173,11 +168,6 @@ function withRunRequest(body: JsonSchema): JsonSchema {
   if (!runbook || !input) return body
   const required = body.required?.filter((name) => name in properties) ?? []
   return { allOf: [schemaRef('RunRequest'), { ...body, properties, required }] }
-}
-
-function withActionInput(body: JsonSchema): JsonSchema {
-  if (!body.properties?.['recurrence']) return body
-  return { ...body, properties: { ...body.properties, action: schemaRef('ScheduleActionInput') } }
 }
 
 const parametersOf = (place: ApiParameter['in'], { properties = {}, required = [] }: JsonSchema = {}): ApiParameter[] =>

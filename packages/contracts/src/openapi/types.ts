@@ -20,6 +20,8 @@ export type ApiOperation = {
   description: string
   tags: [RouteArea]
   'x-access': RouteAccess
+  /** The endpoint serves the web app, and may change in any release. */
+  'x-internal'?: true
   security: Record<string, []>[]
   parameters: ApiParameter[]
   requestBody?: { required: true; content: ApiContent }

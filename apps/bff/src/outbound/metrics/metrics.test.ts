@@ -104,11 +104,14 @@ test('the metrics of prometheus-pve-exporter exist under the same names', async 
 
 const docs = join(import.meta.dirname, '../../../../../docs/monitoring')
 
-test('the alerts and the dashboard use only existing metrics', async () => {
+test('the alerts, the dashboard and their page use only existing metrics', async () => {
   const { body } = await read()
   const known = new Set([...body.matchAll(/^# TYPE (\S+)/gm)].map(([, name]) => name))
   const rules = readFileSync(join(docs, 'steward.rules.yml'), 'utf8')
   expect(parse(rules)).toMatchObject({ groups: [{ rules: expect.any(Array) }] })
-  const texts = [rules, readFileSync(join(docs, 'grafana-dashboard.json'), 'utf8')]
+  const texts = [
+    rules,
+    ...['grafana-dashboard.json', 'README.md'].map((file) => readFileSync(join(docs, file), 'utf8')),
+  ]
   for (const name of texts.join('\n').match(/\b(?:pve|steward)_[a-z_]+\b/g) ?? []) expect(known).toContain(name)
 })

@@ -17,6 +17,7 @@ export const apiReference = {
   accessAny: 'all',
   'access-public': 'Public',
   'access-session': 'Session',
+  internal: 'internal, may change',
   'access-token': 'API token',
   'access-admin': 'Administrator',
   'access-board': 'Board device',

@@ -19,6 +19,7 @@ export const apiReference = translationOf<typeof english>()({
   accessAny: '全部',
   'access-public': '公开',
   'access-session': '登录会话',
+  internal: '内部接口，可能变更',
   'access-token': 'API 令牌',
   'access-admin': '管理员',
   'access-board': '看板设备',

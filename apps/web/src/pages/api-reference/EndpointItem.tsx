@@ -10,13 +10,14 @@ type Props = { endpoint: ListedEndpoint; named: NamedSchemas }
 
 export function EndpointItem({ endpoint, named }: Props) {
   const t = useT()
-  const { method, path, summary, 'x-access': access } = endpoint
+  const { method, path, summary, 'x-access': access, 'x-internal': isInternal } = endpoint
   const head = (
     <>
       <code className="me-2">
         <b className="font-semibold">{method}</b> {path}
       </code>{' '}
-      <Badge kind={access === 'token' ? 'live' : 'ok'}>{t(`apiReference:access-${access}`)}</Badge>
+      <Badge kind={access === 'token' ? 'live' : 'ok'}>{t(`apiReference:access-${access}`)}</Badge>{' '}
+      {isInternal && <span className="text-ink-3">{t('apiReference:internal')}</span>}
       <span lang="en" className="block ps-3.5 text-ink-2">
         {summary}
       </span>
