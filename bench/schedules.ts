@@ -5,7 +5,7 @@ import type { RunningSteward } from './steward-process.ts'
 export function dailySnapshotAt(vmid: number, atMs: number): ScheduleDefinition {
   const at = new Date(atMs)
   return {
-    action: { kind: 'snapshot', guests: { vmids: [vmid] }, keepCount: 3, keepDays: null },
+    action: { kind: 'snapshot', guests: { vmids: [vmid] }, 'keep-last': 3, keepDays: null },
     recurrence: { cron: `${at.getUTCMinutes()} ${at.getUTCHours()} * * *`, timeZone: 'UTC' },
   }
 }

@@ -27,7 +27,7 @@ export const ScheduleAction = z.discriminatedUnion('kind', [
     .object({
       kind: z.literal('snapshot'),
       guests: GuestSelector,
-      keepCount: z
+      'keep-last': z
         .int()
         .min(1)
         .max(1000)
@@ -40,8 +40,8 @@ export const ScheduleAction = z.discriminatedUnion('kind', [
         .nullable()
         .describe('The age in days at which a snapshot is deleted; null for no limit.'),
     })
-    .refine(({ keepCount, keepDays }) => keepCount !== null || keepDays !== null, {
-      path: ['keepCount'],
+    .refine((action) => action['keep-last'] !== null || action.keepDays !== null, {
+      path: ['keep-last'],
       message: 'Set keep-last, keepDays or both.',
     })
     .describe('A snapshot expires when it exceeds either limit. At least one must be set.'),

@@ -125,7 +125,7 @@ planOf('guest-snapshot-delete', withSnapshot).declares({
   calls: ['DELETE /nodes/alder/qemu/101/snapshot/before'],
 })
 
-planOf('guest-snapshot-rotate', { input: { vmid, series: 'abcd', label: '2', keepCount: 1 } }).declares({
+planOf('guest-snapshot-rotate', { input: { vmid, series: 'abcd', label: '2', 'keep-last': 1 } }).declares({
   confirm: null,
   data: 'none',
   needs: ['VM.Snapshot /vms/101'],
@@ -285,7 +285,7 @@ planOf('backup-delete', { input: { node, volid: archive } }).declares({
 })
 
 planOf('backup-prune', {
-  input: { node, storage: 'nas', last: 1 },
+  input: { node, storage: 'nas', 'keep-last': 1 },
   files: [backup(20), backup(19)],
   'backup.toPrune': [archive],
 }).declares({

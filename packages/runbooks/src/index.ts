@@ -21,7 +21,6 @@ export {
   type ShellModeOf,
 } from './acts.ts'
 export { nodesJoinedByRun } from './cluster/join.ts'
-export { aliasesOf, apiNamesOf, resolveAliases, snapshotRetentionAliases, type Aliases } from './form/aliases.ts'
 export { isSecretValue, secret, TypedSecret, type Secret } from './form/fields.ts'
 export type { FormContext } from './form/field-types.ts'
 export { serializePlanIdentity, withoutBlock } from './engine/plan.ts'
@@ -43,7 +42,6 @@ export { commandText } from './channel/command-text.ts'
 export { type PveService, shellCommandNames, type ShellCommand, ZfsPoolName } from './channel/commands.ts'
 export { commandInput, dispatcherArguments } from './channel/dispatcher-arguments.ts'
 export * from './guest-update/script/index.ts'
-export { scriptText } from './guest-update/script/named-scripts.ts'
 export { pveServices } from './channel/services.ts'
 export {
   defineRunbook,

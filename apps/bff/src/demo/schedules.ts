@@ -8,7 +8,7 @@ type DemoRuns = Pick<Runs, 'schedules' | 'restoreTests' | 'testToken'>
 
 /** They leave alone the guests and the node that a visitor can break. */
 const schedules: readonly { action: ScheduleAction; cron: string }[] = [
-  { action: { kind: 'snapshot', guests: { vmids: [101] }, keepCount: 7, keepDays: null }, cron: '0 4 * * *' },
+  { action: { kind: 'snapshot', guests: { vmids: [101] }, 'keep-last': 7, keepDays: null }, cron: '0 4 * * *' },
   { action: { kind: 'restore-test', guests: { vmids: [101, 102, 104, 107] } }, cron: '0 5 * * 6' },
 ]
 

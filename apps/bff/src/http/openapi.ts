@@ -1,6 +1,6 @@
 import { buildOpenApi, type OpenApiDocument } from '@steward/contracts/openapi'
-import { findRunbook, batchRunbookId, runbooks, snapshotRetentionAliases } from '@steward/runbooks'
-import { describeInput, withAliases } from '@steward/runbooks/api-docs'
+import { findRunbook, batchRunbookId, runbooks } from '@steward/runbooks'
+import { describeInput } from '@steward/runbooks/api-docs'
 import { version } from '../version.ts'
 import type { Cookies } from './plugins/cookies.ts'
 
@@ -12,6 +12,5 @@ export function describeApi(basePath: string, cookies: Cookies): OpenApiDocument
     basePath,
     cookies: cookies.names,
     runbookInputs: Object.fromEntries(books.map((book) => [book.id, describeInput(book)])),
-    toActionInput: (action) => withAliases(action, snapshotRetentionAliases),
   })
 }

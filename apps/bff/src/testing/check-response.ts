@@ -1,5 +1,7 @@
 import type { ApiResponse, OpenApiDocument } from '@steward/contracts/openapi'
 import { Ajv2020 } from 'ajv/dist/2020.js'
+import { findRunbook } from '@steward/runbooks'
+import { assertKnownFields } from '../changes/runs/plan/parse-input.ts'
 import { describeApi } from '../http/openapi.ts'
 import { cookies } from '../http/plugins/cookies.ts'
 
@@ -32,6 +34,20 @@ function load() {
 }
 let loaded: ReturnType<typeof load> | undefined
 
+/** Pages send the requests in a reply back as they are: repairs, ways out, next steps, undos and the plan's own input. */
+function checkRequest(_key: string, value: unknown): unknown {
+  if (typeof value !== 'object' || value === null || !('runbook' in value) || typeof value.runbook !== 'string')
+    return value
+  const book = findRunbook(value.runbook)
+  try {
+    if (book && 'input' in value) assertKnownFields(book, value.input)
+    if (book && 'given' in value) assertKnownFields(book, value.given)
+  } catch (cause) {
+    throw new Error(`A reply offers an unknown field: ${JSON.stringify(value).slice(0, 500)}`, { cause })
+  }
+  return value
+}
+
 /** Throws unless the OpenAPI document describes this response. The test browser passes every response through here. */
 export function checkResponse(method: string, url: string, { statusCode, headers, body }: Response): void {
   const { document, templates } = (loaded ??= load())
@@ -54,7 +70,7 @@ export function checkResponse(method: string, url: string, { statusCode, headers
   const schema = response.content[mediaType]?.schema
   if (!schema) throw fail(`has the undocumented media type ${mediaType}`)
   if (mediaType !== 'application/json') return
-  const value: { code?: string; reason?: unknown } | null = JSON.parse(body)
+  const value: { code?: string; reason?: unknown } | null = JSON.parse(body, checkRequest)
   if (value?.code === 'bad-input' && !value.reason) throw fail('has no reason')
   const problems = schemaProblems(schema, value)
   if (problems.length > 0) throw fail(`does not match the OpenAPI document (${problems.join('; ')})`)

@@ -52,7 +52,6 @@ function typeOf(schema: JsonSchema): string {
 
 export function formatFields(schema: JsonSchema, t: Translate, prefix = ''): string[] {
   return [...fieldsOf(schema)].flatMap(([name, field]) => {
-    if (field.deprecated) return []
     const head = [`  ${prefix}${name}=${typeOf(field)}`]
     if (variantsOf(schema).every(({ required }) => required?.includes(name))) head.push(`(${t('required')})`)
     if (field.default !== undefined) head.push(`(${t('default', { value: JSON.stringify(field.default) })})`)

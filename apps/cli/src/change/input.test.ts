@@ -12,9 +12,7 @@ import { translatorFor } from './strings.ts'
 
 const t = translatorFor('en')
 const runbookInputs = Object.fromEntries(runbooks.map((book) => [book.id, describeInput(book)]))
-const schemas = runbooksIn(
-  buildOpenApi({ version: '1', basePath: '', cookies: Object({}), runbookInputs, toActionInput: (action) => action }),
-)
+const schemas = runbooksIn(buildOpenApi({ version: '1', basePath: '', cookies: Object({}), runbookInputs }))
 function inputOf(line: string) {
   const [id = '', ...args] = line.split(' ')
   return withArguments({}, args, schemas.get(id) ?? {}, t)
@@ -23,6 +21,8 @@ function inputOf(line: string) {
 test.each([
   ['guest-clones vmid=101 name=007 start=no tags=a,1', { vmid: 101, name: '007', start: false, tags: ['a', '1'] }],
   ['prepared-change input={"vmid":101}', { input: { vmid: 101 } }],
+  // The server refuses it, and names the nearest field.
+  ['guest-power vimd=101', { vimd: '101' }],
   ['guest-config memory=4G', { memory: 4096 }],
   ['guest-clones gib=1T name=4G', { gib: 1024, name: '4G' }],
   ['guest-clones tags=null keys=["a,b"]', { tags: null, keys: ['a,b'] }],
@@ -30,7 +30,6 @@ test.each([
 ])('%s gets the types of the API document', (line, input) => expect(inputOf(line)).toEqual(input))
 
 test.each([
-  ['guest-power vimd=101', /no field “vimd”.*vmid/],
   ['guest-power 101', /NAME=VALUE/],
   ['guest-power vmid=101 vmid=102', /vmid is given twice/],
   ['guest-clones tags=[a', /tags is not valid/],

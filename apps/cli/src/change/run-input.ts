@@ -22,7 +22,7 @@ export function parseInputFile(text: string, file: string, t: Translate): Fields
   throw new CommandError('badInput', t('not-fields', { file: place }))
 }
 
-/** Adds arguments such as `vmid=101` and `full.storage=nas` to an input. The server validates the values. */
+/** Adds arguments such as `vmid=101` and `moveDrive.to=scsi1` to an input. The server validates names and values. */
 export function withArguments(base: Fields, args: readonly string[], schema: JsonSchema, t: Translate): Fields {
   const seen = new Set<string>()
   return args.reduce((input, arg) => {
@@ -31,7 +31,7 @@ export function withArguments(base: Fields, args: readonly string[], schema: Jso
     if (seen.has(name)) throw new CommandError('badInput', t('field-twice', { name }))
     seen.add(name)
     const path = name.split('.')
-    const field = path.reduce((parent, key) => fieldIn(parent, key, t), schema)
+    const field = path.reduce(fieldIn, schema)
     if (isSecret(field)) throw new CommandError('badInput', t('secret-argument', { name }))
     try {
       return withValue(input, path, valueOf(text, field))
@@ -41,13 +41,11 @@ export function withArguments(base: Fields, args: readonly string[], schema: Jso
   }, base)
 }
 
-function fieldIn(parent: JsonSchema, name: string, t: Translate): JsonSchema {
-  const fields = fieldsOf(parent)
+function fieldIn(parent: JsonSchema, name: string): JsonSchema {
   const field =
-    fields.get(name) ?? variantsOf(parent).find((variant) => variant.additionalProperties)?.additionalProperties
-  if (field) return toSchema(field)
-  const names = [...fields].flatMap(([key, { deprecated }]) => (deprecated ? [] : key))
-  throw new CommandError('badInput', t('no-field', { name, fields: names.join(', ') }))
+    fieldsOf(parent).get(name) ??
+    variantsOf(parent).find((variant) => variant.additionalProperties)?.additionalProperties
+  return field ? toSchema(field) : { type: 'string' }
 }
 
 function withValue(parent: unknown, [key = '', ...rest]: readonly string[], value: unknown): Fields {

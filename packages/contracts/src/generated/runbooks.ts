@@ -12,15 +12,15 @@ export type RunbookInputs = {
   'application-update': { vmid: number; by?: "user" | "batch" | "schedule" | undefined; name: string; onFailure?: "ask" | "roll-back" | undefined }
   'backup-delete': { node: string; volid: string }
   'backup-job-add-guest': { id: string; vmid: number }
-  'backup-job-create': { which?: "all" | "some" | undefined; guests?: ReadonlyArray<number> | undefined; storage: string; days?: "daily" | "sun" | undefined; time: string; retention?: "own" | "storage" | undefined; recent?: number | undefined; weekly?: number | undefined; monthly?: number | undefined }
-  'backup-job-edit': { id: string; comment?: string | undefined; schedule?: string | undefined; storage?: string | undefined; mode?: "snapshot" | "suspend" | "stop" | undefined; guests?: ReadonlyArray<number> | undefined; allExcept?: ReadonlyArray<number> | undefined; pool?: string | undefined; bwlimit?: number | null | undefined; fleecingStorage?: string | null | undefined; keep?: { "keep-last"?: number | undefined; "keep-hourly"?: number | undefined; "keep-daily"?: number | undefined; "keep-weekly"?: number | undefined; "keep-monthly"?: number | undefined; "keep-yearly"?: number | undefined } | null | undefined }
+  'backup-job-create': { which?: "all" | "some" | undefined; vmids?: ReadonlyArray<number> | undefined; storage: string; days?: "daily" | "sun" | undefined; time: string; retention?: "own" | "storage" | undefined; "keep-daily"?: number | undefined; "keep-weekly"?: number | undefined; "keep-monthly"?: number | undefined }
+  'backup-job-edit': { id: string; comment?: string | undefined; schedule?: string | undefined; storage?: string | undefined; mode?: "snapshot" | "suspend" | "stop" | undefined; vmids?: ReadonlyArray<number> | undefined; allExcept?: ReadonlyArray<number> | undefined; pool?: string | undefined; bwlimit?: number | null | undefined; fleecingStorage?: string | null | undefined; retention?: "own" | "storage" | undefined; "keep-last"?: number | undefined; "keep-hourly"?: number | undefined; "keep-daily"?: number | undefined; "keep-weekly"?: number | undefined; "keep-monthly"?: number | undefined; "keep-yearly"?: number | undefined }
   'backup-job-pause': { id: string; paused?: boolean | undefined }
   'backup-job-remove': { id: string }
   'backup-job-run': { id: string }
   'backup-note': { node: string; volid: string; notes: string }
   'backup-protect': { node: string; volid: string; protected?: boolean | undefined }
   'backup-protect-former': { vmid: number }
-  'backup-prune': { storage: string; node: string; which?: "all" | "some" | undefined; guests?: ReadonlyArray<number> | undefined; last?: number | undefined; hourly?: number | undefined; daily?: number | undefined; weekly?: number | undefined; monthly?: number | undefined; yearly?: number | undefined }
+  'backup-prune': { storage: string; node: string; which?: "all" | "some" | undefined; vmids?: ReadonlyArray<number> | undefined; "keep-last"?: number | undefined; "keep-hourly"?: number | undefined; "keep-daily"?: number | undefined; "keep-weekly"?: number | undefined; "keep-monthly"?: number | undefined; "keep-yearly"?: number | undefined }
   'backup-restore': { from: string; archive: string; target: string; vmid?: number | undefined; name?: string | undefined; storage?: string | undefined; unique?: boolean | undefined; start?: boolean | undefined }
   'backup-tmpdir': { node: string; vmid?: number | undefined }
   'certificate-renew': { node: string; file: "pve-ssl.pem" | "pveproxy-ssl.pem" }
@@ -28,7 +28,7 @@ export type RunbookInputs = {
   'cluster-expected': { node: string }
   'cluster-join': { connection?: string | undefined; address: string; port?: number | undefined; fingerprint: string; password: string | { secret: string; id: string; fingerprint?: string | undefined; isUnusable?: true | undefined }; bring?: boolean | undefined; others?: ReadonlyArray<string> | undefined; clusterPassword: string | { secret: string; id: string; fingerprint?: string | undefined; isUnusable?: true | undefined } }
   'cluster-shutdown': {  }
-  'cluster-update': { guests?: "migrate" | "shutdown" | undefined; nodes?: ReadonlyArray<string> | undefined }
+  'cluster-update': { runningGuests?: "migrate" | "shutdown" | undefined; nodes?: ReadonlyArray<string> | undefined }
   'cluster-wake': { nodes: ReadonlyArray<string> }
   'container-clone-keys': { node: string; guests: ReadonlyArray<{ vmid: number; name: string }>; keys: ReadonlyArray<string>; keepHostKeys?: boolean | undefined }
   'container-create': { node: string; from?: "list" | "file" | undefined; source: string; listed?: string | undefined; file?: string | undefined; name: string; newid?: number | undefined; password?: string | { secret: string; id: string; fingerprint?: string | undefined; isUnusable?: true | undefined } | undefined; keys?: ReadonlyArray<string> | undefined; cores?: number | undefined; memory?: number | undefined; storage: string; gib: number; bridge: string; network?: "dhcp" | "fixed" | undefined; address?: string | undefined; gateway?: string | undefined; privileged?: boolean | undefined; nesting?: boolean | undefined; start?: boolean | undefined }
@@ -71,7 +71,7 @@ export type RunbookInputs = {
   'guest-boot-order': { vmid: number; disk?: string | null | undefined }
   'guest-cd': { vmid: number; drive?: string | undefined; media?: "iso" | "none" | undefined; source?: string | undefined; file?: string | undefined; boot?: boolean | undefined }
   'guest-clear-lock': { vmid: number }
-  'guest-clone': { vmid: number; newid: number; name: string; full?: { storage: string | null; format?: "qcow2" | undefined } | undefined; target?: string | undefined; pool?: string | undefined; lines?: { [key: string]: string } | undefined; detachAgentFile?: boolean | undefined; moveDrive?: { from: string; to: string; storage: string } | undefined; password?: string | { secret: string; id: string; fingerprint?: string | undefined; isUnusable?: true | undefined } | undefined; gib?: number | undefined; start?: boolean | undefined; wait?: boolean | undefined; keepHostKeys?: boolean | undefined; recheck?: true | undefined }
+  'guest-clone': { vmid: number; newid: number; name: string; copy?: "linked" | "full" | undefined; storage?: string | null | undefined; format?: "qcow2" | undefined; target?: string | undefined; pool?: string | undefined; lines?: { [key: string]: string } | undefined; detachAgentFile?: boolean | undefined; moveDrive?: { from: string; to: string; storage: string } | undefined; password?: string | { secret: string; id: string; fingerprint?: string | undefined; isUnusable?: true | undefined } | undefined; gib?: number | undefined; start?: boolean | undefined; wait?: boolean | undefined; keepHostKeys?: boolean | undefined; recheck?: true | undefined }
   'guest-clones': { vmid: number; name: string; count?: number | undefined; firstNumber?: number | undefined; first?: number | undefined; copy?: "linked" | "full" | undefined; storage?: string | undefined; spread?: boolean | undefined; nodes?: ReadonlyArray<string> | undefined; target?: string | undefined; fix?: boolean | undefined; pool?: string | undefined; cores?: number | undefined; memory?: number | undefined; gib?: number | undefined; tags?: ReadonlyArray<string> | null | undefined; user?: string | null | undefined; keys?: ReadonlyArray<string> | undefined; keepHostKeys?: boolean | undefined; password?: string | { secret: string; id: string; fingerprint?: string | undefined; isUnusable?: true | undefined } | undefined; ip?: string | undefined; gateway?: string | undefined; ip6?: string | undefined; gateway6?: string | undefined; auto6?: boolean | undefined; ip1?: string | undefined; nameserver?: string | undefined; domain?: string | undefined; start?: boolean | undefined }
   'guest-cloudinit': { vmid: number }
   'guest-cloudinit-custom': { vmid: number; agent?: boolean | undefined; packages?: string | undefined; commands?: string | undefined; timezone?: string | undefined; packageMirror?: string | undefined; keepHosts?: boolean | undefined; yaml?: string | undefined; yamlAs?: "vendor" | "user" | undefined; snippetStorage?: string | undefined; everyNode?: boolean | undefined }
@@ -119,7 +119,7 @@ export type RunbookInputs = {
   'guest-snapshot': { vmid: number; name: string; description?: string | undefined; memory?: boolean | undefined; within?: number | undefined }
   'guest-snapshot-delete': { vmid: number; name: string; force?: boolean | undefined; forRollbackTo?: string | undefined }
   'guest-snapshot-keep': { vmid: number; name: string }
-  'guest-snapshot-rotate': { vmid: number; series: string; label: string; keepCount?: number | null | undefined; keepDays?: number | null | undefined }
+  'guest-snapshot-rotate': { vmid: number; series: string; label: string; "keep-last"?: number | null | undefined; keepDays?: number | null | undefined }
   'guest-start-elsewhere': { vmid: number; target: string; start?: boolean | undefined }
   'guest-system-drive': { vmid: number; drive: "efi" | "tpm" | "cloudinit"; storage: string; secureBoot?: boolean | undefined; reboot?: boolean | undefined }
   'guest-update': { vmid: number; by?: "user" | "batch" | "schedule" | undefined }
@@ -168,7 +168,7 @@ export type RunbookInputs = {
   'node-notes': { node: string; notes: string; before: string }
   'node-power': { node: string; command: "reboot" | "shutdown"; empty?: true | undefined }
   'node-rebuild': { node: string; lost?: ReadonlyArray<string> | undefined; skip?: ReadonlyArray<number> | undefined; archives?: ReadonlyArray<string> | undefined; storage?: string | undefined; network?: boolean | undefined; firewall?: boolean | undefined; passwords?: { [key: string]: string | { secret: string; id: string; fingerprint?: string | undefined; isUnusable?: true | undefined } } | undefined; keys?: { [key: string]: string | { secret: string; id: string; fingerprint?: string | undefined; isUnusable?: true | undefined } } | undefined; join?: { address: string; port?: number | undefined; fingerprint: string; password: string | { secret: string; id: string; fingerprint?: string | undefined; isUnusable?: true | undefined }; clusterPassword: string | { secret: string; id: string; fingerprint?: string | undefined; isUnusable?: true | undefined } } | undefined }
-  'node-refill': { node: string; guests: ReadonlyArray<number>; ha: boolean }
+  'node-refill': { node: string; vmids: ReadonlyArray<number>; ha: boolean }
   'node-remove': { node: string }
   'node-retire': { node: string; targets?: { [key: string]: string } | undefined }
   'node-start-delay': { node: string; vmids?: ReadonlyArray<number> | undefined }
@@ -176,9 +176,9 @@ export type RunbookInputs = {
   'node-start-service': { node: string; service: "pvestatd" | "pvedaemon" | "pveproxy" | "pvescheduler" | "pve-ha-lrm" | "pve-ha-crm" | "corosync" | "corosync-qdevice" | "pve-cluster" | "pve-firewall" | "qmeventd" | "chrony" }
   'node-time-sync': { node: string }
   'node-time-zone': { node: string; timezone?: string | undefined }
-  'node-update': { node: string; guests?: "migrate" | "shutdown" | undefined; targets?: { [key: string]: string } | undefined }
+  'node-update': { node: string; runningGuests?: "migrate" | "shutdown" | undefined; targets?: { [key: string]: string } | undefined }
   'node-wake': { node: string }
-  'nodes-and-guests-update': { nodes: ReadonlyArray<string>; guests?: "migrate" | "shutdown" | undefined; vmids: ReadonlyArray<number>; applications?: ReadonlyArray<{ vmid: number; name: string }> | undefined }
+  'nodes-and-guests-update': { nodes: ReadonlyArray<string>; runningGuests?: "migrate" | "shutdown" | undefined; vmids: ReadonlyArray<number>; applications?: ReadonlyArray<{ vmid: number; name: string }> | undefined }
   'packages-refresh': {  }
   'permission-create': { holder: string; path: string; role: string; propagate?: boolean | undefined }
   'permission-edit': { id: string; role?: string | undefined; propagate?: boolean | undefined }
@@ -209,7 +209,7 @@ export type RunbookInputs = {
   'storage-add-existing': { node: string; type: "zfspool" | "lvmthin" | "lvm"; source: string; storage: string }
   'storage-content': { node: string; storage: string; content: "import" | "iso" | "vztmpl" | "images" | "snippets" }
   'storage-download': { url: string; checksum?: string | undefined; content: "iso" | "vztmpl" | "import"; node: string; storage: string; name?: string | undefined }
-  'storage-edit': { storage: string; enabled?: boolean | undefined; content?: ReadonlyArray<string> | undefined; nodes?: ReadonlyArray<string> | undefined; keepLast?: number | null | undefined; keepHourly?: number | null | undefined; keepDaily?: number | null | undefined; keepWeekly?: number | null | undefined; keepMonthly?: number | null | undefined; keepYearly?: number | null | undefined; username?: string | undefined; password?: string | { secret: string; id: string; fingerprint?: string | undefined; isUnusable?: true | undefined } | undefined; key?: string | { secret: string; id: string; fingerprint?: string | undefined; isUnusable?: true | undefined } | undefined; fingerprint?: string | null | undefined; options?: string | null | undefined; mountPoint?: string | null | undefined }
+  'storage-edit': { storage: string; enabled?: boolean | undefined; content?: ReadonlyArray<string> | undefined; nodes?: ReadonlyArray<string> | undefined; "keep-last"?: number | null | undefined; "keep-hourly"?: number | null | undefined; "keep-daily"?: number | null | undefined; "keep-weekly"?: number | null | undefined; "keep-monthly"?: number | null | undefined; "keep-yearly"?: number | null | undefined; username?: string | undefined; password?: string | { secret: string; id: string; fingerprint?: string | undefined; isUnusable?: true | undefined } | undefined; key?: string | { secret: string; id: string; fingerprint?: string | undefined; isUnusable?: true | undefined } | undefined; fingerprint?: string | null | undefined; options?: string | null | undefined; mountPoint?: string | null | undefined }
   'storage-file-delete': { node: string; volid: string }
   'storage-mount': { node: string; storage: string }
   'storage-remove': { storage: string }

@@ -18,7 +18,7 @@ export const TileSubject = z
       isReplaced: z
         .literal(true)
         .exactOptional()
-        .describe('The guest was removed, and another one has its VMID. Ignored when saving.'),
+        .describe('The guest was removed, and another one has its VMID. Leave it out when saving.'),
     }),
     z.object({
       cluster: z.literal(''),

@@ -212,7 +212,7 @@ export const RunReply = RunRow.extend({
   manual: ManualStep.exactOptional(),
   rebuild: RebuildSummary.exactOptional(),
   shutdown: ShutdownSummary.exactOptional(),
-  input: z.unknown().describe('The input as it is stored, which may use deprecated names.'),
+  input: z.unknown().describe('The input, with the choices of its plan.'),
   checks: z.array(RunCheck),
   steps: z.array(RunStepView).describe('Empty for a parent run: see `runs`.'),
   impact: RunImpact,

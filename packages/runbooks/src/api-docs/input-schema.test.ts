@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest'
 import * as z from 'zod'
 import { adHocBatch } from '../ad-hoc-batch.ts'
-import { aliasesOf } from '../form/aliases.ts'
 import { size } from '../form/fields.ts'
 import { runbooks } from '../registry.ts'
 import { describeInput, listFields } from './input-schema.ts'
@@ -21,17 +20,17 @@ test('every optional field says what leaving it out means', () => {
     .filter(({ schema }) => !schema.description?.includes('What is left out stays as it is'))
     .flatMap(({ id, schema: { properties = {}, required = [] } }) =>
       Object.keys(properties).flatMap((name) => {
-        const { description = '', deprecated, ...field } = fields.get(`${id} ${name}`) ?? {}
+        const { description = '', ...field } = fields.get(`${id} ${name}`) ?? {}
         const isStated = 'default' in field || /Default:|required|leav(e|ing) it out/i.test(description)
-        return required.includes(name) || deprecated || isStated ? [] : `${id} ${name}`
+        return required.includes(name) || isStated ? [] : `${id} ${name}`
       }),
     )
   expect(silent).toEqual([])
 })
 
-test('every note and alias belongs to a field', () => {
+test('every note belongs to a field', () => {
   const named = inputs.flatMap(({ id }) =>
-    Object.keys({ ...inputNotes[id]?.[1], ...omissionNotesOf(id), ...aliasesOf(id) }).map((path) => `${id} ${path}`),
+    Object.keys({ ...inputNotes[id]?.[1], ...omissionNotesOf(id) }).map((path) => `${id} ${path}`),
   )
   expect(named.filter((name) => !fields.has(name))).toEqual([])
 })
@@ -58,15 +57,8 @@ test.each([
   expect(fields.get(name)?.description).toContain(text)
 })
 
-test('a stored name is deprecated, and only the current one has the default', () => {
-  expect(fields.get('backup-job-create keep-daily')).toMatchObject({ default: 7 })
-  expect(fields.get('backup-job-create recent')).toMatchObject({ deprecated: true })
-  expect(fields.get('backup-job-create recent')).not.toHaveProperty('default')
-})
-
 test('lists of VMIDs and retention rules have one name', () => {
-  const current = [...fields].filter(([, field]) => !field.deprecated)
-  const otherNames = current.filter(
+  const otherNames = [...fields].filter(
     ([name, { items }]) =>
       / (keep(Last|Count|\w+ly)|last|recent|daily|weekly|monthly)$/.test(name) ||
       (name.endsWith(' guests') && Object(items).type === 'integer'),

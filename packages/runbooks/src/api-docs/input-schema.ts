@@ -1,6 +1,5 @@
 import * as z from 'zod'
 import type { Runbook } from '../define-runbook.ts'
-import { aliasesOf, apiNamesOf, type Aliases } from '../form/aliases.ts'
 import type { Field } from '../form/field-types.ts'
 import { takesPreset } from '../form/presets.ts'
 import { fieldOf } from '../form/fields.ts'
@@ -18,9 +17,8 @@ type JsonSchema = z.core.JSONSchema.JSONSchema
  * and from `notes.ts`.
  */
 export function describeInput({ id, form, input }: Pick<Runbook, 'id' | 'form' | 'input'>): JsonSchema {
-  const converted = toJsonSchema(input)
-  addFormRules(converted, input)
-  const schema = withAliases(converted, aliasesOf(id))
+  const schema = toJsonSchema(input)
+  addFormRules(schema, input)
   const [summary, notes = {}] = inputNotes[id] ?? []
   addNotes(schema, notes)
   addNotes(schema, omissionNotesOf(id))
@@ -88,34 +86,6 @@ function addListDefaults({ properties = {}, required = [] }: JsonSchema, id: str
     if (typeof field !== 'object' || required.includes(name) || 'default' in field) continue
     if (field.description?.includes('Default:')) continue
     field.description = joinSentences([field.description, `Default: ${list?.defaults?.[name] ?? 'none'}`])
-  }
-}
-
-/** Lists the fields under the API's names, and marks their stored names as deprecated. */
-export function withAliases(schema: JsonSchema, aliases: Aliases): JsonSchema {
-  const properties: NonNullable<JsonSchema['properties']> = {}
-  const deprecated: typeof properties = {}
-  const alternatives: JsonSchema[] = []
-  for (const [stored, property] of Object.entries(schema.properties ?? {})) {
-    const alias = aliases[stored]
-    if (alias === undefined || typeof property !== 'object') {
-      properties[stored] = property
-      continue
-    }
-    const names = apiNamesOf(aliases, stored)
-    Object.assign(properties, typeof alias === 'string' ? { [alias]: property } : toJsonSchema(alias.schema).properties)
-    // A client that fills in defaults would send both names.
-    const { default: _, ...rest } = property
-    const description = `Deprecated: use ${names.map((name) => `\`${name}\``).join(', ')}.`
-    deprecated[stored] = { ...rest, description, deprecated: true }
-    if (schema.required?.includes(stored)) alternatives.push({ if: { required: [stored] }, else: { required: names } })
-  }
-  if (Object.keys(deprecated).length === 0) return schema
-  return {
-    ...schema,
-    properties: { ...properties, ...deprecated },
-    ...(schema.required && { required: schema.required.filter((name) => !(name in deprecated)) }),
-    ...(alternatives.length > 1 ? { allOf: alternatives } : alternatives[0]),
   }
 }
 

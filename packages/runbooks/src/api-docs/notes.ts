@@ -39,8 +39,6 @@ const selectionNotes = {
 const startedBy = { by: 'What has started the run. Steward sets it; leave it out' }
 const storageContent = { content: 'PVE’s content types, such as `images`, `rootdir`, `backup`, `iso` and `vztmpl`' }
 const formerLines = 'The former values by key, as `readVersions` lists them. `null` removes a setting'
-const cloneStorage = 'The storage for the disks of a full clone. Default: those of the source'
-const cloneFormat = 'The disk format of a full clone. Default: chosen by PVE'
 
 /** What no form says: the purpose of a runbook, which replaces the title of its form, and notes on its fields. */
 export const inputNotes: Partial<Record<RunbookId, readonly [summary: string, fields?: FieldNotes]>> = {
@@ -154,10 +152,8 @@ export const inputNotes: Partial<Record<RunbookId, readonly [summary: string, fi
       newid: 'The VMID of the clone. `readFreeVmid` finds one',
       name: 'The name of the clone',
       copy: '`linked`: shares the disks of its source, which must be a template. `full`: has its own. Default: `full` with `storage` or `format`, otherwise `linked`',
-      storage: cloneStorage,
-      format: cloneFormat,
-      'full.storage': cloneStorage,
-      'full.format': cloneFormat,
+      storage: 'The storage for the disks of a full clone. Default: those of the source',
+      format: 'The disk format of a full clone. Default: chosen by PVE',
       target: 'The node of the clone. Default: that of the source',
       pool: 'The resource pool of the clone. Default: none',
       lines: 'Settings that differ from the source, in PVE’s format, such as `{"cores": "4"}`',
@@ -417,7 +413,7 @@ export const inputNotes: Partial<Record<RunbookId, readonly [summary: string, fi
   ],
   'node-refill': [
     'Move guests back to a node that was emptied',
-    { vmids: 'The VMIDs of the guests to migrate. Required', ha: 'Also ends the HA maintenance mode' },
+    { vmids: 'The VMIDs of the guests to migrate', ha: 'Also ends the HA maintenance mode' },
   ],
   'node-remove': ['Permanently remove a node that is off from the cluster'],
   'node-retire': ['Move all guests off a node and shut it down, before `node-remove`'],

@@ -14,7 +14,7 @@ testChecks('backup-delete', { ...server, input: { node: 'alder', volid: archive 
 ])
 
 const prune: Situation = {
-  input: { node: 'alder', storage: 'nas', last: 1 },
+  input: { node: 'alder', storage: 'nas', 'keep-last': 1 },
   files: [backup(19), backup(18)],
   'backup.toPrune': [backup(18).volid],
 }
@@ -82,7 +82,7 @@ testChecks('guest-restore', { ...server, input: { vmid: 101, archive, from: 'ald
 ])
 
 const account: Situation = {
-  input: { storage: 'nas', keepLast: 3 },
+  input: { storage: 'nas', 'keep-last': 3 },
   storageConfigs: [{ id: 'nas', key: null, settings: { type: 'pbs', content: 'backup', username: 'old@pbs' } }],
 }
 

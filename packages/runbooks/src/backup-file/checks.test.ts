@@ -17,7 +17,7 @@ const damaged = (day: number) => backup(day, { fault: 'damaged' })
 const oldest = backup(17)
 
 const prune: Situation = {
-  input: { node: 'alder', storage: 'nas', last: 2 },
+  input: { node: 'alder', storage: 'nas', 'keep-last': 2 },
   files: [backup(19), backup(18), oldest],
   'backup.toPrune': [oldest.volid],
 }
@@ -33,7 +33,7 @@ testChecks('backup-prune', prune, [
     { files: [backup(19), { ...oldest, former: 'same-type' }] },
     'prune.nothing',
   ],
-  ['only another guest is chosen', { input: { guests: [102] } }, 'prune.nothing'],
+  ['only another guest is chosen', { input: { vmids: [102] } }, 'prune.nothing'],
   ['only damaged backups would stay', { files: [damaged(19), damaged(18), oldest] }, 'prune.only-damaged'],
   ['only another guest keeps an intact one', { files: [ofOtherGuest, damaged(19), oldest] }, 'prune.only-damaged'],
   [
@@ -76,7 +76,15 @@ testChecks('backup-protect-former', { input: { vmid: 101 }, files: [backup(19), 
 
 test('PVE is asked with every rule, and only the backups that it names are deleted', async () => {
   const toPrune = vi.fn((_place: unknown, _rules: string) => [oldest.volid])
-  const input = { ...prune.input, last: 1, hourly: 2, daily: 3, weekly: 4, monthly: 5, yearly: 6 }
+  const input = {
+    ...prune.input,
+    'keep-last': 1,
+    'keep-hourly': 2,
+    'keep-daily': 3,
+    'keep-weekly': 4,
+    'keep-monthly': 5,
+    'keep-yearly': 6,
+  }
   expect(await plannedCalls('backup-prune', { ...prune, input, 'backup.toPrune': toPrune })).toEqual([
     `DELETE /nodes/alder/storage/nas/content/${oldest.volid}`,
   ])
@@ -91,8 +99,8 @@ test('PVE is asked with every rule, and only the backups that it names are delet
 })
 
 test.each([
-  [{ last: 0 }, 'last'],
-  [{ which: 'some' }, 'guests'],
+  [{ 'keep-last': 0 }, 'keep-last'],
+  [{ which: 'some' }, 'vmids'],
 ])('pruning with %j is refused at the field %s', async (input, field) => {
   await expect(planIn('backup-prune', { ...prune, input: { ...prune.input, ...input } })).rejects.toMatchObject({
     issues: [{ path: [field] }],

@@ -30,7 +30,7 @@ test.each(['nas:backup/notes.txt', 'nas:101/vm-101-disk-0.raw', archive.replace(
 test('a long prune deletes the oldest 200, oldest first, and says that more are left', async () => {
   const files = Array.from({ length: 202 }, (_, age) => backup(19, { volid: archive.replace('2026', `${2300 - age}`) }))
   const volids = files.map(({ volid }) => volid)
-  const prune = { input: { node: 'alder', storage: 'nas', last: 1 }, files, 'backup.toPrune': volids.slice(1) }
+  const prune = { input: { node: 'alder', storage: 'nas', 'keep-last': 1 }, files, 'backup.toPrune': volids.slice(1) }
   expect(await plannedCalls('backup-prune', prune)).toEqual(
     volids
       .slice(2)

@@ -16,6 +16,7 @@ import { backupPermissions, deleteBackupStep, pruningRefusedCheck } from './back
 /** Each backup is a step of its own. The oldest go first, and another run deletes the rest. */
 const maxDeleted = 200
 
+const ruleNames = ['keep-last', 'keep-hourly', 'keep-daily', 'keep-weekly', 'keep-monthly', 'keep-yearly'] as const
 const keep = (label: RunMessageKey, first = '0', advanced = false) =>
   number({ label, min: 0, max: 9999, initial: () => first, advanced }).default(0)
 const placesOf = ({ storages }: FormContext) =>
@@ -42,26 +43,20 @@ const Input = z
       ],
       { label: 'job.which' },
     ).optional(),
-    guests: guests({
+    vmids: guests({
       label: 'job.some',
       max: 5000,
       shown: (about) => fieldValueOf(about, 'which') === 'some',
     }).optional(),
-    last: keep('prune.keep-last'),
-    hourly: keep('prune.keep-hourly', '0', true),
-    daily: keep('job.recent', '7'),
-    weekly: keep('job.keep-weekly', '4'),
-    monthly: keep('job.keep-monthly'),
-    yearly: keep('prune.keep-yearly', '0', true),
+    'keep-last': keep('prune.keep-last'),
+    'keep-hourly': keep('prune.keep-hourly', '0', true),
+    'keep-daily': keep('job.recent', '7'),
+    'keep-weekly': keep('job.keep-weekly', '4'),
+    'keep-monthly': keep('job.keep-monthly'),
+    'keep-yearly': keep('prune.keep-yearly', '0', true),
   })
-  .refine(
-    (input) => input.which !== 'some' || input.guests !== undefined,
-    refinementError(say('rule.choose'), 'guests'),
-  )
-  .refine(
-    ({ last, hourly, daily, weekly, monthly, yearly }) => last + hourly + daily + weekly + monthly + yearly > 0,
-    refinementError(say('prune.no-rule'), 'last'),
-  )
+  .refine((input) => input.which !== 'some' || input.vmids !== undefined, refinementError(say('rule.choose'), 'vmids'))
+  .refine((input) => ruleNames.some((rule) => input[rule] > 0), refinementError(say('prune.no-rule'), 'keep-last'))
 type Input = z.infer<typeof Input>
 
 export type Pruned = {
@@ -111,13 +106,12 @@ async function read(input: Input, pve: PveReader): Promise<Readings> {
   const place = { node: input.node, storage: input.storage }
   const found = (await pve.storage.on(input.node)).find((other) => other.storage === input.storage)
   if (!found?.active || !found.content.includes('backup')) return { isUsable: false, guests: [], total: 0, left: 0 }
-  const spans = ['last', 'hourly', 'daily', 'weekly', 'monthly', 'yearly'] as const
-  const rules = printRetention(Object.fromEntries(spans.map((span) => [`keep-${span}`, input[span]])))
+  const rules = printRetention(Object.fromEntries(ruleNames.map((rule) => [rule, input[rule]])))
   const marked = await pve.backup.toPrune(place, rules)
   if (marked === null) return { isUsable: true, isPruningRefused: true, guests: [], total: 0, left: 0 }
   const listed = await pve.backup.files(place)
   // PVE would let the backups of a new guest push out those of a former one with its VMID.
-  const files = listed.filter(({ vmid, former }) => !former && (input.guests?.includes(vmid) ?? true))
+  const files = listed.filter(({ vmid, former }) => !former && (input.vmids?.includes(vmid) ?? true))
   const names = new Map((await pve.backup.guests()).map(({ vmid, name }) => [vmid, name]))
   return {
     isUsable: true,

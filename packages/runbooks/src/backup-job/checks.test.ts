@@ -105,6 +105,6 @@ test('without a next run, a plan does not say what that run deletes', async () =
 
 test('the backups that a run keeps include those of a former guest, like those that it deletes', async () => {
   const files = [19, 18, 17].map((day) => backup(day, { former: 'same-type' }))
-  const { plan } = await planIn('backup-job-edit', { ...request({ keep: { 'keep-last': 3 } }), files })
+  const { plan } = await planIn('backup-job-edit', { ...request({ 'keep-last': 3 }), files })
   expect(plan.checks.find(({ id }) => id === 'retention')?.says.params).toEqual({ count: 1, kept: 2 })
 })

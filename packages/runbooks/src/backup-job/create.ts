@@ -37,8 +37,9 @@ const Input = z
       ],
       { label: 'job.which' },
     ).default('all'),
-    guests: guests({
+    vmids: guests({
       label: 'job.some',
+      isLimit: true,
       max: 500,
       shown: (about) => fieldValueOf(about, 'which') === 'some',
       fits: ({ template }) => !template,
@@ -85,14 +86,25 @@ const Input = z
             : 'own',
       },
     ).optional(),
-    recent: number({ label: 'job.recent', help: 'job.recent-why', min: 1, max: 365, shown: hasOwnRules }).default(7),
-    weekly: number({ label: 'job.keep-weekly', min: 0, max: 104, shown: hasOwnRules }).default(4),
-    monthly: number({ label: 'job.keep-monthly', min: 0, max: 60, advanced: true, shown: hasOwnRules }).default(0),
+    'keep-daily': number({
+      isLimit: true,
+      label: 'job.recent',
+      help: 'job.recent-why',
+      min: 1,
+      max: 365,
+      shown: hasOwnRules,
+    }).default(7),
+    'keep-weekly': number({ isLimit: true, label: 'job.keep-weekly', min: 0, max: 104, shown: hasOwnRules }).default(4),
+    'keep-monthly': number({
+      isLimit: true,
+      label: 'job.keep-monthly',
+      min: 0,
+      max: 60,
+      advanced: true,
+      shown: hasOwnRules,
+    }).default(0),
   })
-  .refine(
-    ({ which, guests: some }) => which === 'all' || some !== undefined,
-    refinementError(say('rule.choose'), 'guests'),
-  )
+  .refine(({ which, vmids }) => which === 'all' || vmids !== undefined, refinementError(say('rule.choose'), 'vmids'))
 type Input = z.infer<typeof Input>
 type Readings = {
   content: readonly string[] | null
@@ -169,14 +181,21 @@ const setsRetention = ({ retention }: Input, { leavesRetention }: Pick<Readings,
   retention !== 'storage' && !leavesRetention
 
 function settingsOf(input: Input, readings: Pick<Readings, 'leavesRetention'>): Record<string, string> {
-  const { which, guests: some = [], storage: name, recent, weekly, monthly } = input
+  const {
+    which,
+    vmids = [],
+    storage: name,
+    'keep-daily': daily,
+    'keep-weekly': weekly,
+    'keep-monthly': monthly,
+  } = input
   const keep = [
-    `keep-daily=${recent}`,
+    `keep-daily=${daily}`,
     ...(weekly > 0 ? [`keep-weekly=${weekly}`] : []),
     ...(monthly > 0 ? [`keep-monthly=${monthly}`] : []),
   ]
   return {
-    ...(which === 'all' ? { all: '1' } : { vmid: some.join(',') }),
+    ...(which === 'all' ? { all: '1' } : { vmid: vmids.join(',') }),
     storage: name,
     schedule: scheduleOf(input),
     mode: 'snapshot',
@@ -191,12 +210,12 @@ const sorted = (vmids: readonly number[]) => vmids.toSorted((a, b) => a - b).joi
 const isSame = (job: StoredSettings, input: Input): boolean =>
   job['storage'] === input.storage &&
   job['schedule'] === scheduleOf(input) &&
-  (input.which === 'all' ? job['all'] === '1' : sorted(parseVmidList(job['vmid'])) === sorted(input.guests ?? []))
+  (input.which === 'all' ? job['all'] === '1' : sorted(parseVmidList(job['vmid'])) === sorted(input.vmids ?? []))
 
-function partialOf({ which, guests: some = [] }: Input, pve: PveReader): NonNullable<Readings['partial']> {
+function partialOf({ which, vmids = [] }: Input, pve: PveReader): NonNullable<Readings['partial']> {
   return pve.safety
     .knownConfigs()
-    .filter(({ vmid }) => which === 'all' || some.includes(vmid))
+    .filter(({ vmid }) => which === 'all' || vmids.includes(vmid))
     .map(({ vmid, kind, values }) => ({ vmid, ...excludedDisksIn({ kind }, values) }))
     .filter((guest) => excludedDiskChecks(guest).length > 0)
     .toSorted((a, b) => a.vmid - b.vmid)

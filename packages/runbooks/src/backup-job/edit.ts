@@ -23,6 +23,18 @@ import { jobResource, jobUpdate } from './resource.ts'
 import { readSubvolumes, subvolumeChecks, type SubvolumeReadings } from './subvolumes.ts'
 
 const Count = z.number().int().min(0).max(9999).optional()
+const Rules = z.object({
+  'keep-last': Count,
+  'keep-hourly': Count,
+  'keep-daily': Count,
+  'keep-weekly': Count,
+  'keep-monthly': Count,
+  'keep-yearly': Count,
+})
+const rulesIn = (input: z.infer<typeof Rules>) =>
+  Object.fromEntries(Rules.keyof().options.flatMap((rule) => (input[rule] === undefined ? [] : [[rule, input[rule]]])))
+const hasRule = (input: z.infer<typeof Rules>) => Object.keys(rulesIn(input)).length > 0
+
 const Line = z
   .string()
   .trim()
@@ -36,27 +48,21 @@ const Input = z
     schedule: Line.min(1).max(128).optional(),
     storage: storage().optional(),
     mode: z.enum(['snapshot', 'suspend', 'stop']).optional(),
-    guests: z.array(Vmid).min(1).max(5000).optional(),
+    vmids: z.array(Vmid).min(1).max(5000).optional(),
     allExcept: z.array(Vmid).max(5000).optional(),
     pool: pool().optional(),
     bwlimit: z.number().int().min(1).max(2_000_000_000).nullable().optional(),
     fleecingStorage: storage().nullable().optional(),
-    /** Without a rule, all backups are kept. null follows the rules of the storage. */
-    keep: z
-      .strictObject({
-        'keep-last': Count,
-        'keep-hourly': Count,
-        'keep-daily': Count,
-        'keep-weekly': Count,
-        'keep-monthly': Count,
-        'keep-yearly': Count,
-      })
-      .nullable()
-      .optional(),
+    retention: z.enum(['own', 'storage']).optional(),
+    ...Rules.shape,
   })
   .refine(
-    (input) => [input.guests, input.allExcept, input.pool].filter(Boolean).length <= 1,
-    refinementError(say('job.one-selection'), 'guests'),
+    (input) => [input.vmids, input.allExcept, input.pool].filter(Boolean).length <= 1,
+    refinementError(say('job.one-selection'), 'vmids'),
+  )
+  .refine(
+    (input) => input.retention !== 'storage' || !hasRule(input),
+    refinementError(say('rule.storage-retention-with-rules'), 'retention'),
   )
   .refine((input) => Object.keys(input).length > 1, refinementError(say('job.nothing-given')))
 type Input = z.infer<typeof Input>
@@ -81,7 +87,18 @@ type Readings = EntryReadings &
 const listOf = (vmids: readonly number[]) => [...new Set(vmids)].toSorted((a, b) => a - b).join()
 
 function changesOf(input: Input): SettingEdits {
-  const { comment, schedule, storage: to, mode, guests, allExcept, pool: name, keep, bwlimit, fleecingStorage } = input
+  const {
+    comment,
+    schedule,
+    storage: to,
+    mode,
+    vmids,
+    allExcept,
+    pool: name,
+    retention,
+    bwlimit,
+    fleecingStorage,
+  } = input
   const none = { all: null, exclude: null, pool: null, vmid: null }
   return {
     ...(comment !== undefined && { comment: comment || null }),
@@ -90,10 +107,11 @@ function changesOf(input: Input): SettingEdits {
     ...(mode !== undefined && { mode }),
     ...(bwlimit !== undefined && { bwlimit: bwlimit?.toString() ?? null }),
     ...(fleecingStorage !== undefined && { fleecing: fleecingStorage && `enabled=1,storage=${fleecingStorage}` }),
-    ...(guests && { ...none, vmid: listOf(guests) }),
+    ...(vmids && { ...none, vmid: listOf(vmids) }),
     ...(allExcept && { ...none, all: '1', exclude: listOf(allExcept) || null }),
     ...(name !== undefined && { ...none, pool: name }),
-    ...(keep !== undefined && { 'prune-backups': keep && printRetention(keep) }),
+    ...(retention === 'storage' && { 'prune-backups': null }),
+    ...((retention === 'own' || hasRule(input)) && { 'prune-backups': printRetention(rulesIn(input)) }),
   }
 }
 

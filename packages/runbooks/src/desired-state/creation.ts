@@ -30,7 +30,9 @@ import { containerKeysStep } from '../guest/ssh-keys/container-step.ts'
 
 /** The part of a clone's input that a document can set, as plain JSON. */
 type StoredClone = Pick<CloneInput, 'vmid' | 'newid' | 'name' | 'lines' | 'start' | 'wait'> & {
-  full?: { storage: string | null; format?: 'qcow2' }
+  copy?: 'full'
+  storage?: string | null
+  format?: 'qcow2'
   target?: string
   pool?: string
 }
@@ -117,7 +119,7 @@ function configOfClone({ template, input, source }: Creation): ConfigValues {
   for (const [key, line] of Object.entries(config))
     if (isNetworkKey(key)) config[key] = withOption(line, 'hwaddr', null).replace(/^(\w+)=(?:\w\w:){5}\w\w/, '$1')
   for (const { key, volume, storage } of parseDisks(config).filter(isDataDisk))
-    config[key] = withOption(config[key] ?? '', 'format', null).replace(volume, `${input.full?.storage ?? storage}:new`)
+    config[key] = withOption(config[key] ?? '', 'format', null).replace(volume, `${input.storage ?? storage}:new`)
   return config
 }
 

@@ -17,7 +17,7 @@ const job = (options: object, input: object = {}): Situation => ({
   input: { id: 'nightly', ...input },
   jobs: { nightly: { storage: 'nas', schedule: '02:30', vmid: '101', 'prune-backups': 'keep-last=1', ...options } },
 })
-const create: Situation = { ...three, input: { storage: 'nas', time: '02:30', recent: 1, weekly: 0 } }
+const create: Situation = { ...three, input: { storage: 'nas', time: '02:30', 'keep-daily': 1, 'keep-weekly': 0 } }
 const retire = combine(job({ storage: 'fast' }), {
   input: { id: undefined, storage: 'fast', target: 'nas', backupStorage: 'nas' },
 })
@@ -25,7 +25,7 @@ const retire = combine(job({ storage: 'fast' }), {
 test.each<[RunbookId, Situation, string, string]>([
   ['guest-backup', combine(backUp, { input: { prune: true } }), 'web', 'backup.deletes'],
   ['backup-job-create', create, 'nas', 'job.replaces'],
-  ['backup-job-edit', job({ 'prune-backups': 'keep-all=1' }, { keep: { 'keep-last': 1 } }), 'nightly', 'job.replaces'],
+  ['backup-job-edit', job({ 'prune-backups': 'keep-all=1' }, { 'keep-last': 1 }), 'nightly', 'job.replaces'],
   ['backup-job-edit', job({ storage: 'local' }, { storage: 'nas' }), 'nightly', 'job.replaces'],
   ['backup-job-add-guest', job({ vmid: '102' }, { vmid: 101 }), 'nightly', 'job.replaces'],
   ['backup-job-pause', job({ enabled: '0' }, { paused: false }), 'nightly', 'job.replaces'],
@@ -42,7 +42,7 @@ test.each<[RunbookId, Situation, string, string]>([
 test.each<[RunbookId, string, Situation]>([
   ['guest-backup', 'pruning is not asked for', backUp],
   ['guest-backup', 'they are a former guest’s', combine(backUp, { files: [backup(19, { former: 'same-type' })] })],
-  ['backup-job-create', 'it keeps enough', combine(create, { input: { recent: 7 } })],
+  ['backup-job-create', 'it keeps enough', combine(create, { input: { 'keep-daily': 7 } })],
   ['backup-job-edit', 'the job would delete the same anyway', job({}, { comment: 'Nightly' })],
   ['backup-job-pause', 'the job is paused', job({})],
   ['backup-job-run', 'the job keeps all', job({ 'prune-backups': 'keep-all=1' })],
@@ -110,7 +110,7 @@ test.each<[RunbookId, Situation, string | undefined]>([
   ['guest-disk-move', move, 'planned.step-differs'],
   ['guest-disk-move', combine(move, { fast: { kind: 'lvmthin' } }), undefined],
   ['backup-job-create', combine(create, { nas: { kind: 'pbs' } }), 'planned.step-differs'],
-  ['backup-job-create', combine(create, { input: { recent: 7 } }), undefined],
+  ['backup-job-create', combine(create, { input: { 'keep-daily': 7 } }), undefined],
 ])(
   '%s, scheduled by an earlier release, only stops if its omitted field lost data (%#)',
   async (id, situation, key) => {

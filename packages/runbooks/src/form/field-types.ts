@@ -125,6 +125,8 @@ type CommonOptions = {
   label: RunMessageKey
   /** While this returns false, the field is left out of the form and the input. */
   shown?: (about: FormContext) => boolean
+  /** A change that ignored the field would do harm. So a request that has it while it is not `shown` is refused. */
+  isLimit?: true
   help?: RunMessageKey
   /** For a list of choices: whether this one is in it. */
   offers?: (value: string, about: FormContext) => boolean

@@ -17,7 +17,7 @@ testChecks('node-maintenance', request({ on: true }), [noNode, nodeOffline, noQu
 
 testChecks('node-empty', request(), [nodeOffline, ['it has no guests', { guest: null }, 'empty.none']])
 
-testChecks('node-refill', { ...request({ guests: [101], ha: false }), guest: { node: 'beech' } }, [
+testChecks('node-refill', { ...request({ vmids: [101], ha: false }), guest: { node: 'beech' } }, [
   nodeOffline,
   ['the guests are back', { guest: { node: 'alder' } }, 'refill.none'],
 ])

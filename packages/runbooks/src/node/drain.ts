@@ -42,11 +42,11 @@ export const nodeDrain = defineRunbook<Input, DrainReadings>({
   impact: () => ({ downtime: 'maybe', data: 'none', says: null }),
   permissions: [{ privilege: 'VM.Migrate' }],
   next: ({ node }, { moves, managed }) => {
-    const guests = moves.flatMap(({ vmid, target }) => (target === null ? [] : [vmid]))
+    const vmids = moves.flatMap(({ vmid, target }) => (target === null ? [] : [vmid]))
     return [
       {
         runbook: 'node-refill' as const,
-        input: { node, guests, ha: managed.length > 0 },
+        input: { node, vmids, ha: managed.length > 0 },
         title: say('refill.title', { node }),
       },
     ]
@@ -86,16 +86,16 @@ export const drainRuns = (node: string, { moves, managed }: DrainReadings): Batc
   ...migrationRuns(moves),
 ]
 
-const BackInput = z.object({ node: nodeName, guests: z.array(Vmid).max(500), ha: z.boolean() })
+const BackInput = z.object({ node: nodeName, vmids: z.array(Vmid).max(500), ha: z.boolean() })
 type BackReadings = { online: boolean; moves: readonly GuestMove[] }
 
 /** Moves guests back that were moved off a node. */
 export const nodeRefill = defineRunbook<z.infer<typeof BackInput>, BackReadings>({
   id: 'node-refill',
   input: BackInput,
-  async read({ node, guests }, pve) {
+  async read({ node, vmids }, pve) {
     const there = (await pve.cluster.nodes()).filter(({ name }) => name === node)
-    const now = await Promise.all(guests.map((vmid) => pve.guest.find(vmid)))
+    const now = await Promise.all(vmids.map((vmid) => pve.guest.find(vmid)))
     const away = now.filter((guest) => guest !== null && guest.node !== node).filter((guest) => guest !== null)
     return { online: there.some(({ isMember }) => isMember), moves: await findMoves(away, there, pve) }
   },

@@ -15,7 +15,7 @@ testChildRuns('node-empty', { input: { node } }, [
 
 testChildRuns(
   'node-refill',
-  { input: { node, guests: [101], ha: false }, guest: { node: 'beech' }, other: { node: 'beech' } },
+  { input: { node, vmids: [101], ha: false }, guest: { node: 'beech' }, other: { node: 'beech' } },
   [
     ['HA moved nothing', {}, ['guest-migrate vmid=101 target=alder']],
     [

@@ -8,7 +8,7 @@ import { ownNodeLast } from './node.ts'
 import { guestHandlingField } from './readings.ts'
 
 const Input = z.object({
-  guests: guestHandlingField(),
+  runningGuests: guestHandlingField(),
   /** The nodes to update; by default all. */
   nodes: z.array(z.string().max(63)).min(1).max(64).optional(),
 })
@@ -33,12 +33,12 @@ export const clusterUpdate = defineRunbook<Input, Readings>({
   title: (_, { nodes }) => (nodes ? say('update.title', { count: nodes.length }) : say('update.form')),
   checks: checksOf,
   steps: () => [],
-  batch: ({ guests }, { nodes }) => ({
+  batch: ({ runningGuests }, { nodes }) => ({
     atOnce: 1,
     runs: nodes.map((node, at) => ({
       id: node,
       runbook: 'node-update',
-      input: { node, guests },
+      input: { node, runningGuests },
       after: nodes.slice(Math.max(0, at - 1), at),
       lanes: ['packages'],
     })),

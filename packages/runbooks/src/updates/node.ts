@@ -62,7 +62,10 @@ export const nodeUpdate = defineRunbook<UpdateInput, UpdateReadings>({
   ],
 })
 
-async function readUpdate({ node: name, guests: away, targets }: UpdateInput, pve: PveReader): Promise<UpdateReadings> {
+async function readUpdate(
+  { node: name, runningGuests: away, targets }: UpdateInput,
+  pve: PveReader,
+): Promise<UpdateReadings> {
   const nodes = await pve.cluster.nodes()
   const online = nodes.some((node) => node.name === name && node.isMember)
   const [quorate, updates, reboot, running, tasks, uptime] = await Promise.all([
@@ -111,7 +114,7 @@ async function readUpdate({ node: name, guests: away, targets }: UpdateInput, pv
   }
 }
 
-function checksOf({ node, guests }: UpdateInput, readings: UpdateReadings): RunCheck[] {
+function checksOf({ node, runningGuests }: UpdateInput, readings: UpdateReadings): RunCheck[] {
   const { online, quorate, updates, reboot, ssh, passengers: movingGuests, managed, tasks } = readings
   if (!online) return [block('node', say('node-power.away', { node }))]
   if (updates.length === 0 && reboot === false) return [block('packages', say('update.none', { node }))]
@@ -129,7 +132,7 @@ function checksOf({ node, guests }: UpdateInput, readings: UpdateReadings): RunC
     stopping.length > 0 &&
       warn(
         'stops',
-        say(guests === 'migrate' ? 'update.stays' : 'update.stops', {
+        say(runningGuests === 'migrate' ? 'update.stays' : 'update.stops', {
           count: stopping.length,
           names: joinGuestNames(stopping),
         }),

@@ -11,7 +11,7 @@ const Input = z
   .object({
     nodes: z.array(z.string().max(63)).min(1).max(64),
     /** What happens to the running guests of a node during its update. */
-    guests: guestHandlingField(),
+    runningGuests: guestHandlingField(),
     ...selectionFields,
   })
   .refine(hasSelection, noSelection)

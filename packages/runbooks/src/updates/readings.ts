@@ -41,7 +41,7 @@ export const guestHandlingField = () =>
 
 export const UpdateForm = z.object({
   node: nodeField({ fits: (row) => !row.ghost && reachOf(row).isMember }),
-  guests: guestHandlingField(),
+  runningGuests: guestHandlingField(),
   targets: MigrationTargets.optional(),
 })
 export type UpdateInput = z.infer<typeof UpdateForm>

@@ -14,7 +14,7 @@ import {
 
 const outdated: Situation = { 'node.updates': [{ name: 'bash', from: '1', to: '2' }], 'node.rebootNeeded': false }
 const update: Situation = { ...outdated, input: { node: 'alder' }, 'node.runCommand': printed('state none') }
-const shutdown = combine(update, { input: { guests: 'shutdown' } })
+const shutdown = combine(update, { input: { runningGuests: 'shutdown' } })
 const ceph = (changes = {}): Situation => ({
   'safety.ceph': { osds: [0], monitors: [], hosts: [...nodeNames], degraded: 0, noout: false, ...changes },
   'safety.cephMayStop': { reason: null },
@@ -105,7 +105,7 @@ testVerify('node-update', 'ceph', { ...update, ...ceph() }, [
   ['Ceph cannot be read', { 'safety.ceph': null }, 'fails'],
 ])
 
-const child = (node: string) => `node-update node=${node} guests=migrate`
+const child = (node: string) => `node-update node=${node} runningGuests=migrate`
 
 testChildRuns('nodes-and-guests-update', { ...outdated, ...enabled, input: { nodes: ['beech'], vmids: [101] } }, [
   ['a node and a guest are outdated', {}, [child('beech'), 'guest-update vmid=101 by=batch after beech']],
@@ -120,8 +120,8 @@ testChildRuns('cluster-update', outdated, [
   ],
   [
     'one node is chosen',
-    { input: { nodes: ['beech'], guests: 'shutdown' } },
-    ['node-update node=beech guests=shutdown'],
+    { input: { nodes: ['beech'], runningGuests: 'shutdown' } },
+    ['node-update node=beech runningGuests=shutdown'],
   ],
   [
     'only one node is known to need a reboot',

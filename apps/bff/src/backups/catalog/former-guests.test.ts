@@ -75,7 +75,13 @@ test('backups of former guests are listed apart, and survive the job once they a
     { vmid: 101, isReused: true },
   ])
   expect(await idsOf('backup-job-run', { id: 'nightly' })).toContain('former-100')
-  const prune = await world.plan('backup-prune', { node: 'pve', storage: 'nas', last: 1, daily: 0, weekly: 0 })
+  const prune = await world.plan('backup-prune', {
+    node: 'pve',
+    storage: 'nas',
+    'keep-last': 1,
+    'keep-daily': 0,
+    'keep-weekly': 0,
+  })
   expect(prune.steps.map(({ id }) => id)).toEqual(['delete-102-1'])
 
   expect(await world.run('backup-protect-former', { vmid: 100 })).toMatchObject({ state: 'succeeded' })

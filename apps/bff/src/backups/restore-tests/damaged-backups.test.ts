@@ -22,7 +22,7 @@ test('an archive that a restore test found damaged counts as damaged in plans an
   expect(await checksOf('guest-restore', restore)).toContain('block safety.damaged-replaces')
   expect(await checksOf('guest-restore', { ...restore, over: false })).toContain('warning safety.damaged')
   expect((await world.plan('guest-restore', { ...restore, archive: older?.volid })).blocked).toBe(false)
-  const prune = { node: 'ash', storage: 'nas', guests: [101], last: 1, daily: 0, weekly: 0 }
+  const prune = { node: 'ash', storage: 'nas', vmids: [101], 'keep-last': 1, 'keep-daily': 0, 'keep-weekly': 0 }
   expect(await checksOf('backup-prune', prune)).toContain('block prune.only-damaged')
   const history = await world.root.call('readBackupHistory', { params, query: { fresh: '1' } })
   const marked = history.guests.flatMap(({ backups }) => backups).filter((backup) => backup.failedRestoreTest)

@@ -14,7 +14,6 @@ import type { Decision } from './decisions.ts'
 import { inEnglish } from './english-messages.ts'
 import { throwUnavailable } from './execute/errors.ts'
 import { reviewIgnoredFields } from './plan/ignored-fields/review.ts'
-import type { IgnoredField } from './plan/ignored-fields/unknown.ts'
 import type { PreparedPlan, Planner, PlanRequest } from './plan/plans.ts'
 import { assertMayStart } from './plan/start-conditions.ts'
 import type { SharedGuests } from './reader/guest/shared-guests.ts'
@@ -30,8 +29,8 @@ import { maskRunReply } from './masking.ts'
 import { createReadCache, type ReadCache } from './reader/read-cache.ts'
 
 type ClientRequest = PlanRequest & {
-  /** Set for requests over HTTP. Only those get presets and are checked for ignored fields, so that stored inputs keep working. */
-  unknownFields?: readonly IgnoredField[]
+  /** Set for requests over HTTP. Only those get presets and are checked for fields without effect. */
+  isFromClient?: true
 }
 export type StartRequest = ClientRequest & {
   hash: string
@@ -89,16 +88,14 @@ export function createRunService(deps: Deps): RunService {
   }
 
   /** Reads again if another run has changed the objects during the reading. */
-  async function planNow(actor: Actor, { unknownFields, ...request }: ClientRequest): Promise<PreparedPlan> {
-    const wanted = { ...request, withPresets: unknownFields !== undefined }
+  async function planNow(actor: Actor, { isFromClient, ...request }: ClientRequest): Promise<PreparedPlan> {
+    const wanted = { ...request, withPresets: isFromClient }
     const made = await makePlan(actor, wanted).catch(throwUnavailable)
     const other = await store.touchedBy(actor.cluster.record.id, made.locks, made.since)
     if (other !== null) wanted.cache?.clear()
     const current = other === null ? made : await makePlan(actor, wanted).catch(throwUnavailable)
-    if (!unknownFields) return current
-    return reviewIgnoredFields(current, { input: wanted.input, unknownFields }, { actor, makePlan }).catch(
-      throwUnavailable,
-    )
+    if (!isFromClient) return current
+    return reviewIgnoredFields(current, wanted.input, { actor, makePlan }).catch(throwUnavailable)
   }
 
   async function find(viewer: Viewer, id: number): Promise<StoredRun> {

@@ -83,9 +83,9 @@ function needsAction({ id, state }: GuestRow, { kind }: GuestAction, { schedule,
 
 function requestFor(vmid: number, action: GuestAction, { schedule: { recurring }, dueAt }: Firing): PlanRequest {
   if (action.kind !== 'snapshot') return { runbook: 'guest-power', input: { vmid, action: action.kind } }
-  const { keepCount, keepDays } = action
+  const limits = { 'keep-last': action['keep-last'], keepDays: action.keepDays }
   const label = localLabel(dueAt, recurring.definition.recurrence.timeZone)
-  return { runbook: 'guest-snapshot-rotate', input: { vmid, series: recurring.series, label, keepCount, keepDays } }
+  return { runbook: 'guest-snapshot-rotate', input: { vmid, series: recurring.series, label, ...limits } }
 }
 
 function startOrderOf({ id }: GuestRow, { actor }: Firing): number | null {

@@ -19,7 +19,7 @@ export async function fireNodeUpdates(
   { schedule, actor, mayWait, makePlan }: Firing,
   { nodes, runningGuests }: NodeUpdates,
 ): Promise<FiringOutcome> {
-  const made = await makePlan(actor, { runbook: 'cluster-update', input: { nodes, guests: runningGuests } })
+  const made = await makePlan(actor, { runbook: 'cluster-update', input: { nodes, runningGuests } })
   if (made.plan.checks.some(({ says }) => says.key === 'update.none-at-all')) {
     const known = actor.clusterView.poller.clusterState().nodes
     const away = nodes.filter((node) => !reachOf(known.get(node)).isMember)

@@ -132,7 +132,7 @@ test('the daily check starts although a guest is busy', async () => {
 })
 
 test('a guest that an update has left broken gets no scheduled snapshot, and is named', async () => {
-  const action = { kind: 'snapshot', guests: all, keepCount: 1, keepDays: null } as const
+  const action = { kind: 'snapshot', guests: all, 'keep-last': 1, keepDays: null } as const
   expect(await fireForGuests(firingForThree(), action, [], ({ vmid }) => vmid === 3)).toMatchObject({
     made: { input: { runs: [{ input: { vmid: 1 } }, { input: { vmid: 2 } }] } },
     omitted: { key: 'schedule.broken-by-update', params: { names: '3' } },

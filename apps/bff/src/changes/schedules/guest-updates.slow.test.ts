@@ -118,7 +118,7 @@ test('a scheduled snapshot waits until the update has ended', async () => {
   world = await openLab({ ssh: false })
   await turnOn(world, [vm])
   await setSystem(world, vm, { installSeconds: 300 })
-  const action = { kind: 'snapshot' as const, guests: { vmids: [vm] }, keepCount: 2, keepDays: null }
+  const action = { kind: 'snapshot' as const, guests: { vmids: [vm] }, 'keep-last': 2, keepDays: null }
   const schedule = await saveHourly(world, action, { inMinutes: 3 })
   const { id } = await world.start('guest-update', { vmid: vm })
   await untilRun(world, id, isAt('check'))

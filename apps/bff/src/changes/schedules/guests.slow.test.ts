@@ -46,7 +46,7 @@ const guest = async (vmid: number) => (await guestsOf(world.root, cluster)).find
 const snapshots = (guests: GuestSelector): ScheduleAction => ({
   kind: 'snapshot',
   guests,
-  keepCount: 2,
+  'keep-last': 2,
   keepDays: null,
 })
 const single = { vmids: [101] }

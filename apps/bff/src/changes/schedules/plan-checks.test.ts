@@ -12,7 +12,7 @@ async function planOf(usual: ScheduleAction, change: Change) {
   const actor = fakeActor(change)
   const deps = {
     clock: { now: () => Date.UTC(2026, 11, 20) },
-    channel: { provenNodes: async () => new Set(['alder']) },
+    channel: { provenNodes: async () => new Map([['alder', new Set(['packages-upgrade'])]]) },
     testToken: { actorFor: async () => (hasTestToken ? actor : null) },
     makePlan: async () => ({ plan: { checks: [] } }),
     updateRecords: { guest: () => null },
@@ -56,7 +56,7 @@ testSchedule({ kind: 'shutdown', guests }, [
   ],
 ])
 
-testSchedule({ kind: 'snapshot', guests, keepCount: 3, keepDays: null }, [
+testSchedule({ kind: 'snapshot', guests, 'keep-last': 3, keepDays: null }, [
   ...needs('VM.Snapshot'),
   ['no guest can have snapshots', { replies: { qemuFeature: { hasFeature: 0 } } }, 'schedule.no-snapshots'],
 ])

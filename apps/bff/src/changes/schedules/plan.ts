@@ -10,7 +10,6 @@ import type { UpdateRecords } from '../../updates/guests/records.ts'
 import { missingTokenCheck, noReadingTokenCheck } from '../../backups/restore-tests/plan.ts'
 import type { RestoreTestToken } from '../../backups/restore-tests/token.ts'
 import { canSeeGuest, hasPrivilege, mayUseSsh, type Actor } from '../../users/access/actor.ts'
-import { ignoredFieldChecks } from '../runs/plan/ignored-fields/checks.ts'
 import type { Planner } from '../runs/plan/plans.ts'
 import { assertValidRecurrence, timesBetween } from '../runs/schedule/recurrence.ts'
 import type { AccessCheck } from './access.ts'
@@ -55,7 +54,6 @@ export async function planSchedule(actor: Actor, request: ScheduleRequest, deps:
   const viewer = { ...actor, clusterView: cluster.clusterView(user) ?? actor.clusterView }
   const times = timesBetween(recurrence, { after: unixSeconds(deps.clock), limit: 5 })
   const checks = listChecks(
-    ignoredFieldChecks(request.unknownFields ?? [], { subject: 'bulk', inputNames: Object.keys(action) }),
     times.length === 0 && block('times', say('schedule.never')),
     everyMinuteChecks(recurrence.cron),
     !cluster.sharedPoller() && noReadingTokenCheck,
@@ -163,7 +161,7 @@ async function nodeUpdateChecks(actor: Actor, nodes: readonly string[], { channe
   const unknown = nodes.find((node) => !actor.cluster.members().includes(node))
   if (unknown !== undefined) return [block('nodes', say('schedule.node-unknown', { node: unknown }))]
   const proven = await channel.provenNodes(actor.cluster.record.id)
-  const withoutSsh = nodes.filter((node) => !proven.has(node))
+  const withoutSsh = nodes.filter((node) => !proven.get(node)?.has('packages-upgrade'))
   const guests = guestsOnNodes(actor, nodes)
   return listChecks(
     withoutSsh.length > 0 && block('ssh', say('schedule.no-ssh', { names: withoutSsh.join(', ') })),

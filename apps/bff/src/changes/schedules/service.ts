@@ -26,7 +26,7 @@ import { mayEdit, maySee, toScheduleRow } from './rows.ts'
 import { createScheduleTokens } from './schedule-tokens.ts'
 import { shortIdOf, type ScheduleRequest } from './token.ts'
 
-type Request = ScheduleDefinition & { key: string; id?: number | undefined } & Pick<ScheduleRequest, 'unknownFields'>
+type Request = ScheduleDefinition & { key: string; id?: number | undefined }
 
 /** Recurring schedules as users manage them. Each is visible to its owner and to administrators. */
 export type ScheduleService = {
@@ -59,8 +59,7 @@ export function createScheduleService(deps: Deps): ScheduleService {
   const saves = new PQueue({ concurrency: 1 })
   const rowOf = (viewer: Viewer, id: number) => toScheduleRow(find(viewer, id), viewer, unixSeconds(clock))
 
-  const requestOf = (actor: Actor, { id, action, recurrence, key, unknownFields = [] }: Request): ScheduleRequest => ({
-    unknownFields,
+  const requestOf = (actor: Actor, { id, action, recurrence, key }: Request): ScheduleRequest => ({
     action,
     recurrence,
     key,

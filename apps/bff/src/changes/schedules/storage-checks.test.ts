@@ -31,7 +31,7 @@ test.each([
   ['snapshot', [101], ['safety.space-unchecked']],
   ['snapshot', [103], ['schedule.zfs']],
 ])('a %s schedule for %j warns with %j', async (kind, vmids, keys) => {
-  const action = { kind, guests: { vmids }, ...(kind === 'snapshot' && { keepCount: 1, keepDays: null }) }
+  const action = { kind, guests: { vmids }, ...(kind === 'snapshot' && { 'keep-last': 1, keepDays: null }) }
   const { checks } = await world.root.call('planSchedule', { params, body: hourly(world, action as never) })
   expect(checks.filter(({ id }) => /^(?:room-|zfs)/.test(id))).toMatchObject(
     keys.map((key) => ({ level: 'warning', says: { key } })),

@@ -30,7 +30,7 @@ export async function snapshotStorageChecks(
   for (const guest of guests) {
     if (guest.state === 'unknown' || !storagesOf(guest).some(([place]) => unchecked.has(place))) continue
     if ((planned += 1) > maxPlanned) break
-    const input = { vmid: guest.vmid, series: 'plan', label: '0', keepCount: 1 }
+    const input = { vmid: guest.vmid, series: 'plan', label: '0', 'keep-last': 1 }
     const made = await makePlan(actor, { runbook: 'guest-snapshot-rotate', input }).catch(() => null)
     // A plan that its own checks block, as for a locked guest, has not looked at any storage.
     if (!made?.plan.effects?.length) continue

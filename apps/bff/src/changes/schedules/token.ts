@@ -1,4 +1,3 @@
-import type { IgnoredField } from '../runs/plan/ignored-fields/unknown.ts'
 import { createHash } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
 import type { ScheduleDefinition, TokenPlan } from '@steward/contracts'
@@ -19,7 +18,6 @@ import type { AccessCheck } from './access.ts'
 import { areRolesBefore9, tokenPermissionsFor } from './permissions.ts'
 
 export type ScheduleRequest = ScheduleDefinition & {
-  unknownFields?: readonly IgnoredField[]
   key: string
   replaces: RecurringSchedule | null
 }

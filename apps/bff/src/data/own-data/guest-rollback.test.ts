@@ -33,7 +33,7 @@ test('after PVE has rolled back its guest, Steward uses new run numbers, and say
   const { id, next } = await saveHourly(world, {
     kind: 'snapshot',
     guests: { tag: 'none' },
-    keepCount: 1,
+    'keep-last': 1,
     keepDays: null,
   })
   await post('/900/snapshot', { snapname: 'before' })

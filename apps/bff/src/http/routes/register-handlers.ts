@@ -1,13 +1,11 @@
 import { isRouteName, routes, type RouteName } from '@steward/contracts'
-import { contract, type HandlerArgs, type Reply } from '@steward/contracts/schemas'
+import { contract, type HandlerArgs, type Reply, type RouteSchema } from '@steward/contracts/schemas'
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
-import { withStoredAction } from '../../changes/runs/plan/parse-input.ts'
+import { unknownFieldError } from '../../runtime/unknown-fields.ts'
 
 export type HandlerContext = {
   request: FastifyRequest
   reply: FastifyReply
-  /** The body before its schema has dropped unknown fields. */
-  sentBody: unknown
 }
 /** Handles one route. It receives parsed arguments, and returns the contract's response or already serialized JSON. */
 export type Handler<N extends RouteName> = (
@@ -61,10 +59,9 @@ const rateLimitOf = (name: RouteName) =>
 
 /** Registers all routes of the contract; a missing handler does not compile. */
 export function registerHandlers(app: FastifyInstance, handlers: Handlers) {
-  const sentBodies = new WeakMap<FastifyRequest, unknown>()
   for (const name of Object.keys(handlers)) {
     if (!isRouteName(name) || isStreamed(name)) continue
-    const schemas: { params?: unknown; query?: unknown; body?: unknown; response: unknown } = contract[name]
+    const schemas: RouteSchema = contract[name]
     app.route({
       method: routes[name].method,
       url: routes[name].path,
@@ -75,13 +72,15 @@ export function registerHandlers(app: FastifyInstance, handlers: Handlers) {
       },
       config: { rateLimit: rateLimitOf(name) },
       ...(bodyLimits[name] !== undefined && { bodyLimit: bodyLimits[name] }),
+      // Before the schemas drop unknown fields, or miss the field that a misspelt one was meant to be.
       preValidation(request, _, done) {
-        if (name === 'planSchedule' || name === 'saveSchedule') request.body = withStoredAction(request.body)
-        if (request.body !== undefined) sentBodies.set(request, request.body)
-        done()
+        const { body, query } = schemas
+        const error =
+          (body && unknownFieldError(body, request.body)) ?? (query && unknownFieldError(query, request.query))
+        done(error ?? undefined)
       },
       handler: async (request, reply) => {
-        const result = await call(handlers, name, { request, reply, sentBody: sentBodies.get(request) })
+        const result = await call(handlers, name, { request, reply })
         return Buffer.isBuffer(result) ? reply.type('application/json; charset=utf-8').send(result) : reply.send(result)
       },
     })

@@ -1,4 +1,3 @@
-import { contract } from '@steward/contracts/schemas'
 import {
   vmsClonedBy,
   isRunbookOffered,
@@ -10,6 +9,7 @@ import {
 } from '@steward/runbooks'
 import { createSettingsAuditor } from '../../data/store/tables/settings-auditor.ts'
 import type { Actor } from '../../users/access/actor.ts'
+import { withScriptText } from '../../channel/guest-scripts.ts'
 import { rootRunId } from '../../changes/runs/batch/root-run.ts'
 import { decisionsFor } from '../../changes/runs/decisions.ts'
 import { inEnglish } from '../../changes/runs/english-messages.ts'
@@ -17,8 +17,6 @@ import type { RootSignIn, RootTickets } from '../../changes/runs/execute/root-ti
 import type { RunExecutor } from '../../changes/runs/execute/run-executor.ts'
 import { readConfig } from '../../changes/runs/reader/guest/guest-config.ts'
 import type { NewSecrets } from '../../changes/runs/new-secrets.ts'
-import { unknownFields } from '../../changes/runs/plan/ignored-fields/unknown.ts'
-import { refuseIgnoredLimit } from '../../changes/runs/plan/start-conditions.ts'
 import { checkGuestAccess } from '../../changes/runs/result/guest-access.ts'
 import type { RunService } from '../../changes/runs/service.ts'
 import type { AuditLog } from '../../data/store/tables/audit.ts'
@@ -58,9 +56,6 @@ type Deps = {
   webClient: ExternalClient
   wake: () => void
 }
-
-/** Clients may send one body to plan, export and start, so the fields of each are valid for all three. */
-const RunRequest = contract.startRun.body.extend(contract.exportRun.body.shape)
 
 // oxlint-disable-next-line max-lines-per-function -- a flat list of handlers
 export function runHandlers({
@@ -131,15 +126,14 @@ export function runHandlers({
       runs.list(await viewerOf(requestAuth, request, params.cluster), query.before),
     listChildRuns: async ({ params, query }, { request }) =>
       runs.listChildren(await viewerOf(requestAuth, request, params.cluster), query.before),
-    planRun: async ({ params, body }, { request, sentBody }) =>
+    planRun: async ({ params, body }, { request }) =>
       runs.plan(await actorOf(requestAuth, request, params.cluster), {
         ...body,
-        unknownFields: unknownFields(RunRequest, sentBody),
+        isFromClient: true,
       }),
-    exportRun: async ({ params, body: { form, ...wanted } }, { request, sentBody }) => {
+    exportRun: async ({ params, body: { form, ...wanted } }, { request }) => {
       const actor = await actorOf(requestAuth, request, params.cluster)
-      const plan = await runs.plan(actor, { ...wanted, unknownFields: unknownFields(RunRequest, sentBody) })
-      refuseIgnoredLimit(plan)
+      const plan = await runs.plan(actor, { ...wanted, isFromClient: true })
       const { title, runbook, steps, input } = plan
       // A plan that only lacks a permission has its steps, and an administrator can run the script.
       if (plan.blocked && steps.length === 0) {
@@ -171,9 +165,12 @@ export function runHandlers({
         }),
       )
       const configs = Object.fromEntries(read)
-      return { form, ...exportPlan(form, { title, runbook, steps, translate: inEnglish, input, configs }) }
+      return {
+        form,
+        ...exportPlan(form, { title, runbook, steps: steps.map(withScriptText), translate: inEnglish, input, configs }),
+      }
     },
-    startRun: async ({ params, body: { root, ...body } }, { request, sentBody }) => {
+    startRun: async ({ params, body: { root, ...body } }, { request }) => {
       const actor = await actorOf(requestAuth, request, params.cluster)
       if (root && actor.kind === 'token')
         throw new AppError('forbidden', 'An API token only has its own permissions. Omit the password of root@pam.', {
@@ -182,7 +179,7 @@ export function runHandlers({
       const auth = root && (await signInAsRoot(actor, root, body.runbook))
       return runs.start(actor, {
         ...body,
-        unknownFields: unknownFields(RunRequest, sentBody),
+        isFromClient: true,
         ...(auth && { root: auth }),
       })
     },

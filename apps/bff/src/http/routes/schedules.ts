@@ -1,5 +1,3 @@
-import { contract } from '@steward/contracts/schemas'
-import { unknownFields } from '../../changes/runs/plan/ignored-fields/unknown.ts'
 import type { FastifyRequest } from 'fastify'
 import type { Runs } from '../../wiring/run-services.ts'
 import type { SettingsAuditor } from '../../data/store/tables/settings-auditor.ts'
@@ -21,8 +19,6 @@ type Names =
   | 'removeRestoreTestToken'
 type Deps = { requestAuth: RequestAuth; runs: Runs; auditSettings: SettingsAuditor }
 
-const unknownIn = (sentBody: unknown) => ({ unknownFields: unknownFields(contract.saveSchedule.body, sentBody) })
-
 export function scheduleHandlers({ requestAuth, runs, auditSettings }: Deps): Pick<Handlers, Names> {
   const { schedules, restoreTests, testToken } = runs
   const userOf = (request: FastifyRequest, cluster: string) => signedInActor(requestAuth, request, cluster)
@@ -34,10 +30,8 @@ export function scheduleHandlers({ requestAuth, runs, auditSettings }: Deps): Pi
   return {
     listSchedules: async ({ params }, { request }) =>
       schedules.list(await viewerOf(requestAuth, request, params.cluster)),
-    planSchedule: ({ params, body }, { request, sentBody }) =>
-      schedules.plan(userOf(request, params.cluster), { ...body, ...unknownIn(sentBody) }),
-    saveSchedule: ({ params, body }, { request, sentBody }) =>
-      schedules.save(userOf(request, params.cluster), { ...body, ...unknownIn(sentBody) }),
+    planSchedule: ({ params, body }, { request }) => schedules.plan(userOf(request, params.cluster), body),
+    saveSchedule: ({ params, body }, { request }) => schedules.save(userOf(request, params.cluster), body),
     pauseSchedule: ({ params, body }, { request }) =>
       schedules.setPaused(userOf(request, params.cluster), Number(params.schedule), body.paused),
     removeSchedule: async ({ params }, { request }) => ({

@@ -3,9 +3,18 @@ import SQLite from 'better-sqlite3'
 import { expect, onTestFinished, test } from 'vitest'
 import type { Simulator } from '@steward/testing/start-simulator'
 import { appliedMigrations } from '../../data/store/database.ts'
+import { loadSecretCipher } from '../../data/store/secret-cipher.ts'
 import { freePort } from '../listen.ts'
 import { openSimulator } from '../simulator.ts'
-import { eventually, guestsOf, startSteward, testClock, type TestBrowser } from '../steward.ts'
+import {
+  callAsRoot,
+  eventually,
+  guestsOf,
+  startSteward,
+  testClock,
+  type TestBrowser,
+  type TestClock,
+} from '../steward.ts'
 import { recordedFormats, unpackRecording } from './recordings.ts'
 
 test.each(recordedFormats())('data of format %s opens whole, and its unfinished runs continue', async (format) => {
@@ -17,6 +26,7 @@ test.each(recordedFormats())('data of format %s opens whole, and its unfinished 
   const { stored, scheduled, lastMigration } = moved(dataDir, simulator, await freePort())
   expect(lastMigration).toMatch(new RegExp(`^${format}-`))
   expect(stored.length).toBeGreaterThan(5)
+  if (format >= '0028') await recreateSnapshotToken(dataDir, simulator)
   const clock = testClock()
   clock.jump(recordedAt + 600 - clock.now() / 1000)
   const steward = await startSteward({}, dataDir, {}, clock)
@@ -58,9 +68,13 @@ test.each(recordedFormats())('data of format %s opens whole, and its unfinished 
     if (run.runs.length === 0) expect(idsOf(run.steps), run.runbook).toEqual(idsOf(record.steps))
   }
   expect(await root.call('checkAudit')).toMatchObject({ firstBroken: null })
+  const commands = commandVersionsIn(dataDir)
   const { nodes } = await root.call('readChannel', { params })
   // The node has an earlier script, which remains in use.
   expect(nodes.find(({ node }) => node === 'birch')?.state).toMatch(/^(proven|outdated)$/)
+  // Up to format 0018 its script is older than all that Steward knows.
+  if (format >= '0028') expect(commands).toMatchObject({ 'guest-unlock': 1, 'packages-upgrade': 1 })
+  expect(commands['guest-updates-start']).toBe(format >= '0036' ? 1 : undefined)
   expect((await root.call('listBoards')).map((board) => board.name)).toEqual(hadBoards ? ['Home'] : [])
   expect((await root.call('listTargets')).map((target) => target.name)).toEqual(hadBoards ? ['Phone'] : [])
 
@@ -81,6 +95,7 @@ test.each(recordedFormats())('data of format %s opens whole, and its unfinished 
       await root.call('decideRun', { params: run, body: { what: 'start-now' } })
     expect(await end()).toMatchObject({ state: 'succeeded', problem: null })
   }
+  if (format >= '0028') await expectSnapshotScheduleToRun(root, cluster, clock)
   expect(steward.log()).not.toContain('"level":50')
 })
 
@@ -92,7 +107,7 @@ async function expectUnattendedWork(root: TestBrowser, cluster: string, format: 
   expect(schedules).toMatchObject([
     { definition: { action: { kind: 'shutdown' }, recurrence: { cron: '0 23 * * *' } }, paused: { by: 'root@pam' } },
     { definition: { action: { kind: 'restore-test', guests: { vmids: [101] } } } },
-    { definition: { action: { kind: 'snapshot', keepCount: 7 } }, results: [{ run: expect.any(Number) }] },
+    { definition: { action: { kind: 'snapshot', 'keep-last': 7 } }, results: [{ run: expect.any(Number) }] },
   ])
   expect((await root.call('listRestoreTests', { params })).tests).toMatchObject([{ vmid: 101, result: 'proven' }])
   const { guests } = await root.call('listGuestUpdates', { params })
@@ -105,6 +120,39 @@ async function expectUnattendedWork(root: TestBrowser, cluster: string, format: 
   expect(steps.find(({ id }) => id === 'install')).toMatchObject({ state: 'done' })
   // The guest of this simulated cluster has never installed anything.
   expect(state).not.toBe('succeeded')
+}
+
+/** Up to format 0036, its `keep-last` was stored as `keepCount`. */
+async function expectSnapshotScheduleToRun(root: TestBrowser, cluster: string, clock: TestClock) {
+  const schedules = await root.call('listSchedules', { params: { cluster } })
+  const { next } = schedules.find(({ definition }) => definition.action.kind === 'snapshot') ?? expect.fail()
+  const params = { cluster, run: String(next?.run) }
+  await root.call('decideRun', { params, body: { what: 'start-now' } })
+  const run = await eventually(async () => {
+    clock.jump(1)
+    const now = await root.call('readRun', { params })
+    return now.endedAt !== null && now
+  }, 'the schedule to run')
+  expect(run).toMatchObject({ state: 'succeeded', input: { vmid: 110, 'keep-last': 7 } })
+}
+
+/** The new simulated cluster lacks the token of the schedule for snapshots. */
+async function recreateSnapshotToken(dataDir: string, simulator: Simulator) {
+  const database = new SQLite(join(dataDir, 'steward.db'))
+  const query = "select cluster, user from schedules where recurring ->> '$.definition.action.kind' = 'snapshot'"
+  const { cluster, user } = database.prepare<[], { cluster: string; user: string }>(query).get() ?? expect.fail()
+  const path = `/access/users/${user.replace('!', '/token/')}`
+  const { value } = Object(await callAsRoot(simulator, { method: 'POST', path, args: { privsep: 0 } }))
+  const sealed = loadSecretCipher(dataDir, null).seal(`${user}=${value}`, `actor-token/${cluster}/${user}`)
+  database.prepare('update actor_tokens set sealed = ? where user = ?').run(sealed, user)
+  database.close()
+}
+
+function commandVersionsIn(dataDir: string): Record<string, number> {
+  const database = new SQLite(join(dataDir, 'steward.db'), { readonly: true })
+  const text = database.prepare('select command_versions from channels').pluck().get()
+  database.close()
+  return JSON.parse(String(text))
 }
 
 type StoredRun = {

@@ -40,21 +40,6 @@ test('every example matches its schema and can be planned, without ignored field
   }
 })
 
-test('both names of a field give the same plan, also in a batch', async () => {
-  const place = { storage: 'nas', node: 'ash' }
-  const planOf = (input: object) =>
-    admin.plan('many', { runs: [{ runbook: 'backup-prune', input: { ...place, daily: 0, weekly: 0, ...input } }] })
-  const { hash, input } = await planOf({ guests: [101], last: 2 })
-  expect(await planOf({ vmids: [101], 'keep-last': 2 })).toMatchObject({ hash, input, blocked: false })
-})
-
-test.each([
-  [{ 'keep-last': -1 }, /^keep-last: Enter a whole number/],
-  [{ 'keep-last': 1, last: 2 }, /“keep-last” and its former name “last” have different values/],
-])('an error about %j uses the names that were sent', async (input, text) => {
-  expect((await admin.plan('backup-prune', { storage: 'nas', node: 'ash', ...input })).text).toMatch(text)
-})
-
 test('a body without its content type is explained in the language of the request', async () => {
   const headers = { ...headersOf(admin), 'content-type': 'application/x-www-form-urlencoded', 'accept-language': 'zh' }
   const response = await world.steward.app.inject({
@@ -125,7 +110,7 @@ test('a run with child runs reports their steps', async () => {
 })
 
 test('a schedule takes a UUID and `keep-last`, and says why a token of its owner cannot start it', async () => {
-  const action = Object({ kind: 'snapshot', guests: { vmids: [101] }, 'keep-last': 3, keepDays: null })
+  const action = { kind: 'snapshot' as const, guests: { vmids: [101] }, 'keep-last': 3, keepDays: null }
   const body = {
     action,
     recurrence: { cron: '0 1 * * *', timeZone: 'UTC' },
@@ -133,7 +118,7 @@ test('a schedule takes a UUID and `keep-last`, and says why a token of its owner
   }
   const { hash } = await world.root.call('planSchedule', { params, body })
   const { definition, next } = await world.root.call('saveSchedule', { params, body: { ...body, hash } })
-  expect(definition.action).toMatchObject({ keepCount: 3 })
+  expect(definition.action).toMatchObject({ 'keep-last': 3 })
   const refusal = await admin.call(`/runs/${next?.run}/decide`, { what: 'start-now' })
   expect(refusal.body.reason).toMatchObject({ key: 'run-not-owner', params: { owner: 'root@pam' } })
 })

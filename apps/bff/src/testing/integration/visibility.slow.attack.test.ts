@@ -3,7 +3,7 @@ import { createApi, createTransport, signIn, type PveApi, type PveTransport } fr
 import { rules } from '@steward/diagnostics'
 import { runbooks } from '@steward/runbooks'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { inputNamesOf } from '../../changes/runs/plan/ignored-fields/checks.ts'
+import { z } from 'zod'
 import { cluster, openWorld, params, type RunWorld } from '../../changes/runs/testing/world.ts'
 import { eventually, guestsOf, type TestBrowser } from '../steward.ts'
 
@@ -131,7 +131,11 @@ describe('a user with few permissions', () => {
     for (const { id: runbook, input: schema } of runbooks) {
       // An unknown field could block the plan, which would then show no steps.
       const distinctKnown = (all: object[]) =>
-        [...new Set(all.map((input) => JSON.stringify(input, inputNamesOf(schema))))].map((text) => JSON.parse(text))
+        [
+          ...new Set(
+            all.map((input) => JSON.stringify(input, schema instanceof z.ZodObject ? Object.keys(schema.shape) : [])),
+          ),
+        ].map((text) => JSON.parse(text))
       // Requests are limited per address and per user, and a refused one would check nothing.
       const browser = world.steward.browser(mia.cookie())
       world.steward.clock.jump(1)

@@ -26,7 +26,7 @@ const days: ((lab: Lab) => Promise<unknown>)[] = [
 
 /** All are due in the same minute, on the same guests. */
 const schedules: ScheduleAction[] = [
-  { kind: 'snapshot', guests: { vmids: [101, 103] }, keepCount: 2, keepDays: null },
+  { kind: 'snapshot', guests: { vmids: [101, 103] }, 'keep-last': 2, keepDays: null },
   { kind: 'guest-updates', guests: { vmids: [101] } },
   { kind: 'reboot', guests: { vmids: [101, 104] } },
 ]

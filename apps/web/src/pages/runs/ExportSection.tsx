@@ -1,4 +1,4 @@
-import type { ExportForm, ExportReply } from '@steward/contracts'
+import { uncheckedRequest, type ExportForm, type ExportReply } from '@steward/contracts'
 import { useState } from 'react'
 import { api, useSubmit } from '../../api/index.ts'
 import { FormError, useClusterId } from '../../cluster/index.ts'
@@ -16,7 +16,7 @@ export function ExportSection({ runRequest }: { runRequest: RunRequest }) {
   const [reply, setReply] = useState<ExportReply | null>(null)
   const submit = useSubmit(async (form: ExportForm) => {
     setReply(null)
-    setReply(await api.exportRun({ params: { cluster }, body: { ...runRequest, form } }))
+    setReply(await api.exportRun({ params: { cluster }, body: { ...uncheckedRequest(runRequest), form } }))
   })
   return (
     <div className="grid content-start gap-4">

@@ -112,7 +112,7 @@ function noteOf(t: T, schedule: ScheduleRow, all: readonly ScheduleRow[]): strin
   if (paused?.by) return t('schedules:pausedBy', { user: sanitizeInlineName(paused.by, 64) })
   if (action.kind === 'application-updates') return action.applications?.join(t('comma')) ?? t('applications:all')
   if (action.kind !== 'snapshot') return ''
-  const { keepCount, keepDays } = action
+  const { 'keep-last': keepCount, keepDays } = action
   return [
     keepCount && t('schedules:keepsCount', { number: keepCount }),
     keepDays && t('schedules:keepsDays', { count: keepDays }),

@@ -78,7 +78,7 @@ export function draftOf({ action, recurrence: { cron, timeZone } }: ScheduleDefi
   const draft = { ...newDraft({}), kind: action.kind, timing: toTiming(cron), timeZone }
   if (action.kind === 'node-updates') return { ...draft, nodes: action.nodes, runningGuests: action.runningGuests }
   const keep = action.kind === 'snapshot' && {
-    keepCount: String(action.keepCount ?? ''),
+    keepCount: String(action['keep-last'] ?? ''),
     keepDays: String(action.keepDays ?? ''),
   }
   const names = action.kind === 'application-updates' && { applications: action.applications }
@@ -119,7 +119,7 @@ function actionOf(draft: Draft, allNodes: readonly string[]): ScheduleAction | M
   if (kind !== 'snapshot') return { kind, guests }
   const [keepCount, keepDays] = [limitOf(draft.keepCount, 1000), limitOf(draft.keepDays, 3650)]
   if (keepCount === undefined || keepDays === undefined || (keepCount === null && keepDays === null)) return 'keep'
-  return { kind, guests, keepCount, keepDays }
+  return { kind, guests, 'keep-last': keepCount, keepDays }
 }
 
 export function definitionOf(draft: Draft, allNodes: readonly string[]): ScheduleDefinition | Missing {
@@ -154,7 +154,7 @@ export function onceRequestOf(
     return applications.length > 0 ? { runbook: 'guests-update', input: { vmids: [], applications } } : null
   }
   if (action.kind === 'node-updates')
-    return { runbook: 'cluster-update', input: { nodes: action.nodes, guests: action.runningGuests } }
+    return { runbook: 'cluster-update', input: { nodes: action.nodes, runningGuests: action.runningGuests } }
   const { kind, guests } = action
   const vmids = selectedVmids(rows, guests)
   if (vmids.length === 0) return null

@@ -17,7 +17,7 @@ const fixed = [
   ['thinpool', 'pool'],
 ] as const
 
-const retentionFields = ['keepLast', 'keepHourly', 'keepDaily', 'keepWeekly', 'keepMonthly', 'keepYearly']
+const retentionFields = ['keep-last', 'keep-hourly', 'keep-daily', 'keep-weekly', 'keep-monthly', 'keep-yearly']
 
 /** The rows of a storage's Options tab. Settings that Steward does not know come last, as they are. */
 export function storageSettingRows(settings: StoredSettings, key: string | undefined, t: T): StorageSettingRow[] {

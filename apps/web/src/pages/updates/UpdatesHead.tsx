@@ -63,7 +63,7 @@ function updateOf(
 ): { request: RunRequest; label: string } | null {
   const vmids = guests.selected.map(({ vmid }) => vmid)
   const applications = list.selected.map(({ vmid, name }) => ({ vmid, name }))
-  const onNodes = { nodes: selection.selected, guests: selection.choice }
+  const onNodes = { nodes: selection.selected, runningGuests: selection.choice }
   const inGuests = { vmids, ...(applications.length > 0 && { applications }) }
   const count = onNodes.nodes.length + vmids.length + applications.length
   if (count === 0) return null

@@ -45,7 +45,10 @@ export function useNodeLines(nodes: readonly NodeRow[], found: Updates, selectio
   )
   const working = ordered.filter(hasWork)
   const options = working.map(({ name: node }) => ({
-    ...apiQuery('planRun', { params: { cluster }, body: { runbook: 'node-update', input: { node, guests: choice } } }),
+    ...apiQuery('planRun', {
+      params: { cluster },
+      body: { runbook: 'node-update', input: { node, runningGuests: choice } },
+    }),
     staleTime: 60_000,
     retry: retriesIfPaused,
   }))

@@ -19,10 +19,14 @@ export function scheduleSearchOf({ runbook, input }: Pick<RunPlan, 'runbook' | '
     return {
       action: 'node-updates',
       ...(Array.isArray(nodes) && { nodes: nodes.join() }),
-      guests: String(fieldOf(input, 'guests')),
+      guests: String(fieldOf(input, 'runningGuests')),
     }
   if (runbook === 'node-update')
-    return { action: 'node-updates', nodes: String(fieldOf(input, 'node')), guests: String(fieldOf(input, 'guests')) }
+    return {
+      action: 'node-updates',
+      nodes: String(fieldOf(input, 'node')),
+      guests: String(fieldOf(input, 'runningGuests')),
+    }
   const applications = fieldOf(input, 'applications')
   if (runbook === 'guests-update' && Array.isArray(applications) && applications.length > 0) {
     const all = (name: string) => [...new Set(applications.map((entry) => String(fieldOf(entry, name))))].join()

@@ -1,4 +1,4 @@
-import type { RunPlan, RunRow } from '@steward/contracts'
+import { uncheckedRequest, type RunPlan, type RunRow } from '@steward/contracts'
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { useEffect, useRef, useState } from 'react'
 import {
@@ -37,7 +37,7 @@ export function usePlan(latest: RunRequest, onStarted: (id: number) => void) {
   const cluster = useClusterId()
   const { runRequest, isTyping, settle } = useSettled(latest)
   const [override, setOverride] = useState<string[] | null>(null)
-  const request = override ? { ...runRequest, override } : runRequest
+  const request = { ...uncheckedRequest(runRequest), ...(override && { override }) }
   const query = useQuery({
     ...apiQuery('planRun', { params: { cluster }, body: request }),
     // The form that leads here has just read it, and a second reading would try a wrong password twice.
@@ -70,6 +70,7 @@ export function usePlan(latest: RunRequest, onStarted: (id: number) => void) {
         params: { cluster },
         body: {
           ...request,
+          continues: runRequest.continues,
           input: plan.input,
           hash: plan.hash,
           key: key.current,

@@ -21,6 +21,7 @@ import { DriveMove, moveDrivePermissions, moveDriveSteps } from '../config/move-
 import { block, defineRunbook, listChecks, noImpact, type Permission } from '../../define-runbook.ts'
 import { takesSpace } from '../../effect.ts'
 import { secret, type Secret } from '../../form/fields.ts'
+import { refinementError } from '../../form/form.ts'
 import type { GuestNow, PveReader, VmidReferences } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import type { Step } from '../../step.ts'
@@ -42,29 +43,35 @@ import { addressChecks, readAddressConflicts, type AddressReadings } from './add
 import { readVmid, vmidChecks, type VmidReadings } from './vmid.ts'
 import { vmidReferenceChecks } from './vmid-references.ts'
 
-const Input = z.object({
-  vmid: Vmid,
-  newid: Vmid,
-  name: z.string().max(253),
-  /** The settings of a full clone. Without them, the clone is linked and stays on the storage of its template. */
-  full: z.object({ storage: z.string().nullable(), format: z.literal('qcow2').optional() }).optional(),
-  target: z.string().optional(),
-  pool: z.string().optional(),
-  /** Configuration lines that differ from the source. */
-  lines: z.record(z.string(), z.string()).default({}),
-  /** With `start` and `wait`: remove `cicustom` once the agent that it installs answers. */
-  detachAgentFile: z.boolean().optional(),
-  moveDrive: DriveMove.optional(),
-  password: secret().optional(),
-  /** The size of the clone's boot disk. */
-  gib: z.number().int().optional(),
-  start: z.boolean().default(false),
-  /** Wait until the guest agent reports an address. */
-  wait: z.boolean().default(false),
-  keepHostKeys: z.boolean().optional(),
-  /** Checks that its VMID and addresses are still free. The wizard has only done so for its own run. */
-  recheck: z.literal(true).optional(),
-})
+const Input = z
+  .object({
+    vmid: Vmid,
+    newid: Vmid,
+    name: z.string().max(253),
+    copy: z.enum(['linked', 'full']).optional(),
+    storage: z.string().nullish(),
+    format: z.literal('qcow2').optional(),
+    target: z.string().optional(),
+    pool: z.string().optional(),
+    /** Configuration lines that differ from the source. */
+    lines: z.record(z.string(), z.string()).default({}),
+    /** With `start` and `wait`: remove `cicustom` once the agent that it installs answers. */
+    detachAgentFile: z.boolean().optional(),
+    moveDrive: DriveMove.optional(),
+    password: secret().optional(),
+    /** The size of the clone's boot disk. */
+    gib: z.number().int().optional(),
+    start: z.boolean().default(false),
+    /** Wait until the guest agent reports an address. */
+    wait: z.boolean().default(false),
+    keepHostKeys: z.boolean().optional(),
+    /** Checks that its VMID and addresses are still free. The wizard has only done so for its own run. */
+    recheck: z.literal(true).optional(),
+  })
+  .refine(
+    ({ copy, storage, format }) => copy !== 'linked' || !(storage ?? format),
+    refinementError(say('rule.linked-with-storage'), 'copy'),
+  )
 export type CloneInput = z.infer<typeof Input>
 export type CloneReadings = GuestReadings & {
   disk: string | null
@@ -137,9 +144,9 @@ export const guestClone = defineRunbook<CloneInput, CloneReadings>({
     ]
   },
   // The wizard counts the space of all its clones together.
-  effects: ({ full }, readings) =>
+  effects: (wanted, readings) =>
     disksToCopy(readings.config).map(({ storage }) =>
-      takesSpace({ node: requireGuest(readings).node, storage: full?.storage ?? storage }, 'growth', null),
+      takesSpace({ node: requireGuest(readings).node, storage: wanted.storage ?? storage }, 'growth', null),
     ),
   impact: () => noImpact,
   permissions: [
@@ -187,13 +194,13 @@ export function cloneSourcePermissions(vmid: number, config: ConfigValues, to?: 
 }
 
 export function clonePermissions(
-  { vmid, newid, full, lines, password, gib, start, pool, moveDrive }: CloneInput,
+  { vmid, newid, storage, lines, password, gib, start, pool, moveDrive }: CloneInput,
   readings: CloneReadings,
 ): Permission[] {
   const { config, guest } = readings
   const set = [...Object.keys(lines), ...(password === undefined ? [] : ['ciuser'])]
   return uniquePermissions([
-    ...cloneSourcePermissions(vmid, config, full?.storage ?? undefined),
+    ...cloneSourcePermissions(vmid, config, storage ?? undefined),
     ...(pool === undefined
       ? [{ path: `/vms/${newid}`, privilege: 'VM.Allocate' }]
       : [{ path: `/pool/${pool}`, privilege: 'VM.Allocate', orOn: `/vms/${newid}` }]),
@@ -220,13 +227,14 @@ function copyStep(
   made: GuestNow,
   { wanted, config }: { wanted: CloneInput; config: ConfigValues },
 ): Step {
-  const { full, target, pool } = wanted
+  const { format, target, pool } = wanted
+  const full = wanted.copy === 'full' || Boolean(wanted.storage) || format !== undefined
   const { node, kind, vmid } = source
   const options = {
     [kind === 'qemu' ? 'name' : 'hostname']: made.name,
     full: full ? '1' : '0',
-    ...(full?.storage && { storage: full.storage }),
-    ...(full?.format && { format: full.format }),
+    ...(wanted.storage && { storage: wanted.storage }),
+    ...(format && { format }),
     ...(target !== undefined && target !== node && { target }),
     ...(pool !== undefined && { pool }),
   }
@@ -256,7 +264,7 @@ function copyStep(
         : say('clone.not-there', { vmid: made.vmid })
     },
     leftoverVolumes(pve, since) {
-      const storages = disksToCopy(config).map(({ storage }) => full?.storage ?? storage)
+      const storages = disksToCopy(config).map(({ storage }) => wanted.storage ?? storage)
       return findLeftoverVolumes(pve, { node, storages, vmid: made.vmid }, since)
     },
     // PVE waits only one second for the source's lock file, and cloning a large disk may hold it for an hour.

@@ -26,9 +26,9 @@ test('a full clone on a file-based storage gets the format that supports snapsho
   const fullOf = (more: object) =>
     guestClones.batch?.({ vmid: 101, name: 'copy', count: 1, copy: 'full', start: false, ...more }, readings).runs[0]
       ?.input
-  expect(fullOf({ storage: 'nas' })).toMatchObject({ full: { storage: 'nas', format: 'qcow2' } })
-  expect(fullOf({})).toMatchObject({ full: { storage: null } })
-  expect(fullOf({})).not.toHaveProperty('full.format')
+  expect(fullOf({ storage: 'nas' })).toMatchObject({ copy: 'full', storage: 'nas', format: 'qcow2' })
+  expect(fullOf({})).toMatchObject({ copy: 'full', storage: null })
+  expect(fullOf({})).not.toHaveProperty('format')
 })
 
 test('each clone gets the next address of both families, with a warning about a DNS server that it cannot reach', () => {

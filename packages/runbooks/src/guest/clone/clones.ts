@@ -214,7 +214,7 @@ function cloneOf(wanted: Wanted, readings: Readings, at: number): CloneInput {
     vmid,
     newid: readings.vmids[at] ?? 0,
     name: cloneName(wanted, at),
-    ...(isFull(wanted, readings) && { full: { storage: storage ?? null, ...formatFor(storage, readings) } }),
+    ...(isFull(wanted, readings) && { copy: 'full', storage: storage ?? null, ...formatFor(storage, readings) }),
     ...(target !== undefined && { target }),
     ...(pool !== undefined && { pool }),
     lines: linesOf(wanted, readings, at),

@@ -14,7 +14,7 @@ import { password, stopped, vmConfig } from '../../testing/samples.ts'
 import { expect, test } from 'vitest'
 import { cloneName, nextCloneNumber } from './clone-name.ts'
 
-const clone: Situation = { input: { vmid: 101, newid: 102, name: 'copy', full: { storage: null } } }
+const clone: Situation = { input: { vmid: 101, newid: 102, name: 'copy', copy: 'full', storage: null } }
 const copy = 'POST /nodes/alder/qemu/101/clone newid=102 name=copy full=1'
 
 testCalls('guest-clone', clone, [
@@ -82,7 +82,7 @@ test('full clones of a template do not depend on it', async () => {
       config: { scsi0: 'fast:base-101-disk-0,size=8G' },
     }),
   )
-  expect(book.batch?.(input, plan.readings).runs[0]?.input).toHaveProperty('full')
+  expect(book.batch?.(input, plan.readings).runs[0]?.input).toHaveProperty('copy', 'full')
 })
 
 test.each([

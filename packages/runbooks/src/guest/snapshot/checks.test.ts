@@ -76,7 +76,7 @@ testChecks('guest-rollback', { ...existing, fast: { kind: 'zfspool' } }, [
 const expired = snapshot('auto-abcd-1', { description: 'Steward schedule abcd. Edit this text to keep the snapshot.' })
 
 const rotate: Situation = {
-  input: { vmid: 101, series: 'abcd', label: '2', keepCount: 1 },
+  input: { vmid: 101, series: 'abcd', label: '2', 'keep-last': 1 },
   'guest.snapshots': [expired],
 }
 

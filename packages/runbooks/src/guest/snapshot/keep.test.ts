@@ -14,7 +14,7 @@ const point = snapshot(savePointNameAt(now), { description: savePointDescription
 test('a kept snapshot of an update or a schedule no longer expires', () => {
   expect(isUpdateSnapshot(keep(saved), label)).toBe(false)
   const old = snapshot('auto-abcd-1', { description: 'Steward schedule abcd. Edit this text to keep the snapshot.\n' })
-  const input = { vmid: 101, series: 'abcd', label: '2', keepCount: 1, keepDays: null }
+  const input = { vmid: 101, series: 'abcd', label: '2', 'keep-last': 1, keepDays: null }
   expect([old, keep(old)].map((given) => expiredSnapshots([given], input, now))).toEqual([[old.name], []])
 })
 

@@ -15,8 +15,8 @@ const snapshot = (daysOld: number, more: Partial<SnapshotNow> = {}): SnapshotNow
   ...more,
 })
 const expired = (snapshots: SnapshotNow[], keepCount: number | null, keepDays: number | null) =>
-  expiredSnapshots(snapshots, { vmid: 101, series: 'abc123', label: '0', keepCount, keepDays }, now).map((name) =>
-    Number(name.split('-').at(-1)),
+  expiredSnapshots(snapshots, { vmid: 101, series: 'abc123', label: '0', 'keep-last': keepCount, keepDays }, now).map(
+    (name) => Number(name.split('-').at(-1)),
   )
 
 test.each([

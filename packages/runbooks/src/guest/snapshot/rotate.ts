@@ -15,10 +15,10 @@ const Input = z
     series: z.string().regex(/^[a-z0-9]{4,12}$/),
     /** Makes the new snapshot's name unique, such as `20261227-2300`. */
     label: z.string().regex(/^[0-9-]{1,20}$/),
-    keepCount: z.int().min(1).max(1000).nullable().default(null),
+    'keep-last': z.int().min(1).max(1000).nullable().default(null),
     keepDays: z.int().min(1).max(3650).nullable().default(null),
   })
-  .refine(({ keepCount, keepDays }) => keepCount !== null || keepDays !== null, { path: ['keepCount'] })
+  .refine((input) => input['keep-last'] !== null || input.keepDays !== null, { path: ['keep-last'] })
 type Input = z.infer<typeof Input>
 /** `held`: expired too, but left for a later run because of a ZFS hold. */
 type Readings = SnapshotReadings & { expired: readonly string[]; held: readonly string[] }
@@ -37,13 +37,13 @@ export const isScheduledSnapshot = (snapshot: SnapshotNow): boolean =>
 
 /** The snapshots of the series that exceed either limit once the new one exists, oldest first. */
 export function expiredSnapshots(snapshots: readonly SnapshotNow[], input: Input, now: number): string[] {
-  const { keepCount, keepDays } = input
+  const { 'keep-last': keepLast, keepDays } = input
   return snapshots
     .filter((snapshot) => isInSeries(snapshot, input) && snapshot.name !== nameOf(input) && snapshot.state === null)
     .toSorted((a, b) => (b.takenAt ?? 0) - (a.takenAt ?? 0))
     .filter(
       ({ takenAt }, newer) =>
-        (keepCount !== null && newer + 1 >= keepCount) ||
+        (keepLast !== null && newer + 1 >= keepLast) ||
         (keepDays !== null && takenAt !== null && now - takenAt > keepDays * 86_400),
     )
     .map(({ name }) => name)

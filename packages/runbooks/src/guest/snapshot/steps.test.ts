@@ -44,7 +44,7 @@ testLockTimeout('guest-snapshot-delete', 'delete', existing, [
   ],
 ])
 
-testFailureHandling('guest-snapshot-rotate', { input: { vmid: 101, series: 'abcd', label: '2', keepCount: 1 } }, [
+testFailureHandling('guest-snapshot-rotate', { input: { vmid: 101, series: 'abcd', label: '2', 'keep-last': 1 } }, [
   ['the new snapshot has to succeed and stay', {}, {}],
 ])
 

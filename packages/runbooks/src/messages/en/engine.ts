@@ -48,12 +48,7 @@ export const engine = {
   'planned.missed': 'Not started: the scheduled time has passed',
   'planned.signed-out': 'Not started: the login session of {{user}} has ended',
   'planned.token-refused': 'Not started: the API token {{user}} is no longer valid',
-  'engine.field-unknown': 'The field “{{field}}” is unknown and is ignored. The nearest valid name is “{{nearest}}”.',
-  'engine.field-unknown-limit':
-    'The field “{{field}}” is unknown, so it would not limit this change. Correct or remove it. The nearest valid name is “{{nearest}}”.',
   'engine.field-no-effect': 'The field “{{field}}” has no effect in this request',
-  'engine.field-no-effect-limit':
-    'The field “{{field}}” has no effect in this request, so it would not limit this change. Remove it, or set the option that it belongs to.',
   'engine.token-needs-root': 'Only root@pam can make this change, so an API token cannot',
   'planned.refused': 'Not started: {{words}}',
   'planned.missing': 'Not started: {{privilege}} on {{path}} is missing',

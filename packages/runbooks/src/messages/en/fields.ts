@@ -34,7 +34,6 @@ export const fields = {
   'field.certificate': 'Certificate',
   'field.file': 'File',
   'field.image': 'Cloud image',
-  'rule.alias-conflict': '“{{name}}” and its former name “{{deprecated}}” have different values. Send only “{{name}}”.',
   'rule.linked-with-storage': 'Only a full clone can have its own storage or format',
   'rule.storage-retention-with-rules': 'A job that follows the retention of its storage cannot have its own rules',
   'rule.wrong': 'Invalid value',

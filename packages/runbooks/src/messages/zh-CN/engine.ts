@@ -40,12 +40,7 @@ export const engine = translationOf<typeof english>()({
   'planned.missed': '未开始：已错过计划时间',
   'planned.signed-out': '未开始：{{user}} 的登录会话已结束',
   'planned.token-refused': '未开始：API 令牌 {{user}} 已失效',
-  'engine.field-unknown': '字段“{{field}}”未知，已忽略。最接近的有效名称是“{{nearest}}”。',
-  'engine.field-unknown-limit':
-    '字段“{{field}}”未知，因此不会限制此变更。请更正或移除。最接近的有效名称是“{{nearest}}”。',
   'engine.field-no-effect': '字段“{{field}}”在此请求中不起作用',
-  'engine.field-no-effect-limit':
-    '字段“{{field}}”在此请求中不起作用，因此不会限制此变更。请将其移除，或设置它所属的选项。',
   'engine.token-needs-root': '只有 root@pam 能执行此变更，API 令牌不能',
   'planned.refused': '未开始：{{words}}',
   'planned.missing': '未开始：缺少 {{path}} 上的 {{privilege}}',

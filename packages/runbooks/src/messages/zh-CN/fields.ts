@@ -36,7 +36,6 @@ export const fields = translationOf<typeof english>()({
   'field.certificate': '证书',
   'field.file': '文件',
   'field.image': '云镜像',
-  'rule.alias-conflict': '“{{name}}”与其旧名称“{{deprecated}}”的值不同，请只发送“{{name}}”。',
   'rule.linked-with-storage': '只有完整克隆可以指定存储或格式',
   'rule.storage-retention-with-rules': '沿用存储保留策略的作业不能再设置自己的规则',
   'rule.wrong': '值无效',

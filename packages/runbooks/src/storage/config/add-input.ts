@@ -111,8 +111,9 @@ export const AddStorageInput = z
       help: 'storage-add.mount-point-help',
       shown: (about) => typeOf(about) === 'dir' && about.typed['separateDisk'] === true,
     }).optional(),
-    encrypt: toggle({ label: 'storage-add.encrypt', shown: forTypes('pbs') }).default(false),
+    encrypt: toggle({ label: 'storage-add.encrypt', shown: forTypes('pbs'), isLimit: true }).default(false),
     key: secret({
+      isLimit: true,
       label: 'storage-add.key',
       help: 'storage-add.key-help',
       holds: 'backup-key',

@@ -30,14 +30,7 @@ import {
 } from './node-checks.ts'
 import { uncheckedJobChecks } from './users.ts'
 
-const periods = {
-  keepLast: 'last',
-  keepHourly: 'hourly',
-  keepDaily: 'daily',
-  keepWeekly: 'weekly',
-  keepMonthly: 'monthly',
-  keepYearly: 'yearly',
-} as const
+const periods = ['last', 'hourly', 'daily', 'weekly', 'monthly', 'yearly'] as const
 
 const fileTypes = ['dir', 'nfs', 'cifs', 'cephfs', 'btrfs', 'glusterfs']
 
@@ -57,7 +50,7 @@ const ifSupported =
   ({ config }: FormContext): boolean =>
     config === null || (typesWith[setting]?.includes(String(config['type'])) ?? true)
 
-const keepField = (period: (typeof periods)[keyof typeof periods]) =>
+const keepField = (period: (typeof periods)[number]) =>
   number({
     label: `storage-edit.keep-${period}`,
     min: 0,
@@ -73,12 +66,12 @@ const Input = z.object({
     current: (config) => config['content']?.split(',').filter((kind) => kind !== 'none') ?? [],
   }).optional(),
   nodes: nodesField({ current: (config) => config['nodes']?.split(',') ?? [] }).optional(),
-  keepLast: keepField('last'),
-  keepHourly: keepField('hourly'),
-  keepDaily: keepField('daily'),
-  keepWeekly: keepField('weekly'),
-  keepMonthly: keepField('monthly'),
-  keepYearly: keepField('yearly'),
+  'keep-last': keepField('last'),
+  'keep-hourly': keepField('hourly'),
+  'keep-daily': keepField('daily'),
+  'keep-weekly': keepField('weekly'),
+  'keep-monthly': keepField('monthly'),
+  'keep-yearly': keepField('yearly'),
   username: userField({ shown: ifSupported('username'), current: (config) => config['username'] ?? '' }).optional(),
   password: secret({ shown: ifSupported('password'), label: 'storage-edit.password', max: 256 }).optional(),
   key: secret({
@@ -165,9 +158,8 @@ export const storageEdit = defineOperation(storageResource, 'edit', {
 })
 
 function retentionOf(input: Input, current: StoredSettings): string | undefined {
-  const given = new Map<string, unknown>(Object.entries(input))
-  const edited = Object.entries(periods).flatMap(([field, period]) =>
-    given.get(field) === undefined ? [] : [[`keep-${period}`, Number(given.get(field))] as const],
+  const edited = periods.flatMap((period) =>
+    input[`keep-${period}`] === undefined ? [] : [[`keep-${period}`, Number(input[`keep-${period}`])] as const],
   )
   if (edited.length === 0) return undefined
   const rules = Object.entries({ ...parseRetentionRules(current['prune-backups']), ...Object.fromEntries(edited) })

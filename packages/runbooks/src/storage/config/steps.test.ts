@@ -36,7 +36,7 @@ test('encryption without a key is refused', async () => {
 
 const keeping = (rules: string) => configured({ 'prune-backups': rules })
 const existing: Situation = { input: { storage: 'vault' }, ...keeping('keep-last=3,keep-yearly=2') }
-const shorter = combine(existing, { input: { keepLast: 1 } })
+const shorter = combine(existing, { input: { 'keep-last': 1 } })
 const put = 'PUT /storage/vault prune-backups='
 testWrite('storage-edit', 'write', shorter, {
   sends: `${put}keep-last=1,keep-yearly=2`,
@@ -45,10 +45,10 @@ testWrite('storage-edit', 'write', shorter, {
   laterEdit: keeping('keep-all=1'),
 })
 testCalls('storage-edit', existing, [
-  ['all rules are cleared', { input: { keepLast: 0, keepYearly: null } }, [`${put}keep-all=1`]],
+  ['all rules are cleared', { input: { 'keep-last': 0, 'keep-yearly': null } }, [`${put}keep-all=1`]],
   [
     'each period has a rule',
-    { input: { keepHourly: 4, keepDaily: 5, keepWeekly: 6, keepMonthly: 7 } },
+    { input: { 'keep-hourly': 4, 'keep-daily': 5, 'keep-weekly': 6, 'keep-monthly': 7 } },
     [`${put}keep-daily=5,keep-hourly=4,keep-last=3,keep-monthly=7,keep-weekly=6,keep-yearly=2`],
   ],
 ])

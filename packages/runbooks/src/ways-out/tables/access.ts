@@ -35,8 +35,6 @@ export const access = {
   'access.sign-out-own': [manual],
   'access.unknown': [anyField],
   'access.why-denied': [page('users')],
-  'engine.field-no-effect-limit': [anyField],
-  'engine.field-unknown-limit': [anyField],
   'engine.token-needs-root': [forbidden],
   'firewall.bad-lines': [manual],
   'firewall.changed': [page('firewall')],

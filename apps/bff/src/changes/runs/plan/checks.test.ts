@@ -2,14 +2,12 @@ import { findRunbook } from '@steward/runbooks'
 import { expectBlock } from '@steward/runbooks/testing/assertions'
 import { assert, expect, onTestFinished, test, vi } from 'vitest'
 import { fakeActor } from '../testing/fake-actor.ts'
-import { ignoredFieldChecks, inputNamesOf } from './ignored-fields/checks.ts'
-import { unknownFields } from './ignored-fields/unknown.ts'
 import { createPlanner } from './plans.ts'
 
 const planner = createPlanner({
   store: { moment: async () => null, busy: async () => null },
   secrets: { seal: async (_: unknown, input: unknown) => input, check: async () => {}, open: async () => ({}) },
-  channel: { provenNodes: async () => new Set() },
+  channel: { provenNodes: async () => new Map() },
   guestUpdatesOf: () => undefined,
   testActorFor: async () => null,
 } as unknown as Parameters<typeof createPlanner>[0])
@@ -42,23 +40,5 @@ test.each([
     input: { vmid: 101 },
   })
   expectBlock(plan.checks, key)
-  expect(plan.blocked).toBe(true)
-})
-
-test.each([
-  ['cluster-update', {}, null],
-  ['cluster-update', { node: 'alder' }, 'engine.field-unknown-limit'],
-  ['packages-refresh', {}, null],
-  ['packages-refresh', { node: 'alder' }, 'engine.field-no-effect-limit'],
-] as const)('the fields of %s with %j are refused with %s', (runbook, input, key) => {
-  const schema = findRunbook(runbook)?.input
-  assert(schema)
-  const fields = unknownFields(schema, input, ['input'])
-  expectBlock(ignoredFieldChecks(fields, { subject: 'cluster', inputNames: inputNamesOf(schema) }), key)
-})
-
-test('a restore test is blocked if PVE denies on the guest what the user has on its parent path', async () => {
-  const { plan } = await planner(fakeActor({}), { runbook: 'restore-test', input: { vmid: 101 } })
-  expectBlock(plan.checks, 'schedule.permission-lost')
   expect(plan.blocked).toBe(true)
 })

@@ -20,9 +20,9 @@ test('an edit of a card keeps its VLAN and gateway unless they are null', async 
 })
 
 test('the input of a plan has the presets, and gives the same plan again', async () => {
-  const prune = { storage: 'nas', node: 'alder', last: 1 }
+  const prune = { storage: 'nas', node: 'alder', 'keep-last': 1 }
   const plan = await world.plan('backup-prune', prune)
-  expect(plan.input).toMatchObject({ last: 1, daily: 7, weekly: 4 })
+  expect(plan.input).toMatchObject({ 'keep-last': 1, 'keep-daily': 7, 'keep-weekly': 4 })
   expect((await world.plan('backup-prune', plan.input as object)).hash).toBe(plan.hash)
 })
 

@@ -1,7 +1,7 @@
-import { aliasesOf, readPresets, resolveAliases, type Runbook } from '@steward/runbooks'
+import { readPresets, type Runbook } from '@steward/runbooks'
 import { isGuestHidden, type Actor } from '../../../users/access/actor.ts'
 import type { ReaderDeps } from '../reader/reader-context.ts'
-import { isRecord } from './ignored-fields/unknown.ts'
+import { isRecord } from '../../../runtime/unknown-fields.ts'
 import { createPlanReader, type PlanReaderDeps } from './plan-reader.ts'
 
 /** The form's presets for the fields that a client has omitted, from what this user may see. */
@@ -9,9 +9,8 @@ export async function presetsFor(
   deps: PlanReaderDeps,
   actor: Actor,
   book: Runbook,
-  { input: sent, ...reading }: { input: unknown } & Pick<ReaderDeps, 'shared' | 'cache'>,
+  { input, ...reading }: { input: unknown } & Pick<ReaderDeps, 'shared' | 'cache'>,
 ): Promise<object> {
-  const { input } = resolveAliases(aliasesOf(book.id), sent)
   if (!book.form || !isRecord(input)) return {}
   const { pve } = await createPlanReader(deps, actor, null, reading)
   const { guests, nodes, storages } = actor.clusterView.poller.clusterState()

@@ -1,4 +1,3 @@
-import { say } from '@steward/runbooks'
 import { expect, test } from 'vitest'
 import { withOptionalConfirm, assertMayStart } from './start-conditions.ts'
 
@@ -22,7 +21,6 @@ test.each([undefined, '', 'we', 'web2', 'WEB', 'mail'])('%j does not confirm the
 test.each([
   [{ blocked: true }, 'run-blocked'],
   [{ blocked: true, confirm: null }, 'run-blocked'],
-  [{ checks: [{ id: 'ignored-field:guests', level: 'block', says: say('prune.nothing') }] }, 'run-blocked'],
   [{ hash: 'other' }, 'run-plan-changed'],
   [{ hash: 'other', confirm: null }, 'run-plan-changed'],
 ])('a plan with %j is refused as %s', (changes, code) => {

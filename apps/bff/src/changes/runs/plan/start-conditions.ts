@@ -1,19 +1,11 @@
 import type { RunPlan } from '@steward/contracts'
 import { batchRunbookId } from '@steward/runbooks'
 import { AppError } from '../../../runtime/app-error.ts'
-import { inEnglish } from '../english-messages.ts'
-import { isIgnoredFieldBlock } from './ignored-fields/checks.ts'
 
 export const changedSince = (): AppError =>
   new AppError('run-plan-changed', 'Something has changed since this plan was made. Review the new plan.')
 
-/** A client does not see the plan that a start or an export makes, so the error names the field. */
-export function refuseIgnoredLimit({ checks }: RunPlan): void {
-  const check = checks.find(isIgnoredFieldBlock)
-  if (check) throw new AppError('run-blocked', inEnglish(check.says))
-}
-
-/** A move between pools asks for a name because a link can open its plan. Scripts from before that send none. */
+/** A move between pools asks for a name because a link can open its plan. No link makes a script start one. */
 export function withOptionalConfirm(plan: RunPlan, children: readonly { plan: RunPlan }[] = []): RunPlan {
   const parts = plan.runbook === batchRunbookId ? children.map((child) => child.plan) : [plan]
   const asking = parts.filter(({ confirm }) => confirm !== null)
@@ -23,7 +15,6 @@ export function withOptionalConfirm(plan: RunPlan, children: readonly { plan: Ru
 
 /** Throws unless the plan that was made now is the one that the user has seen and confirmed. */
 export function assertMayStart(plan: RunPlan, { hash, confirm }: { hash: string; confirm: string | undefined }): void {
-  refuseIgnoredLimit(plan)
   if (plan.blocked) throw new AppError('run-blocked', 'A check failed. Review the plan again.')
   if (plan.hash !== hash) throw changedSince()
   if (confirm === undefined && plan.isConfirmOptional) return

@@ -22,7 +22,7 @@ async function undo(run: number) {
 
 test('editing and removing a job keep the options that Steward does not know, and can be undone', async () => {
   const [before] = await jobs()
-  const edit = await world.run('backup-job-edit', { id, guests: [101], schedule: 'sun 01:00', keep: null })
+  const edit = await world.run('backup-job-edit', { id, vmids: [101], schedule: 'sun 01:00', retention: 'storage' })
   const { all: _all, 'prune-backups': _keep, ...others } = before
   expect(await jobs()).toEqual([{ ...others, vmid: '101', schedule: 'sun 01:00' }])
   await undo(edit.id)
@@ -40,8 +40,8 @@ test.each([
   [{ schedule: '2020-01-01 02:00' }, ['block job.schedule-never']],
   [{ storage: 'local-lvm' }, ['block backup.no-content']],
   [{ pool: 'none' }, ['warning job.dropped', 'block job.no-pool']],
-  [{ guests: [101, 102, 999] }, ['warning job.unknown-guests']],
-  [{ keep: { 'keep-last': 2 } }, ['warning job.retention', 'warning job.replaces', 'warning job.replaces']],
+  [{ vmids: [101, 102, 999] }, ['warning job.unknown-guests']],
+  [{ 'keep-last': 2 }, ['warning job.retention', 'warning job.replaces', 'warning job.replaces']],
   [{ id: 'other', comment: 'x' }, ['block job.not-found']],
 ])('the plan of the edit %j has %j', async (input, checks) => {
   expect(failedChecksOf(await world.plan('backup-job-edit', { id, ...input }))).toEqual(checks)
@@ -49,7 +49,7 @@ test.each([
 
 test('the effect of a new retention is unknown while the storage is off', async () => {
   await callAsRoot(world.simulator, { method: 'PUT', path: '/storage/nas', args: { disable: 1 } })
-  const plan = await world.plan('backup-job-edit', { id, keep: { 'keep-last': 1 } })
+  const plan = await world.plan('backup-job-edit', { id, 'keep-last': 1 })
   expect(failedChecksOf(plan)).toContain('warning job.retention-unknown')
 })
 
@@ -119,7 +119,7 @@ test('a prune deletes only what its plan has shown, and nothing that is protecte
   await world.run('backup-protect', oldest)
   expect(failedChecksOf(await world.plan('backup-delete', oldest))).toEqual(['block backup-file.protected'])
 
-  const input = { node: 'pve', storage: 'nas', guests: [101], last: 2, daily: 0, weekly: 0 }
+  const input = { node: 'pve', storage: 'nas', vmids: [101], 'keep-last': 2, 'keep-daily': 0, 'keep-weekly': 0 }
   const { hash, confirm } = await world.plan('backup-prune', input)
   expect(confirm).toBe('nas')
   await callAsRoot(world.simulator, { method: 'POST', path: '/nodes/pve/vzdump', args: { vmid: 101, storage: 'nas' } })
@@ -135,7 +135,11 @@ test('a prune deletes only what its plan has shown, and nothing that is protecte
 test('the owner of one guest can prune its backups only, and cannot change jobs', async () => {
   const tom = world.steward.browser()
   await tom.signIn(cluster, 'tom@pve')
-  const prune = await world.plan('backup-prune', { node: 'pve', storage: 'nas', last: 1, daily: 0, weekly: 0 }, tom)
+  const prune = await world.plan(
+    'backup-prune',
+    { node: 'pve', storage: 'nas', 'keep-last': 1, 'keep-daily': 0, 'keep-weekly': 0 },
+    tom,
+  )
   expect(prune.steps.map((step) => step.id)).toEqual(['delete-102-1', 'delete-102-2', 'delete-102-3'])
   expect(JSON.stringify(prune)).not.toContain('qemu-101')
   const [volid] = await backupsOf(101)

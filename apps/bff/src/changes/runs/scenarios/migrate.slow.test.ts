@@ -89,7 +89,7 @@ test("a container that was just moved can return while running, even if PVE's li
   expect(await endsInPve('/nodes/ash/lxc/102/migrate', { target: 'beech', restart: '1' })).toBe('ok')
   const { data } = await api.call('clusterResources', { type: 'vm' })
   expect(data.find(({ vmid }) => vmid === 102)?.status).not.toBe('running')
-  expect(await world.run('node-refill', { node: 'ash', guests: [102], ha: false })).toMatchObject({
+  expect(await world.run('node-refill', { node: 'ash', vmids: [102], ha: false })).toMatchObject({
     state: 'succeeded',
   })
 })

@@ -34,7 +34,8 @@ test('old results neither list a new guest nor offer anything for it', async () 
     vmid: 101,
     name: 'copy',
     newid: 116,
-    full: { storage: null },
+    copy: 'full',
+    storage: null,
     keepHostKeys: true,
   })
   const edit = await world.run('guest-config', { vmid: 116, onboot: true })

@@ -28,14 +28,14 @@ test('nodes are updated at night one by one, stop at the first failure, and get 
     for (const { name: node } of world.simulator.nodes) await world.simulator.event('peers-refuse', { node, on })
   }
   await peers(true)
-  const kept = await world.start('cluster-update', { guests: 'migrate' }, { confirm: '2' })
+  const kept = await world.start('cluster-update', { runningGuests: 'migrate' }, { confirm: '2' })
   expect(await world.settled(kept.id)).toMatchObject({ state: 'partly', next: [{ title: { key: 'update.rest' } }] })
   await peers(false)
 
   await world.simulator.event('upgrade-fail', { node: 'rowan' })
   const from = Math.floor(world.steward.clock.now() / 1000) + 3600
   const planned = { from, until: from + 10_800 }
-  const { id, plan } = await world.start('cluster-update', { guests: 'migrate' }, { confirm: '2', planned })
+  const { id, plan } = await world.start('cluster-update', { runningGuests: 'migrate' }, { confirm: '2', planned })
   await expectEventually(() => world.read(id)).toMatchObject({ state: 'paused', pausedFor: 'time', runs: [] })
   world.steward.clock.jump(3600)
   expect(plan.checks).toContainEqual(
@@ -56,7 +56,7 @@ test('nodes are updated at night one by one, stop at the first failure, and get 
   await world.root.call('decideRun', { params: { cluster, run: String(rowan.id) }, body: { what: 'retry' } })
   expect(await world.settled(rowan.id)).toMatchObject({ state: 'succeeded' })
   expect(await places()).toEqual(before)
-  expect(await world.plan('cluster-update', { guests: 'migrate' })).toMatchObject({ blocked: true })
+  expect(await world.plan('cluster-update', { runningGuests: 'migrate' })).toMatchObject({ blocked: true })
 })
 
 test('a refresh that reached no repository has failed, though PVE calls it successful, and others go on', async () => {

@@ -188,7 +188,7 @@ test('invalid times, and changes that need a user, are refused', async () => {
     { from: now() + 8 * 24 * hour, until: now() + 8 * 24 * hour + 1 },
   ])
     expect(await ask(planned)).toMatchObject({ code: 'bad-input' })
-  const update = { runbook: 'cluster-update', input: { guests: 'shutdown' } }
+  const update = { runbook: 'cluster-update', input: { runningGuests: 'shutdown' } }
   const plan = await world.plan(update.runbook, update.input)
   const confirm = plan.confirm ?? undefined
   const body = { ...update, hash: plan.hash, key: pressKey(), confirm, planned: { from: now(), until: now() + hour } }

@@ -1,4 +1,4 @@
-import { findRunbook, formOf, containsPrivateKey, withoutSecrets } from '@steward/runbooks'
+import { fieldsOf, findRunbook, formOf, containsPrivateKey, withoutSecrets } from '@steward/runbooks'
 import type SQLite from 'better-sqlite3'
 import { z } from 'zod'
 
@@ -19,7 +19,7 @@ export function removeSecretsFromDrafts(sqlite: SQLite.Database): void {
     const book = findRunbook(runbook)
     const form = book && formOf(book)
     // If a form no longer exists, its fields for keys are not known.
-    const after = form && before.success ? withoutSecrets(form, before.data) : containsPrivateKey(typed) ? {} : null
+    const after = form && before.success ? cleanDraft(form, before.data) : containsPrivateKey(typed) ? {} : null
     const text = JSON.stringify(after)
     if (after === null || text === typed) continue
     write.run(text, cluster, user, id)
@@ -27,4 +27,11 @@ export function removeSecretsFromDrafts(sqlite: SQLite.Database): void {
   }
   // Truncate the write-ahead log, which still contains the overwritten values.
   if (cleaned > 0) sqlite.pragma('wal_checkpoint(TRUNCATE)')
+}
+
+/** A field that the form does not know is kept, because a migration may be about to rename it. */
+function cleanDraft(form: Parameters<typeof fieldsOf>[0], typed: z.infer<typeof Typed>): object {
+  const known = new Set(fieldsOf(form).map(({ name }) => name))
+  const others = Object.entries(typed).filter(([name, value]) => !known.has(name) && !containsPrivateKey(String(value)))
+  return { ...withoutSecrets(form, typed), ...Object.fromEntries(others) }
 }

@@ -40,7 +40,7 @@ export function JobMenu({ job }: { job: BackupJobRow }) {
     label: t('backups:prune'),
     onChoose() {
       const rules = job.keep ?? job.storageKeep ?? {}
-      const counts = retentionSpans.map((span) => [span, String(rules[`keep-${span}`] ?? 0)])
+      const counts = retentionSpans.map((span) => [`keep-${span}`, String(rules[`keep-${span}`] ?? 0)])
       const given = {
         storage: storage ?? '',
         which: 'some',

@@ -66,6 +66,7 @@ const sorted = (vmids: readonly number[]) => vmids.toSorted((a, b) => a - b)
 /** Each part is sent as a whole, or not at all. */
 function partsOf(values: JobValues): Omit<Input, 'id'>[] {
   const { comment, schedule, storage, mode, selection, included, excluded, pool } = values
+  const rules = rulesOf(values)
   const knownMode = modes.find((known) => known === mode)
   return [
     { comment: comment.trim() },
@@ -76,8 +77,8 @@ function partsOf(values: JobValues): Omit<Input, 'id'>[] {
       ? { pool }
       : selection === 'all'
         ? { allExcept: sorted(excluded) }
-        : { guests: sorted(included) },
-    { keep: rulesOf(values) },
+        : { vmids: sorted(included) },
+    rules ? { retention: 'own', ...rules } : { retention: 'storage' },
     { bwlimit: Math.round(Number(values.limitMibPerSec) * 1024) || null },
     { fleecingStorage: values.fleecingStorage || null },
   ]

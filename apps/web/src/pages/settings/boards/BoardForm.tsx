@@ -13,6 +13,7 @@ import { Preview, useBoardPreview } from './Preview.tsx'
 import { suggestTiles } from './suggest.ts'
 import { TileList } from './TileList.tsx'
 import { useTileSubjects } from './use-subjects.ts'
+import { toTileInput } from './tile-input.ts'
 
 /** A new board starts with tiles for running guests: changing them is easier than beginning with nothing. */
 export function NewBoard() {
@@ -84,7 +85,13 @@ export function BoardForm({ saved, first = () => [] }: Props) {
     const notices = typed.notices.filter(({ text }) => text.trim() !== '')
     await api.saveBoard({
       params: { board: id },
-      body: { ...typed, notices, version, ...(allowsActions && pin !== '' && { pin }) },
+      body: {
+        ...typed,
+        tiles: typed.tiles.map(toTileInput),
+        notices,
+        version,
+        ...(allowsActions && pin !== '' && { pin }),
+      },
     })
     // If the code is wrong, the next press saves this version again.
     setBoard({ ...board, version: version + 1, hasPin: board.hasPin || pin !== '' })

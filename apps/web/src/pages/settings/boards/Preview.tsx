@@ -5,6 +5,7 @@ import { api } from '../../../api/index.ts'
 import { BoardFace } from '../../../board/index.ts'
 import { useT } from '../../../messages/index.ts'
 import { Segmented } from '../../../ui/index.ts'
+import { toTileInput } from './tile-input.ts'
 
 const screens = {
   tablet: { width: 1024, height: 640 },
@@ -25,7 +26,7 @@ export function useBoardPreview(board: Board): BoardPreview | undefined {
     notices: notices.filter(({ text }) => text.trim() !== ''),
     tiles: tiles
       .filter(({ name, watches }) => name.trim() && watches.length > 0)
-      .map((tile) => ({ ...tile, photo: null })),
+      .map((tile) => ({ ...toTileInput(tile), photo: null })),
   }
   const photos = Object.fromEntries(tiles.flatMap(({ id, photo }) => (photo === null ? [] : [[id, photo]])))
   const { data, isError } = useQuery({

@@ -20,6 +20,6 @@ test.each([
 
 test('no setting of a storage is hidden, because its type is not known here', () => {
   const poller = { clusterState: () => ({ guests: new Map(), nodes: [], storages: [] }) }
-  const sent = { storage: 'nas', keepDaily: 7, options: 'soft' }
+  const sent = { storage: 'nas', 'keep-daily': 7, options: 'soft' }
   expect(hiddenFields(findRunbook('storage-edit')!, { sent, parsed: sent }, { poller } as never)).toEqual([])
 })

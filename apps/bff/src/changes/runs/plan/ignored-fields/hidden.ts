@@ -3,7 +3,7 @@ import { fieldsOf, formOf, toTyped, type FormContext, type Runbook } from '@stew
 import type { Actor } from '../../../../users/access/actor.ts'
 
 /**
- * The sent fields that the runbook's form would not offer with the other values, such as `guests` when all guests are
+ * The sent fields that the runbook's form would not offer with the other values, such as `vmids` when all guests are
  * selected. Those with their default value are left out. Some runbooks obey such a field all the same.
  */
 export function hiddenFields(

@@ -1,64 +1,51 @@
-import { createHash } from 'node:crypto'
 import { propertiesOf, type RunCheck, type RunPlan } from '@steward/contracts'
-import {
-  aliasesOf,
-  apiNamesOf,
-  batchRunbookId,
-  findRunbook,
-  resolveAliases,
-  serializePlanIdentity,
-} from '@steward/runbooks'
+import { batchRunbookId, fieldsOf, findRunbook, formOf, say, serializePlanIdentity } from '@steward/runbooks'
+import { AppError } from '../../../../runtime/app-error.ts'
+import { isRecord } from '../../../../runtime/unknown-fields.ts'
 import type { Actor } from '../../../../users/access/actor.ts'
 import type { Planner, PreparedPlan } from '../plans.ts'
 import { overridesIn } from '../override.ts'
-import { ignoredFieldChecks, inputNamesOf, isIgnoredFieldBlock, wouldLimit } from './checks.ts'
 import { hiddenFields } from './hidden.ts'
-import { isRecord, unknownFields, type IgnoredField } from './unknown.ts'
 
 type Deps = { actor: Actor; makePlan: Planner }
-/** An input as the client has sent it, with the unknown fields beside it. */
-type SentInput = { input: unknown; unknownFields: readonly IgnoredField[] }
 
-/** Adds checks for the fields of a client's request that the plan ignores. */
-export async function reviewIgnoredFields(prepared: PreparedPlan, sent: SentInput, deps: Deps): Promise<PreparedPlan> {
+/** Warns of the fields of a client's input that have no effect with its other values, and refuses such a limit. */
+export async function reviewIgnoredFields(prepared: PreparedPlan, sent: unknown, deps: Deps): Promise<PreparedPlan> {
   const { plan, children = [] } = prepared
   const review = { ...deps, compared: new Set<string>() }
-  const checks = await checkInput(plan, { ...sent, parents: ['input'] }, review)
-  const runs = plan.runbook === batchRunbookId && isRecord(sent.input) ? sent.input['runs'] : null
+  const checks = await checkInput(plan, { sent, prefix: '' }, review)
+  const runs = plan.runbook === batchRunbookId && isRecord(sent) ? sent['runs'] : null
   for (const [index, child] of Array.isArray(runs) ? children.entries() : []) {
     const input: unknown = propertiesOf(propertiesOf(runs)[index]).input
-    const parents = ['input', 'runs', index, 'input']
-    checks.push(...(await checkInput(child.plan, { input, unknownFields: [], parents }, review)))
+    checks.push(...(await checkInput(child.plan, { sent: input, prefix: `runs.${index}.input.` }, review)))
   }
-  return { ...prepared, plan: withChecks(plan, checks) }
+  return { ...prepared, plan: { ...plan, checks: [...checks, ...plan.checks] } }
 }
 
 async function checkInput(
   plan: RunPlan,
-  { input: sent, unknownFields: beside, parents }: SentInput & Pick<IgnoredField, 'parents'>,
+  { sent, prefix }: { sent: unknown; prefix: string },
   { compared, ...deps }: Deps & { compared: Set<string> },
 ): Promise<RunCheck[]> {
   const book = findRunbook(plan.runbook)
-  const aliases = aliasesOf(plan.runbook)
-  const { input, sentNames } = resolveAliases(aliases, sent)
-  if (!book || !isRecord(input) || !isRecord(plan.input)) return []
-  const inputNames = inputNamesOf(book.input)
-  const validNames = inputNames.flatMap((name) => apiNamesOf(aliases, name))
-  const scope = { subject: plan.subject.kind, inputNames }
-  const unknown = unknownFields(book.input, input, parents).map((field) =>
-    field.parents.length === parents.length ? { ...field, validNames } : field,
-  )
-  const ignored = [...beside, ...unknown]
-  const hidden = plan.blocked ? [] : hiddenFields(book, { sent: input, parsed: plan.input }, deps.actor.clusterView)
-  for (const name of hidden) {
-    const sentName = sentNames.get(name) ?? name
-    const field = { name: sentName, parents, value: input[name], validNames: [sentName, ...validNames] }
+  const form = book && formOf(book)
+  if (!book || !form || plan.blocked || !isRecord(sent) || !isRecord(plan.input)) return []
+  const checks: RunCheck[] = []
+  for (const name of hiddenFields(book, { sent, parsed: plan.input }, deps.actor.clusterView)) {
+    const isLimit = fieldsOf(form).some((field) => field.name === name && field.isLimit)
     // Each comparison reads PVE again, which a warning is not worth for every child run of a large batch.
-    if (compared.has(`${book.id} ${name}`) && !wouldLimit(field, scope)) continue
+    if (compared.has(`${book.id} ${name}`) && !isLimit) continue
     compared.add(`${book.id} ${name}`)
-    if (await hasNoEffect(plan, name, deps)) ignored.push(field)
+    if (!(await hasNoEffect(plan, name, deps))) continue
+    if (isLimit)
+      throw new AppError('bad-input', 'A field would have no effect.', {
+        reason: { key: 'field-without-effect', params: { name: prefix + name } },
+        fields: { [prefix + name]: 'It has no effect with the other values' },
+      })
+    const field = `input.${prefix}${name}`
+    checks.push({ id: `ignored-field:${field}`, level: 'warning', says: say('engine.field-no-effect', { field }) })
   }
-  return ignoredFieldChecks(ignored, scope)
+  return checks
 }
 
 /** Plans again without the field. It does not count if the plan then chooses the same value by itself. */
@@ -69,13 +56,4 @@ async function hasNoEffect(plan: RunPlan, name: string, { actor, makePlan }: Dep
   const calls = ({ steps }: RunPlan) => serializePlanIdentity(steps.map(({ act }) => act))
   const isChosenAnyway = serializePlanIdentity([propertiesOf(without.input)[name]]) === serializePlanIdentity([value])
   return !without.blocked && !isChosenAnyway && calls(without) === calls(plan)
-}
-
-function withChecks(plan: RunPlan, added: readonly RunCheck[]): RunPlan {
-  const checks = [...added, ...plan.checks]
-  if (!added.some(isIgnoredFieldBlock)) return { ...plan, checks }
-  const { mayOverride: _, ...rest } = plan
-  // The plan's `input` lacks the unknown fields. With the real hash, sending both back would start the wider change.
-  const hash = createHash('sha256').update(`blocked ${plan.hash}`).digest('hex').slice(0, 32)
-  return { ...rest, checks, hash, blocked: true, steps: [] }
 }

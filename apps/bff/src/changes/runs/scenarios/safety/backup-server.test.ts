@@ -39,7 +39,7 @@ const readSpace = () => world.root.call('readSpace', { params: { cluster, node: 
 
 test('an account that may not prune makes and protects backups, and is told where to delete them', async () => {
   await open({ username: 'append@pbs', 'prune-backups': 'keep-last=1' })
-  const prune = { node: 'pve', storage: 'pbs', last: 1, daily: 0, weekly: 0 }
+  const prune = { node: 'pve', storage: 'pbs', 'keep-last': 1, 'keep-daily': 0, 'keep-weekly': 0 }
   expect(failedChecksOf(await world.plan('backup-prune', prune))).toEqual(['block prune.refused'])
   expect(failedChecksOf(await world.plan('backup-delete', oldest))).toEqual(['block prune.refused'])
   expect((await readSpace()).notes.map(({ key }) => key)).toContain('prune.refused')
@@ -55,7 +55,11 @@ test('an account for one namespace has no known free space, and prunes its own b
   expect(failedChecksOf(await world.plan('guest-backup', { vmid: 101, storage: 'pbs' }))).toEqual([])
   await expect(readSpace()).rejects.toThrow('does not report its size')
 
-  await world.run('backup-prune', { node: 'pve', storage: 'pbs', last: 1, daily: 0, weekly: 0 }, { confirm: 'pbs' })
+  await world.run(
+    'backup-prune',
+    { node: 'pve', storage: 'pbs', 'keep-last': 1, 'keep-daily': 0, 'keep-weekly': 0 },
+    { confirm: 'pbs' },
+  )
   await eventually(async () => (await listed()).length === 1, 'the older backup to go')
 })
 

@@ -59,7 +59,7 @@ describe('a thin pool whose metadata is full', () => {
     await full()
     const { id, plan } = await saveHourly(
       world,
-      { kind: 'snapshot', guests: { vmids: [101] }, keepCount: 2, keepDays: null },
+      { kind: 'snapshot', guests: { vmids: [101] }, 'keep-last': 2, keepDays: null },
       { inMinutes: 2 },
     )
     const rule = 'thin-pool-metadata-filling'

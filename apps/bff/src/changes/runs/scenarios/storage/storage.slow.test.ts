@@ -154,14 +154,18 @@ test('an edit keeps all other options, and warns of what it breaks', async () =>
   world = await openWorldOf(used)
   const warnings = async (input: object) =>
     failedChecksOf(await world.plan('storage-edit', { storage: 'nas', ...input }))
-  expect(await warnings({ keepDaily: 3 })).toEqual(['warning storage-edit.keeps-less'])
+  expect(await warnings({ 'keep-daily': 3 })).toEqual(['warning storage-edit.keeps-less'])
   expect(await warnings({ enabled: false })).toEqual([
     'warning storage-edit.guests-excluded',
     'warning storage-edit.jobs-excluded',
   ])
   expect(await warnings({ password })).toEqual(['block storage-edit.unsupported'])
 
-  const run = await world.run('storage-edit', { storage: 'nas', keepDaily: null, keepWeekly: 4 }, { confirm: 'nas' })
+  const run = await world.run(
+    'storage-edit',
+    { storage: 'nas', 'keep-daily': null, 'keep-weekly': 4 },
+    { confirm: 'nas' },
+  )
   expect(await configOf('nas')).toMatchObject({
     bwlimit: 'restore=5000',
     'prune-backups': 'keep-hourly=2,keep-weekly=4',

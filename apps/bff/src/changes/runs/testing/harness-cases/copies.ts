@@ -19,16 +19,16 @@ export const copyCases: readonly HarnessCase[] = [
   {
     runbook: 'backup-job-create',
     scenario: 'healthy',
-    input: { which: 'some', guests: [101], storage: 'nas', time: '02:30' },
+    input: { which: 'some', vmids: [101], storage: 'nas', time: '02:30' },
   },
   {
     runbook: 'backup-job-edit',
     scenario: 'healthy',
     input: {
       id: 'backup-nightly',
-      guests: [101, 103],
+      vmids: [101, 103],
       schedule: 'sun 01:00',
-      keep: { 'keep-last': 3 },
+      'keep-last': 3,
       comment: 'VMs',
     },
   },
@@ -54,7 +54,7 @@ export const copyCases: readonly HarnessCase[] = [
   {
     runbook: 'backup-prune',
     scenario: 'healthy',
-    input: { node: 'ash', storage: 'nas', guests: [101], last: 5, daily: 0, weekly: 0 },
+    input: { node: 'ash', storage: 'nas', vmids: [101], 'keep-last': 5, 'keep-daily': 0, 'keep-weekly': 0 },
   },
   { runbook: 'guest-backup', scenario: 'healthy', input: { vmid: 101, storage: 'nas' } },
   {
@@ -112,7 +112,8 @@ export const copyCases: readonly HarnessCase[] = [
       vmid: 101,
       newid: 140,
       name: 'web-1',
-      full: { storage: 'nas' },
+      copy: 'full',
+      storage: 'nas',
       lines: { cores: '3', memory: '2048', ciuser: 'lena', ipconfig0: 'ip=192.168.1.60/24,gw=192.168.1.1' },
       password: 'correct horse',
       gib: 64,

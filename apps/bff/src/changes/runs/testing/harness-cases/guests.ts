@@ -20,7 +20,7 @@ export const guestCases: readonly HarnessCase[] = [
   {
     runbook: 'guest-snapshot-rotate',
     scenario: 'healthy',
-    input: { vmid: 101, series: 'a1b2', label: '20261227-2300', keepCount: 3 },
+    input: { vmid: 101, series: 'a1b2', label: '20261227-2300', 'keep-last': 3 },
   },
   { runbook: 'guest-clear-lock', scenario: 'stale-locks', input: { vmid: 101 } },
   {

@@ -77,7 +77,7 @@ export const nodeCases: readonly HarnessCase[] = [
   {
     runbook: 'node-update',
     scenario: 'maintenance',
-    input: { node: 'hazel', guests: 'migrate' },
+    input: { node: 'hazel', runningGuests: 'migrate' },
     bySsh: { type: 'packages-upgrade', node: 'hazel' },
     prints: {
       before: `state none\nreboot no\ndigest ${'a'.repeat(64)}\nInst openssl [3.5.4-1~deb13u1] (3.5.4-1~deb13u2 Debian-Security:13)\n`,

@@ -20,7 +20,11 @@ export const storageCases: readonly HarnessCase[] = [
       key: '{"kdf":null,"data":"AAAA"}',
     },
   },
-  { runbook: 'storage-edit', scenario: 'healthy', input: { storage: 'nas', keepMonthly: 6, nodes: ['ash', 'beech'] } },
+  {
+    runbook: 'storage-edit',
+    scenario: 'healthy',
+    input: { storage: 'nas', 'keep-monthly': 6, nodes: ['ash', 'beech'] },
+  },
   { runbook: 'storage-remove', scenario: 'small-firm', input: { storage: 'pbs' } },
   {
     runbook: 'free-space',

@@ -31,8 +31,8 @@ type DrawInput = (node: string, lab: OutageLab, draw: SeededRandom) => object | 
 const nodeChanges: Readonly<Record<string, DrawInput>> = {
   'node-power': (node) => ({ node, command: 'reboot' }),
   'node-maintenance': (node) => ({ node, on: true }),
-  'node-update': (node, _, draw) => ({ node, guests: draw.one(['migrate', 'shutdown']) }),
-  'cluster-update': (_node, _lab, draw) => ({ guests: draw.one(['migrate', 'shutdown']) }),
+  'node-update': (node, _, draw) => ({ node, runningGuests: draw.one(['migrate', 'shutdown']) }),
+  'cluster-update': (_node, _lab, draw) => ({ runningGuests: draw.one(['migrate', 'shutdown']) }),
   async 'network-apply'(node, lab) {
     await lab.simulator.event('network-stage', { node, iface: 'vmbr9', set: { type: 'bridge', autostart: 1 } })
     return { node }

@@ -80,7 +80,7 @@ const buttons: Readonly<Record<string, (draw: SeededRandom, world: World) => Jso
     vmid: anyGuest(draw, world),
     series: 'a1b2',
     label: draw.one(['20261226-2300', '20261227-2300']),
-    keepCount: 1,
+    'keep-last': 1,
   }),
   'guest-disk-delete': (draw, world) => unusedDisk(draw, world),
   'guest-disk-attach': (draw, world) => unusedDisk(draw, world),
