@@ -1,5 +1,16 @@
 const entries = [
-  { version: '0.23.0', steps: ['stepSshScript'], keys: ['newLongHistory'] },
+  {
+    version: '0.23.0',
+    steps: [
+      'stepSshScript',
+      'stepOutdatedCommands',
+      'stepFieldNames',
+      'stepUnknownFields',
+      'stepEntryPoints',
+      'stepInternalRoutes',
+    ],
+    keys: ['newLongHistory'],
+  },
   {
     version: '0.22.0',
     steps: [

@@ -16,6 +16,16 @@ export const about = {
   newIn: 'What is new in {{version}}',
   afterUpdate: 'After the update',
   stepSshScript: 'If you use SSH access, update its script on the nodes. “Finish the update” does that.',
+  stepOutdatedCommands:
+    'If that script is from before 0.22, containers and their applications cannot be updated or inspected until you have done so.',
+  stepFieldNames:
+    'Scripts: only the current names of fields work, and replies use them too. Replace guests with vmids or runningGuests, full with copy and storage, and last, daily, recent, keep, keepLast, keepCount and the like with keep-last, keep-daily and so on. Stored changes, schedules and drafts are converted for you.',
+  stepUnknownFields:
+    'Scripts: an unknown field or query parameter is now an error that names the nearest valid one. Remove such fields, and send only a plan’s runbook, input and hash back to start it, with your key and any confirm.',
+  stepEntryPoints:
+    'If a unit or compose file of yours starts apps/bff/src/main.ts, apps/bff/src/restore.ts, tools/demo.ts or tools/health-check.mjs of an installed Steward, use steward, steward restore, steward demo or health-check.mjs instead. Ansible playbooks that you export now need PVE_URL.',
+  stepInternalRoutes:
+    'Routes that the API reference marks as internal may now change in any release. Bookmarks of the Quorum and Health tabs need /cluster before their last part.',
   stepBackupToken:
     'On the Backups page, create the token that lists backups. Without it, they are only checked while a user is signed in.',
   stepSaveSecrets:

@@ -19,6 +19,15 @@ export const about = translationOf<typeof english>()({
   newIn: '{{version}} 的新功能',
   afterUpdate: '更新之后',
   stepSshScript: '如果使用 SSH 访问，请更新节点上的脚本。“完成更新”会执行此操作。',
+  stepOutdatedCommands: '如果该脚本早于 0.22，在更新之前无法更新或检查容器及其中的应用。',
+  stepFieldNames:
+    '脚本：现在只接受字段的当前名称，响应中也使用这些名称。请将 guests 改为 vmids 或 runningGuests，将 full 改为 copy 和 storage，将 last、daily、recent、keep、keepLast、keepCount 等改为 keep-last、keep-daily 等。已保存的变更、计划任务和草稿会自动转换。',
+  stepUnknownFields:
+    '脚本：未知的字段或查询参数现在会导致错误，并提示最接近的有效名称。请删除此类字段；启动变更时只回传计划的 runbook、input 和 hash，以及你的 key 和所需的 confirm。',
+  stepEntryPoints:
+    '如果你的 systemd 单元或 compose 文件启动的是已安装 Steward 中的 apps/bff/src/main.ts、apps/bff/src/restore.ts、tools/demo.ts 或 tools/health-check.mjs，请改用 steward、steward restore、steward demo 或 health-check.mjs。现在导出的 Ansible playbook 需要设置 PVE_URL。',
+  stepInternalRoutes:
+    'API 参考中标为内部的接口现在可能在任何版本中变更。“仲裁”和“健康状况”标签页的书签需要在最后一段之前加上 /cluster。',
   stepBackupToken: '请在“备份”页创建用于列出备份的令牌。没有它，只有在用户登录期间才会检查备份。',
   stepSaveSecrets:
     '在 PVE 9.3 上，请以管理员身份在每个节点的“系统”页点击“立即保存设置”，使已保存的设置包含客户机的机密。如果曾在 9.3 上重建节点，请在其客户机的设置中查找 <redacted>，并重新设置这些密码。',
