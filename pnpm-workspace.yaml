@@ -44,7 +44,6 @@ catalog:
   zod: ^4.7.3
 verifyDepsBeforeRun: install
 minimumReleaseAge: 1440
-nodeVersion: 26.15.1
 strictDepBuilds: true
 allowBuilds: { cpu-features: false, ssh2: false }
 permissions:

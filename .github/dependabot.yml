@@ -9,9 +9,6 @@ updates:
     commit-message: { prefix: deps }
     # A major version gets a pull request of its own.
     groups:
-      # Also updates the Docker base images. An entry for Docker would give them a Node that the tests have not run on.
-      node:
-        patterns: ['node-linux-*', 'node-darwin-*', '@types/node']
       # These often need changes to the code, which should not hold up the libraries.
       checkers:
         patterns: [knip, oxfmt, 'oxlint*', typescript]
@@ -20,11 +17,19 @@ updates:
         update-types: [minor, patch]
     # Node's major version is also in the launcher, the bundler's target, the workflows and the documents.
     ignore:
-      - dependency-name: 'node-linux-*'
-        update-types: ['version-update:semver-major']
-      - dependency-name: 'node-darwin-*'
-        update-types: ['version-update:semver-major']
       - dependency-name: '@types/node'
+        update-types: ['version-update:semver-major']
+
+  - package-ecosystem: docker
+    directories: [/, /deploy/home-assistant/steward]
+    schedule: { interval: weekly }
+    cooldown: { default-days: 7 }
+    commit-message: { prefix: deps }
+    groups:
+      node:
+        patterns: [node]
+    ignore:
+      - dependency-name: node
         update-types: ['version-update:semver-major']
 
   - package-ecosystem: github-actions

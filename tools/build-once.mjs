@@ -14,7 +14,7 @@ const source = join(import.meta.dirname, '..')
  * Builds the bundle into the user's cache if needed, and returns its directory. The package's own directory may belong
  * to another user.
  */
-export function buildOnce(node) {
+export function buildOnce() {
   const cache = join(process.env.XDG_CACHE_HOME || join(homedir(), '.cache'), 'steward')
   const built = join(cache, digest())
   if (existsSync(built)) return built
@@ -28,8 +28,11 @@ export function buildOnce(node) {
       if (name !== 'node_modules') cpSync(join(source, name), join(work, name), { recursive: true })
     // npm has dropped the lockfile. Without it, the build would use whichever versions are newest today.
     cpSync(join(source, 'tools/generated/pnpm-lock.yaml'), join(work, 'pnpm-lock.yaml'))
-    install(work, node)
-    execFileSync(node, [join(work, 'tools/bundle.ts')], { cwd: work, stdio: ['ignore', 'ignore', 'inherit'] })
+    install(work)
+    execFileSync(process.execPath, [join(work, 'tools/bundle.ts')], {
+      cwd: work,
+      stdio: ['ignore', 'ignore', 'inherit'],
+    })
     const bundle = join(work, 'dist/steward')
     linkSqlite(join(bundle, 'node_modules'))
     if (!existsSync(built)) renameSync(bundle, built)
@@ -61,10 +64,10 @@ function digest() {
   return hash.digest('hex').slice(0, 16)
 }
 
-function install(work, node) {
+function install(work) {
   // Settings of the command that installed Steward, such as `global`, do not apply here.
   const kept = Object.entries(process.env).filter(([name]) => !/^npm_/i.test(name))
-  const path = [dirname(node), process.env.PATH].join(delimiter)
+  const path = [dirname(process.execPath), process.env.PATH].join(delimiter)
   const wanted = ['steward', '@steward/tools...', '@steward/cli...', '@steward/bff...', '@steward/web...']
   const filters = [...wanted, '@steward/pve-simulator...'].flatMap((name) => ['--filter', name])
   execFileSync('npx', ['-y', 'pnpm@12', 'install', '--frozen-lockfile', ...filters], {

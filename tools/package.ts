@@ -6,6 +6,7 @@ import { parseArgs } from 'node:util'
 import { gzipSync } from 'node:zlib'
 import { writeChecksums } from './packaging/checksums.ts'
 import { normalizeModes } from './packaging/file-modes.ts'
+import { runningNode } from './packaging/node-runtime.ts'
 import { readNodeScript } from './packaging/node-scripts.ts'
 import { fetchOfficialNode } from './packaging/official-node.ts'
 import { readRelease } from './packaging/release.ts'
@@ -13,8 +14,8 @@ import { writeProgramDirectory } from './program-folder.ts'
 
 /**
  * Builds the Debian package and the archive in dist/, each with everything in it, including Node, and their checksums. The
- * version ends with the stamp of the build, so that a later one is an upgrade. Node is the copy from npm that builds
- * Steward; with `--official-node`, as in releases, it is downloaded from the Node project or from `NODEJS_ORG_MIRROR`.
+ * version ends with the stamp of the build, so that a later one is an upgrade. Node is the one that builds
+ * Steward; with `--official-node`, as in releases, its version is downloaded from the Node project or from `NODEJS_ORG_MIRROR`.
  */
 const root = join(import.meta.dirname, '..')
 const architectures: Readonly<Record<string, string>> = { x64: 'amd64', arm64: 'arm64' }
@@ -25,7 +26,7 @@ if (process.platform !== 'linux' || !architecture) {
 }
 
 const { values } = parseArgs({ options: { 'official-node': { type: 'boolean' } } })
-const { version: release, stamp, epoch, repository, nodeVersion } = readRelease()
+const { version: release, stamp, epoch, repository } = readRelease()
 const version = `${release}+${stamp}`
 const env = { ...process.env, SOURCE_DATE_EPOCH: String(epoch) }
 /** Debian requires an email address. The project has none, and `.invalid` says so. */
@@ -46,10 +47,10 @@ try {
 }
 
 async function findNode(): Promise<string> {
-  if (!values['official-node']) return join(root, `node_modules/node-linux-${process.arch}`)
+  if (!values['official-node']) return runningNode
   const to = join(work, 'node')
   const mirror = process.env['NODEJS_ORG_MIRROR']
-  await fetchOfficialNode({ version: nodeVersion, architecture: process.arch, to, mirror })
+  await fetchOfficialNode({ version: process.versions.node, architecture: process.arch, to, mirror })
   return to
 }
 

@@ -24,7 +24,6 @@ jobs:
       # Not `pnpm generate`: this job may write to the repository, so it must not run the updated packages.
       - name: Write the files that follow from the update
         run: |
-          node tools/packaging/pin-node.ts
           # Dependabot may have written the lockfile with another version of pnpm.
           npx -y pnpm@12 install --lockfile-only --no-frozen-lockfile --ignore-scripts
           cp pnpm-lock.yaml tools/generated/pnpm-lock.yaml

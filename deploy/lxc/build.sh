@@ -3,9 +3,9 @@
 # install.sh and update.sh run it on the Proxmox VE node:
 #
 #   sh build.sh CTID FILE    writes the package to FILE on the node
-#   sh build.sh --check      only checks that the node reaches Debian's and npm's servers
+#   sh build.sh --check      only checks that the node reaches the servers of Debian, Node and npm
 #
-# It uses http_proxy, https_proxy and NPM_REGISTRY if they are set.
+# It uses http_proxy, https_proxy, NPM_REGISTRY and NODEJS_ORG_MIRROR if they are set.
 set -eu
 
 fail() {
@@ -15,12 +15,15 @@ fail() {
 
 registry=${NPM_REGISTRY:-https://registry.npmjs.org}
 registry=${registry%/}
+mirror=${NODEJS_ORG_MIRROR:-https://nodejs.org/dist}
+mirror=${mirror%/}
+node_files=$mirror/latest-v26.x
 work=/var/tmp/steward-build
 # Bundling needs more memory than Steward does.
 build_memory=2048
 
 check() {
-  for url in http://deb.debian.org/debian/dists/trixie/InRelease "$registry/pnpm/latest"; do
+  for url in http://deb.debian.org/debian/dists/trixie/InRelease "$node_files/SHASUMS256.txt" "$registry/pnpm/latest"; do
     curl -fsSL --max-time 30 -o /dev/null "$url" ||
       fail "the build needs the internet, and this node cannot reach $url. Check its DNS and gateway, or install from a template."
   done
@@ -46,24 +49,38 @@ quietly() {
   [ -z "$failed" ] || { tail -n 30 $work/log >&2 && fail "$what failed."; }
 }
 
+# Debian's Node is too old, so the Node project's build is used, after a check of its published checksum.
+fetch_node() {
+  case $(uname -m) in aarch64) architecture=arm64 ;; *) architecture=x64 ;; esac
+  mkdir -p $work/node && cd $work/node &&
+    curl -fsSL -o sums "$node_files/SHASUMS256.txt" &&
+    grep "  node-v[0-9.]*-linux-$architecture\.tar\.gz\$" sums > sum &&
+    archive=$(awk '{ print $2 }' sum) &&
+    curl -fsSL -o "$archive" "$node_files/$archive" &&
+    sha256sum --check sum &&
+    tar -xzf "$archive" --strip-components=1 --no-same-owner &&
+    rm "$archive"
+}
+
 build_inside() {
   export HOME=$work/home CI=true DEBIAN_FRONTEND=noninteractive LC_ALL=C.UTF-8
   mkdir -p $HOME
   echo "registry=$registry/" > $HOME/.npmrc
   tools=''
-  # Debian's Node only fetches the one that builds Steward, which needs libatomic1.
-  for tool in nodejs npm libatomic1 $([ ! -e $work/sources/.git ] || echo git); do
+  for tool in curl libatomic1 $([ ! -e $work/sources/.git ] || echo git); do
     dpkg-query -W -f '${Status}' "$tool" 2> /dev/null | grep -q 'ok installed' || tools="$tools $tool"
   done
   trap remove_tools EXIT
-  quietly "1/4 Reading Debian's package lists" apt-get update --error-on=any
+  quietly "1/5 Reading Debian's package lists" apt-get update --error-on=any
   # shellcheck disable=SC2086
-  quietly '2/4 Installing the build tools' apt-get install -y --no-install-recommends -o Dpkg::Options::=--force-unsafe-io ca-certificates $tools
+  quietly '2/5 Installing the build tools' apt-get install -y --no-install-recommends -o Dpkg::Options::=--force-unsafe-io ca-certificates $tools
+  quietly '3/5 Downloading Node' fetch_node
+  PATH=$work/node/bin:$PATH
   cd $work/sources
-  quietly '3/4 Downloading the dependencies' npx -y pnpm@12 install --frozen-lockfile --filter steward \
+  quietly '4/5 Downloading the dependencies' npx -y pnpm@12 install --frozen-lockfile --filter steward \
     --filter '@steward/tools...' --filter '@steward/cli...' --filter '@steward/bff...' --filter '@steward/web...' \
     --filter '@steward/pve-simulator...'
-  quietly '4/4 Building the package' node_modules/.bin/node tools/package.ts
+  quietly '5/5 Building the package' node tools/package.ts
   cp -L dist/steward.deb $work/steward.deb
   echo '       Removing the build tools'
 }
@@ -87,7 +104,8 @@ build_from_node() {
   pct exec "$id" -- mkdir -p $work/sources
   tar -c -C "$sources" --exclude node_modules --exclude dist --exclude ./data --exclude './*.deb' --exclude './*.tar.zst' . |
     pct exec "$id" -- tar -x -C $work/sources --no-same-owner
-  pct exec "$id" -- env "NPM_REGISTRY=$registry" "http_proxy=${http_proxy:-}" "https_proxy=${https_proxy:-}" "no_proxy=${no_proxy:-}" \
+  pct exec "$id" -- env "NPM_REGISTRY=$registry" "NODEJS_ORG_MIRROR=$mirror" \
+    "http_proxy=${http_proxy:-}" "https_proxy=${https_proxy:-}" "no_proxy=${no_proxy:-}" \
     sh $work/sources/deploy/lxc/build.sh --inside
   pct pull "$id" $work/steward.deb "$2"
 }

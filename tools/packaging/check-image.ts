@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { installDebianPackage } from '@steward/testing/apt-get'
 import { makeCleanSystem, reportChecks } from './clean-system.ts'
-import { copyNodeRuntime } from './node-runtime.ts'
+import { copyNodeRuntime, runningNode } from './node-runtime.ts'
 import { readRelease } from './release.ts'
 
 /**
@@ -37,7 +37,7 @@ try {
 /** Builds a base image with what the Dockerfile needs from Node's image: node, npx and the user `node`. */
 async function makeBase() {
   const npx = realpathSync(execFileSync('sh', ['-c', 'command -v npx'], { encoding: 'utf8' }).trim())
-  copyNodeRuntime(join(root, `node_modules/node-linux-${process.arch}`), system.at('usr/local/bin'))
+  copyNodeRuntime(runningNode, system.at('usr/local/bin'))
   cpSync(join(dirname(npx), '..'), system.at('usr/local/lib/node_modules/npm'), { recursive: true, dereference: true })
   symlinkSync('../lib/node_modules/npm/bin/npx-cli.js', system.at('usr/local/bin/npx'))
   await system.run('useradd', '--uid', '1000', '--create-home', 'node')

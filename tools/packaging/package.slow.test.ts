@@ -3,7 +3,7 @@ import { globSync, mkdtempDisposableSync, readFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
 import { expect, test } from 'vitest'
-import { copyNodeRuntime } from './node-runtime.ts'
+import { copyNodeRuntime, runningNode } from './node-runtime.ts'
 
 const root = join(import.meta.dirname, '../..')
 /** The release of GCC for each version of its C++ library. */
@@ -20,7 +20,7 @@ test('the package asks for the libraries that its SQLite was built with', () => 
 
 test('the included Node takes only the C and C++ libraries from the system', () => {
   using folder = mkdtempDisposableSync(join(tmpdir(), 'steward-runtime-'))
-  copyNodeRuntime(join(root, `node_modules/node-linux-${process.arch}`), folder.path)
+  copyNodeRuntime(runningNode, folder.path)
   const script = 'process.report.getReport().sharedObjects.join("\\n")'
   const loaded = execFileSync(join(folder.path, 'node'), ['-p', script], { encoding: 'utf8', env: {} })
   const ofSystem = loaded.split('\n').filter((path) => path.startsWith('/') && !path.startsWith(folder.path))

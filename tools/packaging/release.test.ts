@@ -74,7 +74,7 @@ test('the repository is the one in package.json, else the one on GitHub that bui
 
 test('a published install.sh names its template, and is listed with the packages', () => {
   write('steward_0.2.0+1_amd64.deb', 'package')
-  const release = { version: '0.2.0', stamp: '1', epoch: 0, nodeVersion: '', image: null }
+  const release = { version: '0.2.0', stamp: '1', epoch: 0, image: null }
   const downloads = 'https://git.example/a/b/releases/download/v0.2.0'
   const notes = writeReleaseFiles(folder, { ...release, repository: 'https://git.example/a/b' })
   const script = readFileSync(join(folder, 'install.sh'))

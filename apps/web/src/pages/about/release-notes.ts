@@ -3,6 +3,7 @@ const entries = [
     version: '0.23.0',
     steps: [
       'stepSshScript',
+      'stepOwnNode',
       'stepOutdatedCommands',
       'stepFieldNames',
       'stepUnknownFields',

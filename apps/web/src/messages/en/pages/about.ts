@@ -50,8 +50,9 @@ export const about = {
     'Scripts and documents: leaving an option out no longer removes it. Send null, as in “tag: null”, also for vlan, gateway4 and gateway6 (guest-network), pool (guest-pool) and group (guest-container-device). A new card or mount point in a document gets the form’s defaults, such as firewall and backup.',
   stepScheduledChanges:
     'A change that was scheduled before the update stops and asks you if it would delete backups, a ZFS source or options of a document, or if it clones containers without a key. Schedule it again.',
-  stepNode26:
-    'A clone or an installation by npm needs Node 26. On Linux, an older Node still fetches it, if libatomic1 is installed.',
+  stepOwnNode:
+    'An older Node no longer fetches Node 26, so install that for a clone or npm. A build in the container now also needs nodejs.org, or a mirror in NODEJS_ORG_MIRROR.',
+  stepNode26: 'A clone or an installation by npm needs Node 26.',
   stepSyslog:
     'Give Steward’s API token Sys.Syslog. “Finish the update” does that if Steward has created the token; otherwise choose “Allow reading journals”.',
   stepSchedules:

@@ -49,8 +49,9 @@ export const about = translationOf<typeof english>()({
     '脚本和文档：省略选项不再会将其移除。请发送 null（如“tag: null”），vlan、gateway4 和 gateway6（guest-network）、pool（guest-pool）以及 group（guest-container-device）也是如此。文档中的新网卡或挂载点会采用表单的默认值，例如 firewall 和 backup。',
   stepScheduledChanges:
     '更新前计划的操作如果会删除备份、ZFS 源卷或文档中的选项，或者在不提供密钥的情况下克隆容器，将停下并询问你。请重新计划。',
-  stepNode26:
-    '从仓库克隆或通过 npm 安装时需要 Node 26。在 Linux 上，只要已安装 libatomic1，较旧的 Node 仍会自动获取它。',
+  stepOwnNode:
+    '较旧的 Node 不再自动获取 Node 26，通过克隆或 npm 使用时请自行安装。在容器中构建现在还需要访问 nodejs.org，或在 NODEJS_ORG_MIRROR 中指定镜像。',
+  stepNode26: '从仓库克隆或通过 npm 安装时需要 Node 26。',
   stepSyslog:
     '为 Steward 的 API 令牌添加 Sys.Syslog。如果令牌由 Steward 创建，“完成更新”会执行此操作；否则请选择“允许读取系统日志”。',
   stepSchedules: '允许重启计划任务读取存储，以便检查 ISO 镜像。“完成更新”会执行此操作。',
