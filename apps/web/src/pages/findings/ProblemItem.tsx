@@ -28,7 +28,9 @@ type Props = {
 const leadsTo = (row: FindingRow, all: readonly FindingRow[], marked: string | undefined): boolean =>
   marked !== undefined && (row.id === marked || all.some(({ id, under }) => id === marked && under === row.id))
 
-const intoView = (element: HTMLElement | null): void => element?.scrollIntoView({ block: 'center' })
+/** Waits a frame, because the router scrolls a new page to its top after rendering it. */
+const intoView = (element: HTMLElement | null): void =>
+  void requestAnimationFrame(() => element?.scrollIntoView({ block: 'center' }))
 
 /** One row. Its title opens the details, or for several guests or nodes a row for each. */
 export function ProblemItem({ problem, all, marked }: Props) {
