@@ -10,7 +10,11 @@ export type ClockChannel = (seconds: number | 'busy') => Promise<boolean>
 const channels = new Map<string, Promise<ClockChannel>>()
 
 /** One connection serves all worlds of a simulator's process. It does not count as work. */
-export const clockChannelOf = (control: string): Promise<ClockChannel> => channels.getOrInsertComputed(control, connect)
+export function clockChannelOf(control: string): Promise<ClockChannel> {
+  const channel = channels.get(control) ?? connect(control)
+  channels.set(control, channel)
+  return channel
+}
 
 async function connect(control: string): Promise<ClockChannel> {
   const headers = { connection: 'upgrade', upgrade: 'clock' }
