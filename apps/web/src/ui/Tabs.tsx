@@ -23,7 +23,7 @@ export function Tabs<V extends string>({ label, value, onChange, tabs }: Props<V
           <Base.Tab
             key={tab.value}
             value={tab.value}
-            className="-mb-px flex h-control cursor-pointer items-center border-b-2 border-transparent whitespace-nowrap text-ink-2 hover:text-ink focus-visible:shadow-none focus-visible:inset-ring-2 focus-visible:inset-ring-accent data-active:border-ink data-active:font-medium data-active:text-ink"
+            className="-mb-px flex h-control cursor-pointer items-center justify-center touch:min-w-touch border-b-2 border-transparent whitespace-nowrap text-ink-2 hover:text-ink focus-visible:shadow-none focus-visible:inset-ring-2 focus-visible:inset-ring-accent data-active:border-ink data-active:font-medium data-active:text-ink"
           >
             {tab.label}
           </Base.Tab>
