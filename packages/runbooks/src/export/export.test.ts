@@ -17,7 +17,7 @@ const hostile = `it's "x" $(touch /tmp/owned) \`id\` \${path.module} {{ lookup('
 const planOf = (runbook: string, input: unknown, ...steps: PlannedStep[]): ExportInput => ({
   runbook,
   input,
-  steps,
+  steps: steps.map((planned) => ({ ...planned, before: null })),
   translate,
   configs: {},
   title: { key: 'title', params: { name: hostile } },
@@ -52,7 +52,7 @@ const change = planOf(
     asRoot: false,
     at: null,
   }),
-  step({ kind: 'shell', node: 'alder', command: 'pct unlock 108' }),
+  step({ kind: 'shell', node: 'alder', command: 'pct unlock 108', by: 'hand' }),
   step({ kind: 'look' }),
 )
 const textOf = (form: ExportForm, plan = change): string => exportPlan(form, plan).text ?? ''
@@ -91,7 +91,7 @@ describe('scripts', () => {
 
 describe.each(['shell', 'curl', 'ansible', 'terraform', 'pulumi', 'python'] as const)('a new VM in %s', (form) => {
   const vmid = { output: 'vmid', step: 1 }
-  const call = { kind: 'pve', method: 'POST', parameters: {}, shell: null, asRoot: false, at: null }
+  const call = { kind: 'pve', method: 'POST', parameters: {}, shell: null, asRoot: false, at: null } as const
   const steps = [
     { ...step({ kind: 'look' }), id: 'allocate' },
     step({ ...call, path: '/nodes/alder/qemu', parameters: { vmid: [vmid], name: 'web' } }),
