@@ -73,7 +73,7 @@ export type EnginePorts = {
    * is a `doubt`.
    */
   send(run: RunRecord, act: Act): Promise<WriteResult>
-  /** Finds the task that the intent would have started, running or ended; null if there is none. */
-  findTask(intent: WriteIntent): Promise<string | null>
+  /** Finds the task that the intent would have started, running or ended; null if there is none. The `known` tasks belong to other writes. */
+  findTask(intent: WriteIntent, known: readonly string[]): Promise<string | null>
   waitTask(upid: string, cancelled: () => boolean, at: CallTarget | null): Promise<TaskEndNow | 'cancelled'>
 }

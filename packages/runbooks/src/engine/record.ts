@@ -303,3 +303,7 @@ function senderOf({ user, elsewhere }: RunRecord, act: Act): string {
   if (at && 'cluster' in at) return elsewhere[at.cluster] ?? user
   return act.kind === 'pve' && act.asRoot ? 'root@pam' : user
 }
+
+/** The tasks that the run's writes and undos are known to have started. */
+export const tasksOf = ({ steps }: RunRecord): string[] =>
+  steps.flatMap(({ upid, back, undoneBy }) => [upid, back?.upid, undoneBy?.upid].flatMap((task) => task ?? []))

@@ -7,7 +7,7 @@ import { awaitConfirmation } from './confirmation.ts'
 import { assertShellNodeOnline } from './node-offline.ts'
 import { isOutdatedDigest, RunReplaced, taskAppearsMs, wasNeverSent, type WriteResult } from './ports.ts'
 import { explainPveError } from './reason.ts'
-import { isCancelled, isCancelling, newIntent, wasSent, type StepRecord } from './record.ts'
+import { isCancelled, isCancelling, newIntent, tasksOf, wasSent, type StepRecord } from './record.ts'
 import { commitStep, resumeRun } from './states.ts'
 import {
   completeStep,
@@ -223,7 +223,7 @@ async function settleDoubt(
   const intent = record.intent
   if (act.kind === 'pve' && act.task !== null && intent !== null) {
     await ports.sleep(taskAppearsMs)
-    const upid = await callJoiningNode(context, () => ports.findTask(intent))
+    const upid = await callJoiningNode(context, () => ports.findTask(intent, tasksOf(run)))
     if (typeof upid === 'object' && upid !== null) return failUnproven(context, upid)
     if (upid !== null && upid !== 'proven') {
       await commitStep(context, { kind: 'task-started', upid })

@@ -6,7 +6,7 @@ import type { Step, Undo } from '../step.ts'
 import { findLaterEdits } from './changed-since.ts'
 import { isOutdatedDigest, taskAppearsMs, wasNeverSent, type WriteResult } from './ports.ts'
 import { explainPveError } from './reason.ts'
-import { newIntent, type SentUndo, type WriteIntent } from './record.ts'
+import { newIntent, tasksOf, type SentUndo, type WriteIntent } from './record.ts'
 import { commitStep, pauseRun, resumeRun, stopRun } from './states.ts'
 import type { StepContext } from './step-end.ts'
 import { transitionStep } from './step-transition.ts'
@@ -157,10 +157,10 @@ async function resumeUndo(context: UndoContext, { intent, upid, byHand }: SentUn
 
 /** Without a response, PVE's task list may show that the undo arrived. If it does not, only `verifyUndo` can tell. */
 async function findAndFollowTask(context: UndoContext, intent: WriteIntent): Promise<Attempt> {
-  const { ports } = context
+  const { run, ports } = context
   if (intent.act.kind !== 'pve' || intent.act.task === null) return endedWithoutFailure
   await ports.sleep(taskAppearsMs)
-  const upid = await ports.findTask(intent)
+  const upid = await ports.findTask(intent, tasksOf(run))
   await commitStep(context, { kind: 'undo-task', upid })
   return upid === null ? endedWithoutFailure : followTask(context, intent, upid)
 }

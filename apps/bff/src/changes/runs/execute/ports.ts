@@ -140,9 +140,9 @@ export function createPorts(deps: PortDeps, taken: Taken): EnginePorts {
     inTurn: (work) => deps.inTurn(() => (endPhase(), work())),
     gate: (run, act) => gateOf(deps, cluster, run, act) ?? (deps.isBusy() ? 'busy' : null),
     send: (run, act) => send(deps, cluster, { run, act, taken, ways }).finally(forget),
-    async findTask(intent) {
+    async findTask(intent, known) {
       const api = ways.ofRootTask(intent.act) ?? (await ways.apiAt(callTargetOf(intent.act)))
-      return findTaskOfIntent(api(), intent, unixSeconds(clock))
+      return findTaskOfIntent(api(), intent, unixSeconds(clock), known)
     },
     async waitTask(upid, cancelled, at) {
       const asRoot = ways.ofRootTask(actOf(record, upid))

@@ -29,7 +29,12 @@ export async function readTaskResult(api: PveApi, upid: string): Promise<TaskEnd
  * The task that a call has started although its answer was lost: same node, type, id and user, and not older than the
  * call. Tasks have the time of their node, whose clock may differ from Steward's.
  */
-export async function findTaskOfIntent(api: PveApi, intent: WriteIntent, now: number): Promise<string | null> {
+export async function findTaskOfIntent(
+  api: PveApi,
+  intent: WriteIntent,
+  now: number,
+  known: readonly string[],
+): Promise<string | null> {
   const { act, at, user } = intent
   if (act.kind !== 'pve' || act.task === null || act.node === null) return null
   const { types, id } = act.task
@@ -43,7 +48,7 @@ export async function findTaskOfIntent(api: PveApi, intent: WriteIntent, now: nu
     })
     const found = data
       .filter((task) => types.includes(task.type) && (task.id ?? '') === id && ownerOf(task.user) === ownerOf(user))
-      .filter((task) => task.starttime >= since)
+      .filter((task) => task.starttime >= since && !known.includes(task.upid))
       .toSorted((a, b) => b.starttime - a.starttime)
     for (const { upid } of found) if (await hasLogged(api, upid, act.task.logs)) return upid
     return null
