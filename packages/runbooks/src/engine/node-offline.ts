@@ -3,7 +3,7 @@ import { PveUnreachable } from '../reader/errors.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
 import { wasNeverSent, type EnginePorts } from './ports.ts'
-import { mayHaveChanged, type RunRecord } from './record.ts'
+import { mayHaveChanged, wasSent, type RunRecord } from './record.ts'
 import { stepRecordOf, stopRun } from './states.ts'
 import type { StepContext } from './step-end.ts'
 import { outlastsRun, undoTemporarySteps } from './temporary.ts'
@@ -23,6 +23,7 @@ export async function stopIfOffline(
   // These steps expect an outage, and have their own timeouts.
   if (step?.confirmation || steps.some((other) => (run.undoing || other === step) && disconnectRiskOf(other.act)))
     return false
+  if (step && isShuttingDown(run, step, node)) return false
   if (!(await isOffline(node, step, ports))) return false
   transition(run, { kind: 'problem', problem: say('engine.node-offline', { node }) })
   if (!(await undoTemporarySteps(run, steps, ports))) return true
@@ -31,6 +32,13 @@ export async function stopIfOffline(
   else await stopRun(run, 'failed', ports)
   return true
 }
+
+/** Whether the step has told this node to go down. Once the run continues, the step finds it off, and is done. */
+const isShuttingDown = (run: RunRecord, { id, act, effects = [] }: Step, node: string): boolean =>
+  act?.kind === 'pve' &&
+  act.isDetached === true &&
+  wasSent(stepRecordOf(run, id)) &&
+  effects.some((effect) => effect.kind === 'stops-node' && effect.node === node)
 
 async function isOffline(node: string, step: Step | undefined, { proof }: EnginePorts): Promise<boolean> {
   const at = callTargetOf(step?.act ?? null)
