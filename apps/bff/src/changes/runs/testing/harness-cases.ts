@@ -18,27 +18,34 @@ import { settingCases } from './harness-cases/settings.ts'
 import { storageCases } from './harness-cases/storages.ts'
 import type { HarnessCase } from './harness-rig.ts'
 
-/** At least one world for each runbook in which it can be carried out, and more if its steps differ. */
-export const cases: readonly HarnessCase[] = [
-  ...resources.flatMap(casesOf),
-  ...accessCases,
-  ...firewallCases,
-  ...guestCases,
-  ...hardwareCases,
-  ...settingCases,
-  ...storageCases,
-  ...diskCases,
-  ...copyCases,
-  ...restoreTestCases,
-  ...guestUpdateCases,
-  ...applicationCases,
-  ...newGuestCases,
-  ...nodeCases,
-  ...clusterCases,
-  ...rebuildCases,
-  ...haCases,
-  ...remedyCases,
-]
+/**
+ * At least one world for each runbook in which it can be carried out, and more if its steps differ. Each group has a test
+ * file in `harness-groups`, so that they run in parallel.
+ */
+export const caseGroups = {
+  settings: [
+    ...resources.flatMap(casesOf),
+    ...accessCases,
+    ...firewallCases,
+    ...settingCases,
+    ...storageCases,
+    ...diskCases,
+    ...haCases,
+    ...remedyCases,
+  ],
+  guests: [
+    ...guestCases,
+    ...hardwareCases,
+    ...copyCases,
+    ...restoreTestCases,
+    ...guestUpdateCases,
+    ...applicationCases,
+    ...newGuestCases,
+  ],
+  nodes: [...nodeCases, ...clusterCases, ...rebuildCases],
+} satisfies Record<string, readonly HarnessCase[]>
+
+export const cases: readonly HarnessCase[] = Object.values(caseGroups).flat()
 
 function casesOf({ kind, path, form, examples }: Resource): HarnessCase[] {
   if (!examples) return []

@@ -11,6 +11,8 @@ import {
 } from '@steward/pve-client'
 import type { SavedSettings } from '@steward/pve-format'
 import {
+  batchRunbookId,
+  findRunbook,
   reportSpace,
   commandInput,
   dispatcherArguments,
@@ -40,8 +42,10 @@ import type { ShellReads } from '../reader/shell-reads.ts'
 import { createRunSecrets } from '../secrets.ts'
 import { toyCopy } from './toy-copy.ts'
 
-/** Every runbook with its own steps, and the sample that uses all features of wizards. */
-export const testedRunbooks: readonly Runbook[] = [...runbooks.filter((book) => !book.batch), toyCopy]
+/** Every runbook, and the sample that uses all features of wizards. */
+export const testedRunbooks: readonly Runbook[] = [...runbooks, findRunbook(batchRunbookId), toyCopy].filter(
+  (book) => book !== null,
+)
 export const findTestedRunbook = (id: string): Runbook | null => testedRunbooks.find((book) => book.id === id) ?? null
 
 /** One runbook in one simulated world. `prepare` changes the world first, as an event of the simulator. */
@@ -74,6 +78,12 @@ export type HarnessCase = {
   blockedOnOldest?: string
   /** The check that refuses the steps a second time, if that is correct after the first. */
   refusesTwice?: string
+  /** Steps whose write is sent again if its answer is missing: nothing proves that it has arrived, and it does no harm. */
+  sentAgain?: readonly string[]
+  /** Steps at which an interrupted run asks the user, because their write must not be sent again. */
+  asksUser?: readonly string[]
+  /** Steps after whose refusal the run may still succeed. */
+  optional?: readonly string[]
   /** The event that stands for a manual step whose commands cannot simply be sent to a node's terminal. */
   byHand?: { type: string; [key: string]: unknown }
   /** The nodes that a user powers on while the run waits for PVE. */
@@ -398,6 +408,7 @@ export const withoutVolatileValues = (world: string): unknown =>
     world
       .replace(/"digest":"[^"]*",?/g, '')
       .replace(/(?:[0-9A-F]{2}:){5}[0-9A-F]{2}/g, 'mac')
+      .replace(/pre-update-\d{8}-\d{6}/g, 'pre-update')
       .replace(/ctime=\d+/g, 'ctime')
       .replace(/rtime=\d+,uid=\w+/g, 'uid')
       .replace(/[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}/g, 'uuid'),

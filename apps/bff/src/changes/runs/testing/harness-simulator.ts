@@ -3,13 +3,10 @@ import { afterAll, beforeAll, expect } from 'vitest'
 import { pveValidationMethods } from '@steward/pve-client'
 import { resourceSources } from '@steward/runbooks'
 import { startSimulator, type Simulator } from '@steward/testing/start-simulator'
-import { cases } from './harness-cases.ts'
 import type { HarnessCase } from './harness-rig.ts'
 
-export const namedCases: readonly (readonly [string, HarnessCase])[] = cases.map((harnessCase) => [
-  `${harnessCase.runbook} ${JSON.stringify(harnessCase.input)} in ${harnessCase.scenario}`,
-  harnessCase,
-])
+export const withNames = <Case extends HarnessCase>(cases: readonly Case[]): (readonly [string, Case])[] =>
+  cases.map((one) => [`${one.runbook} ${JSON.stringify(one.input)} in ${one.scenario}`, one])
 
 /** Starts one simulator for all trials of a test file, and checks in the end which calls it has received. */
 export function useHarnessSimulator(): () => Simulator {

@@ -1,17 +1,16 @@
+import { readdirSync } from 'node:fs'
+import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { tryRun } from './harness.ts'
-import { cases } from './harness-cases.ts'
+import { caseGroups, cases } from './harness-cases.ts'
+import { batchCases } from './harness-cases/batches.ts'
 import { testedRunbooks } from './harness-rig.ts'
-import { namedCases, useHarnessSimulator } from './harness-simulator.ts'
-
-// Runs every runbook once. `harness.slow.test.ts` runs the same cases with faults.
-const simulator = useHarnessSimulator()
 
 test('every runbook has a case', () => {
-  expect(new Set(cases.map((testCase) => testCase.runbook))).toEqual(new Set(testedRunbooks.map((book) => book.id)))
+  const withCase = [...cases, ...batchCases].map(({ runbook }) => runbook)
+  expect(new Set(withCase)).toEqual(new Set(testedRunbooks.map(({ id }) => id)))
 })
 
-test.each(namedCases)('%s succeeds', async (_, harnessCase) => {
-  const { record } = await tryRun(simulator(), harnessCase)
-  expect(record, JSON.stringify(record.steps)).toMatchObject({ state: 'succeeded', problem: null })
+test('every group of cases has a test file', () => {
+  const files = [...Object.keys(caseGroups), 'batches'].map((group) => `${group}.slow.test.ts`)
+  expect(readdirSync(join(import.meta.dirname, 'harness-groups')).toSorted()).toEqual(files.toSorted())
 })

@@ -11,7 +11,9 @@ import {
   readingsVersionOf,
   RunReplaced,
   callTargetOf,
-  type Act,
+  outputLookupFor,
+  resolveInputRefs,
+  type Runbook,
   type Json,
   type PveReader,
   type EnginePorts,
@@ -21,10 +23,10 @@ import {
   type StepRecord,
   type CallTarget,
 } from '@steward/runbooks'
-import type { PveApi } from '@steward/pve-client'
 import type { Simulator } from '@steward/testing/start-simulator'
 import { unixSeconds } from '../../../runtime/clock.ts'
 import { interpretExitStatus } from '../../../channel/exit-status.ts'
+import { toJson } from '../batch/plan-batch.ts'
 import { sendCall } from '../execute/send.ts'
 import { createTaskWatch } from '../execute/task-watch.ts'
 import { findTaskOfIntent } from '../execute/wait-task.ts'
@@ -33,22 +35,40 @@ import type { TargetConnector } from '../reader/reader-context.ts'
 import type { OpenSecrets } from '../secrets.ts'
 import { leaveRig, openCase, openRig, runOnNode, worldText, type HarnessCase, type HarnessRig } from './harness-rig.ts'
 
-/** The fault of a trial. */
-export type Fault = {
-  /** The number of the write, from 0. */
-  at: number
-  /** PVE refuses the write, or carries it out and the answer is lost. */
-  how: 'refused' | 'answer-lost'
+/** The server is killed just before or after it sends a write, or PVE carries the write out and its answer is lost. */
+export type Interruption = 'killed-before' | 'killed-after' | 'answer-lost'
+/** Writes are numbered from 0. One that is sent again after an interruption keeps its number. */
+export type Trial = {
+  /** PVE refuses the write with this number. */
+  refuse?: number
+  /** Interrupts each write from this number on, once. The run resumes from its saved state, and meets the next. */
+  interrupt?: { how: Interruption; from: number }
+  /** Kills the server after each save. That of an intent is left to `killed-before`. */
+  killAfterSaves?: true
+  /** Carries out all steps again after the run has succeeded, unless one must never be repeated. */
+  twice?: true
 }
-export type Trial = { fault?: Fault; killAfterSave?: number; twice?: boolean }
 export type Outcome = {
   record: RunRecord
-  writes: number
-  saves: number
+  /** The step of each write that PVE has carried out, without those of an undo. */
+  writes: string[]
+  /** The step of each write by its number, including manual steps. */
+  numbered: { step: string; isManual: boolean }[]
+  kills: number
   world: string
   worldBefore: string
-  /** The number of tasks that its writes began. The world has other tasks too, such as those of a node that boots. */
-  tasks: number
+  /** With `twice`, the outcome of the first time. */
+  first?: Outcome
+}
+
+export const refusalWords = 'refused by the trial'
+
+/** What outlasts the end of the process: the saved run, and the trial's own notes. */
+type Ledger = Pick<Outcome, 'writes' | 'numbered' | 'kills'> & {
+  saved: string
+  killedAfter: Set<string>
+  /** The step whose write was interrupted, until the engine knows that it has arrived. */
+  interrupted: string | null
 }
 
 /** Simulates the end of the process, which loses everything in memory. */
@@ -59,12 +79,35 @@ function unlessKilled(error: unknown): void {
   if (!(error instanceof Killed)) throw error
 }
 
-/** Uses the real engine and calls with a simulated PVE, and a store that can be killed at each save. */
+/** Uses the real engine and calls with a simulated PVE, and a store in memory. */
 export async function tryRun(simulator: Simulator, testCase: HarnessCase, trial: Trial = {}): Promise<Outcome> {
   const rig = await openRig(simulator, testCase)
   const outcome = await playTrial(rig, testCase, trial)
   if (testCase.prepare || testCase.powersOn || rig.saved) await leaveRig(rig)
   return outcome
+}
+
+/** Plans a batch, and carries out its child runs one after the other. */
+export async function tryBatch(simulator: Simulator, testCase: HarnessCase): Promise<RunRecord[]> {
+  const rig = await openRig(simulator, testCase)
+  const { book, input, pve } = await openCase(rig, testCase)
+  const { readings } = await unblockedPlan(book, input, pve)
+  const children = new Map<string, RunRecord>()
+  const outputsOf = (id: string) => Object.assign({}, ...(children.get(id)?.steps.map(({ outputs }) => outputs) ?? []))
+  for (const [index, child] of (book.batch?.(input, readings).runs ?? []).entries()) {
+    const request = { runbook: child.runbook, input: toJson(resolveInputRefs(child.input, outputsOf)) }
+    children.set(child.id ?? String(index), (await playTrial(rig, { ...testCase, ...request }, {})).record)
+    rig.hasRun = false
+  }
+  await leaveRig(rig)
+  return [...children.values()]
+}
+
+async function unblockedPlan(book: Runbook, input: Json, pve: PveReader) {
+  const plan = await makePlan(book, input, pve)
+  const against = plan.checks.filter((check) => check.level === 'block')
+  if (against.length > 0) throw new Error(`blocked: ${JSON.stringify(against)}`)
+  return plan
 }
 
 /** Plans the same change again after each wait (seconds). Returns the fields of each plan that must not change. */
@@ -86,43 +129,41 @@ export async function planAgain(
 
 export async function playTrial(rig: HarnessRig, testCase: HarnessCase, trial: Trial): Promise<Outcome> {
   const { book, input, secrets, reach, pve } = await openCase(rig, testCase)
-  const planned = await makePlan(book, input, pve)
-  const against = planned.checks.filter((check) => check.level === 'block')
-  if (against.length > 0) throw new Error(`blocked: ${JSON.stringify(against)}`)
-  const disk = { text: JSON.stringify(newRecord(book.id, input, { ...planned, at: unixSeconds(rig.clock) })) }
-  const counts = { writes: 0, saves: 0, tasks: 0 }
-  const record = (): RunRecord => JSON.parse(disk.text)
+  const planned = await unblockedPlan(book, input, pve)
+  const saved = JSON.stringify(newRecord(book.id, input, { ...planned, at: unixSeconds(rig.clock) }))
+  const ledger: Ledger = { saved, writes: [], numbered: [], kills: 0, killedAfter: new Set(), interrupted: null }
 
-  let run = record()
-  for (let rounds = 0; rounds < 60 && !hasRunEnded(run) && run.state !== 'needs-attention'; rounds += 1) {
-    await advanceRun(run, book, portsFor({ rig, pve, reach, one: testCase, trial, disk, counts, secrets })).catch(
-      unlessKilled,
-    )
-    if (run.pausedFor === 'pve' && testCase.powersOn) await bootNodes(rig, testCase.powersOn)
-    // The server checks waiting runs every few seconds.
-    if (run.pausedFor === 'pve') await rig.clock.sleep(5000)
-    if (run.pausedFor === 'person' && testCase.byHand) {
-      const { type, ...values } = testCase.byHand
-      await rig.simulator.event(type, values)
-    } else await runManualCommands(rig, run)
-    // A command's line in the journal shows in the next second.
-    if (run.pausedFor === 'person') await rig.simulator.advance(1)
-    // Memory may be lost, so the run is read from the store.
-    run = record()
-    transition(run, { kind: 'confirm' })
-    if (trial.twice && run.state === 'succeeded') {
-      trial = {}
-      // A backup's name contains its time in seconds.
-      await rig.simulator.advance(1)
-      run = again(record())
+  async function drive(): Promise<Outcome> {
+    let run: RunRecord = JSON.parse(ledger.saved)
+    const ports = () => portsFor({ rig, pve, reach, one: testCase, trial, ledger, secrets })
+    for (let rounds = 0; rounds < 60 + ledger.kills && !hasRunEnded(run); rounds += 1) {
+      if (run.state === 'needs-attention') break
+      await advanceRun(run, book, ports()).catch(unlessKilled)
+      if (run.pausedFor === 'pve' && testCase.powersOn) await bootNodes(rig, testCase.powersOn)
+      // The server checks waiting runs every few seconds.
+      if (run.pausedFor === 'pve') await rig.clock.sleep(5000)
+      if (run.pausedFor === 'person' && testCase.byHand) {
+        const { type, ...values } = testCase.byHand
+        await rig.simulator.event(type, values)
+      } else await runManualCommands(rig, run)
+      // A command's line in the journal shows in the next second.
+      if (run.pausedFor === 'person') await rig.simulator.advance(1)
+      // Memory may be lost, so the run is read from the store.
+      run = JSON.parse(ledger.saved)
+      transition(run, { kind: 'confirm' })
     }
+    const counts = { writes: ledger.writes.splice(0), numbered: ledger.numbered.splice(0), kills: ledger.kills }
+    return { record: run, ...counts, world: await worldText(rig.simulator), worldBefore: rig.worldBefore }
   }
-  return {
-    record: run,
-    ...counts,
-    world: await worldText(rig.simulator),
-    worldBefore: rig.worldBefore,
-  }
+
+  const first = await drive()
+  const { record } = first
+  if (!trial.twice || record.state !== 'succeeded') return first
+  if (book.steps(record.input, record.facts, outputLookupFor(record)).some((step) => step.neverRepeat)) return first
+  // A backup's name contains its time in seconds.
+  await rig.simulator.advance(1)
+  ledger.saved = JSON.stringify(again(record))
+  return { ...(await drive()), first }
 }
 
 async function bootNodes({ simulator }: HarnessRig, nodes: readonly string[]): Promise<void> {
@@ -171,15 +212,15 @@ type PortsFor = {
   reach: TargetConnector
   one: HarnessCase
   trial: Trial
-  disk: { text: string }
-  counts: { writes: number; saves: number; tasks: number }
+  ledger: Ledger
   secrets: OpenSecrets
 }
 
-function portsFor({ rig, pve, reach, one, trial, disk, counts, secrets }: PortsFor): EnginePorts {
+function portsFor({ rig, pve, reach, one, trial, ledger, secrets }: PortsFor): EnginePorts {
   const { clock } = rig
   const apiAt = async (at: CallTarget | null) => (at ? await reach(at) : rig.own).api()
   const watch = createTaskWatch(clock)
+  const killsBefore = ledger.kills
   return {
     pve,
     proof: pve,
@@ -187,22 +228,29 @@ function portsFor({ rig, pve, reach, one, trial, disk, counts, secrets }: PortsF
     monotonic: () => clock.monotonic() / 1000,
     sleep: (ms) => clock.sleep(ms),
     async save(run) {
-      disk.text = JSON.stringify(run)
-      counts.saves += 1
-      if (counts.saves === trial.killAfterSave) throw new Killed()
+      // The engine saves while it handles an error, which a process that was killed cannot do.
+      if (ledger.kills > killsBefore) throw new Killed()
+      ledger.saved = JSON.stringify(run)
+      if (run.steps.some(({ id, accepted }) => id === ledger.interrupted && accepted)) ledger.interrupted = null
+      if (!trial.killAfterSaves || run.steps.some(isAboutToSend) || ledger.killedAfter.has(ledger.saved)) return
+      ledger.killedAfter.add(ledger.saved)
+      kill(ledger)
     },
     note: () => Promise.resolve(),
     inTurn: (work) => work(),
     replacedGuest: async () => null,
     noteWrittenGuest: async () => {},
     gate: () => null,
-    async send(_, act) {
+    async send(run, act) {
       const api = await apiAt(callTargetOf(act))
-      const sent = await sendWith({ rig, api, one, act, secrets, fault: trial.fault, at: counts.writes++ })
-      if (sent.kind === 'task') counts.tasks += 1
-      return sent
+      const send =
+        act.kind === 'pve' ? () => sendCall(api, act, secrets) : act.kind === 'shell' ? bySsh(rig, one, act) : null
+      const step = run.steps.find((record) => isAboutToSend(record) && record.intent?.act === act)
+      if (step) return sendWithFault({ step: step.id, send, trial, ledger })
+      return send?.() ?? { kind: 'by-hand' }
     },
-    findTask: async (intent) => findTaskOfIntent(await apiAt(callTargetOf(intent.act)), intent, unixSeconds(clock)),
+    findTask: async (intent, known) =>
+      findTaskOfIntent(await apiAt(callTargetOf(intent.act)), intent, unixSeconds(clock), known),
     async waitTask(upid, cancelled, at) {
       const api = await apiAt(at)
       return watch.wait('harness', upid, { api: () => api, cancelled })
@@ -210,24 +258,28 @@ function portsFor({ rig, pve, reach, one, trial, disk, counts, secrets }: PortsF
   }
 }
 
-type Sending = {
-  rig: HarnessRig
-  api: PveApi
-  one: HarnessCase
-  act: Act
-  secrets: OpenSecrets
-  fault: Fault | undefined
-  at: number
+const isAboutToSend = ({ state, intent, accepted, byHand }: StepRecord): boolean =>
+  state === 'doing' && intent !== null && !accepted && !byHand
+
+function kill(ledger: Ledger): never {
+  ledger.kills += 1
+  throw new Killed()
 }
 
-async function sendWith({ rig, api, one, act, secrets, fault, at }: Sending): Promise<WriteResult> {
-  if (act.kind === 'person') return { kind: 'by-hand' }
-  const send = act.kind === 'shell' ? bySsh(rig, one, act) : () => sendCall(api, act, secrets)
-  if (send === null) return { kind: 'by-hand' }
-  if (fault?.at !== at) return send()
-  if (fault.how === 'refused') return { kind: 'refused', words: 'refused by the trial' }
-  await send()
-  return { kind: 'doubt', words: 'the answer was lost by the trial' }
+/** `send` is null for a manual step. */
+type Sending = { step: string; send: (() => Promise<WriteResult>) | null; trial: Trial; ledger: Ledger }
+
+async function sendWithFault({ step, send, trial: { refuse, interrupt }, ledger }: Sending): Promise<WriteResult> {
+  const number = ledger.interrupted === step ? null : ledger.numbered.push({ step, isManual: !send }) - 1
+  const how = interrupt && number !== null && number >= interrupt.from ? interrupt.how : null
+  if (how) ledger.interrupted = step
+  if (how === 'killed-before') kill(ledger)
+  if (!send) return { kind: 'by-hand' }
+  if (number === refuse) return { kind: 'refused', words: refusalWords }
+  const result = await send()
+  ledger.writes.push(step)
+  if (how === 'killed-after') kill(ledger)
+  return how === 'answer-lost' ? { kind: 'doubt', words: 'the answer was lost by the trial' } : result
 }
 
 function bySsh(

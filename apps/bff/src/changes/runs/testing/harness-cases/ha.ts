@@ -38,5 +38,5 @@ export const haCases: readonly HarnessCase[] = [
   { runbook: 'node-dns', scenario: 'healthy', input: { node: 'ash', servers: '192.0.2.53 192.0.2.54' } },
   { runbook: 'node-hosts', scenario: 'healthy', input: { node: 'ash', data: '192.168.1.11 ash # this node' } },
   { runbook: 'node-time-zone', scenario: 'healthy', input: { node: 'ash', timezone: 'Asia/Tokyo' } },
-  { runbook: 'node-time-sync', scenario: 'worn', input: { node: 'pine' } },
+  { runbook: 'node-time-sync', scenario: 'worn', input: { node: 'pine' }, waitsForNodeClock: true },
 ]

@@ -80,7 +80,7 @@ function exempt({ tally }: Trial, reason: Exemption): null {
 /** Refuses one write: the run must end as it began, or say what a user has to do. */
 async function breakOff(place: Trial, request: RandomRequest, at: number): Promise<string[]> {
   const { rig } = place
-  const { record, world } = await playTrial(rig, { ...request, scenario: '' }, { fault: { at, how: 'refused' } })
+  const { record, world } = await playTrial(rig, { ...request, scenario: '' }, { refuse: at })
   if (record.state === 'succeeded') return []
   if (record.problem === null && record.pausedFor === null) return [`${record.state} without a word`]
   if (record.state !== 'failed' && record.state !== 'undone')
