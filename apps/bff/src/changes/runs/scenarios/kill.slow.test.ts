@@ -1,114 +1,112 @@
-import { spawn, type ChildProcess } from 'node:child_process'
+import { spawn } from 'node:child_process'
 import { randomUUID } from 'node:crypto'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import type { GuestRow, RunPlan, RunReply, RunRow } from '@steward/contracts'
-import { expect, test } from 'vitest'
+import { setTimeout as delay } from 'node:timers/promises'
+import { propertiesOf, type GuestRow, type RunPlan, type RunReply, type RunRow } from '@steward/contracts'
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { compileCacheDirectory } from '@steward/testing/compile-cache'
 import { killChildOnExit } from '@steward/testing/end-with-parent'
 import { acquireSimulator } from '@steward/testing/open-simulator'
 import type { Simulator } from '@steward/testing/start-simulator'
+import { testV8Flags } from '@steward/testing/v8-flags'
 import { simulatorEnvironment, pollInRealTime } from '../../../testing/steward.ts'
 
-const running = new Set<ChildProcess>()
+// Ends the real process by SIGKILL while runs are active. At the next start they continue, nothing is sent twice, and
+// each ends with the state that PVE shows. Starts are expensive, so each one also begins the runs for the next kill.
 
-/**
- * Ends the real process by SIGKILL while runs are active. At the next start they continue, nothing is sent twice, and
- * each ends with the state that PVE shows.
- */
-test.each([20, 150, 400, 800, 1500])(
-  'killed %i ms after the start of many runs, nothing is lost or done twice',
-  async (ms) => {
-    const simulator = await acquireSimulator(['--scenario', 'healthy', '--speed', '5'])
-    const dataDir = mkdtempSync(join(tmpdir(), 'steward-kill-'))
-    try {
-      const first = await startProcess(simulator, dataDir)
-      const guests = await pollInRealTime(async () => {
-        const rows = (await first.ask<{ rows: GuestRow[] }>('/guests')).rows
-        return rows.length > 0 ? rows : null
-      }, 'the guests')
-      const chosen = guests.filter((row) => row.state === 'running' && row.ha === null && row.lock === null).slice(0, 6)
-      const wanted = {
-        runbook: 'many',
-        input: {
-          perNode: 2,
-          runs: chosen.map(({ vmid }) => ({ runbook: 'guest-power', input: { vmid, action: 'stop' } })),
-        },
-      }
-      const { hash } = await first.ask<RunPlan>('/runs/plan', wanted)
-      const { id } = await first.ask<{ id: number }>('/runs', { ...wanted, hash, key: randomUUID() })
-      await new Promise((done) => setTimeout(done, ms))
-      await first.kill()
+type World = {
+  guests: { vmid: number; snapshots: string[]; lock?: string }[]
+  tasks: { type: string; id: string; authid: string }[]
+}
 
-      const second = await startProcess(simulator, dataDir)
-      const run = await pollInRealTime(async () => {
-        const reply = await second.ask<RunReply>(`/runs/${id}`)
-        return reply.endedAt !== null ? reply : null
-      }, 'the runs to end after the restart')
-      const broken = run.runs.find((candidate) => candidate.state !== 'succeeded')
-      const report = broken ? JSON.stringify(await second.ask<RunReply>(`/runs/${broken.id}`)) : ''
-      expect(run.state, report).toBe('succeeded')
-      expect(run.runs.map((candidate: RunRow) => candidate.state)).toEqual(chosen.map(() => 'succeeded'))
-      const { tasks } = await simulator.ask<{ tasks: { type: string; id: string; authid: string }[] }>('/world')
-      for (const { vmid } of chosen) {
-        const stops = tasks.filter(
-          (task) => /^(qm|vz)stop$/.test(task.type) && task.id === String(vmid) && task.authid === 'root@pam',
-        )
-        expect(stops, `stops of ${vmid}`).toHaveLength(1)
-      }
-      await second.kill()
-    } finally {
-      await simulator.stop()
-      rmSync(dataDir, { recursive: true, force: true })
-    }
-  },
-)
+let simulator: Simulator
+let dataDir: string
+let steward: Awaited<ReturnType<typeof startProcess>>
 
-test.each([10, 60, 120, 200, 400])(
-  'killed %i ms after the start of a save point, each guest has one snapshot',
-  async (ms) => {
-    const simulator = await acquireSimulator(['--scenario', 'home-lab', '--quiet', '--speed', '5'])
-    const dataDir = mkdtempSync(join(tmpdir(), 'steward-kill-'))
-    try {
-      const first = await startProcess(simulator, dataDir)
-      const vmids = [101, 102, 103, 104, 105, 106]
-      await pollInRealTime(async () => (await first.ask<{ rows: GuestRow[] }>('/guests')).rows.length > 0, 'the guests')
-      const request = { runbook: 'save-point', input: { label: 'before', vmids } }
-      const { hash, input } = await first.ask<RunPlan>('/runs/plan', request)
-      const { id } = await first.ask<{ id: number }>('/runs', { ...request, input, hash, key: randomUUID() })
-      await new Promise((done) => setTimeout(done, ms))
-      await first.kill()
-      const second = await startProcess(simulator, dataDir)
-      const run = await pollInRealTime(async () => {
-        const reply = await second.ask<RunReply>(`/runs/${id}`)
-        return reply.endedAt !== null ? reply : null
-      }, 'the save point to end after the restart')
-      expect(run.state, JSON.stringify(run.runs)).toBe('succeeded')
-      const { guests, tasks } = await simulator.ask<{
-        guests: { vmid: number; snapshots: string[]; lock: string | null }[]
-        tasks: { type: string; id: string }[]
-      }>('/world')
-      const { name } = input as { name: string }
-      for (const vmid of vmids) {
-        const guest = guests.find((candidate) => candidate.vmid === vmid)
-        expect(guest?.snapshots).toEqual([name])
-        expect(guest?.lock ?? null).toBeNull()
-        const taken = tasks.filter((task) => /^(qm|vz)snapshot$/.test(task.type) && task.id === String(vmid))
-        expect(taken, `snapshots of ${vmid}`).toHaveLength(1)
-      }
-      await second.kill()
-    } finally {
-      await simulator.stop()
-      rmSync(dataDir, { recursive: true, force: true })
-    }
-  },
-)
+function useProcess(...args: string[]): void {
+  beforeAll(async () => {
+    simulator = await acquireSimulator([...args, '--speed', '5'])
+    dataDir = mkdtempSync(join(tmpdir(), 'steward-kill-'))
+    steward = await startProcess(simulator, dataDir)
+  })
+  afterAll(async () => {
+    await steward.kill()
+    await simulator.stop()
+    rmSync(dataDir, { recursive: true, force: true })
+  })
+}
+
+const listedGuests = () =>
+  pollInRealTime(async () => {
+    const { rows } = await steward.ask<{ rows: GuestRow[] }>('/guests')
+    return rows.length > 0 && rows
+  }, 'the guests')
+
+/** Starts a batch, kills the process `ms` later, and expects the next process to finish it. */
+async function killDuring(request: { runbook: string; input: object }, ms: number, children: number) {
+  const { hash, input } = await steward.ask<RunPlan>('/runs/plan', request)
+  const { id } = await steward.ask<{ id: number }>('/runs', { ...request, input, hash, key: randomUUID() })
+  await delay(ms)
+  await steward.kill()
+  steward = await startProcess(simulator, dataDir)
+  await pollInRealTime(async () => {
+    // Each request competes with the runs for the CPU.
+    await delay(200)
+    return (await steward.ask<RunRow[]>('/runs')).some((row) => row.id === id && row.endedAt !== null)
+  }, 'the runs to end after the restart')
+  const run = await steward.ask<RunReply>(`/runs/${id}`)
+  const broken = run.runs.find(({ state }) => state !== 'succeeded')
+  expect(broken && (await steward.ask<RunReply>(`/runs/${broken.id}`))).toBeUndefined()
+  expect([run.state, run.runs.length]).toEqual(['succeeded', children])
+  return propertiesOf(input)
+}
+
+async function countTasks(type: RegExp, vmids: readonly number[]): Promise<number[]> {
+  const tasks = (await simulator.ask<World>('/world')).tasks.filter(
+    (task) => type.test(task.type) && task.authid === 'root@pam',
+  )
+  return vmids.map((vmid) => tasks.filter(({ id }) => id === String(vmid)).length)
+}
+
+describe('many runs', () => {
+  useProcess('--scenario', 'healthy')
+  let vmids: number[]
+  beforeAll(async () => {
+    const guests = (await listedGuests()).filter((row) => row.state === 'running' && row.ha === null && !row.lock)
+    vmids = guests.slice(0, 6).map(({ vmid }) => vmid)
+  })
+
+  test.each([20, 150, 400, 800, 1500])('killed %i ms after their start, nothing is lost or done twice', async (ms) => {
+    for (const vmid of vmids) await simulator.event('guest-set', { vmid, state: 'running' })
+    const before = await countTasks(/^(qm|vz)stop$/, vmids)
+    const runs = vmids.map((vmid) => ({ runbook: 'guest-power', input: { vmid, action: 'stop' } }))
+    await killDuring({ runbook: 'many', input: { perNode: 2, runs } }, ms, vmids.length)
+    expect(await countTasks(/^(qm|vz)stop$/, vmids)).toEqual(before.map((count) => count + 1))
+  })
+})
+
+describe('a save point', () => {
+  useProcess('--scenario', 'home-lab', '--quiet')
+  beforeAll(async () => void (await listedGuests()))
+  const vmids = [101, 102, 103, 104, 105, 106]
+  const guests = async () => (await simulator.ask<World>('/world')).guests.filter(({ vmid }) => vmids.includes(vmid))
+
+  test.each([10, 60, 120, 200, 400])('killed %i ms after its start, each guest has one snapshot more', async (ms) => {
+    const [before, tasksBefore] = [await guests(), await countTasks(/^(qm|vz)snapshot$/, vmids)]
+    const { name } = await killDuring({ runbook: 'save-point', input: { label: 'before', vmids } }, ms, vmids.length)
+    expect((await guests()).map(({ snapshots, lock }) => ({ snapshots, lock }))).toEqual(
+      before.map(({ snapshots }) => ({ snapshots: [...snapshots, name], lock: undefined })),
+    )
+    expect(await countTasks(/^(qm|vz)snapshot$/, vmids)).toEqual(tasksBefore.map((count) => count + 1))
+  })
+})
 
 async function startProcess(simulator: Simulator, dataDir: string) {
   const tokenFile = join(dataDir, 'token')
   writeFileSync(tokenFile, simulator.readingToken)
-  const child = spawn(process.execPath, [join(import.meta.dirname, '../../../main.ts')], {
+  const child = spawn(process.execPath, [...testV8Flags, join(import.meta.dirname, '../../../main.ts')], {
     env: {
       PATH: process.env['PATH'] ?? '',
       NODE_COMPILE_CACHE: compileCacheDirectory,
@@ -120,7 +118,6 @@ async function startProcess(simulator: Simulator, dataDir: string) {
     stdio: ['ignore', 'pipe', 'inherit'],
   })
   killChildOnExit(child)
-  running.add(child)
   const gone = new Promise<void>((done) => child.once('exit', () => done()))
   const url = await new Promise<string>((found, failed) => {
     let output = ''
