@@ -1,3 +1,4 @@
+import { spawnSync } from 'node:child_process'
 import { existsSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { commandInput, dispatcherArguments } from '@steward/runbooks'
@@ -27,6 +28,15 @@ test('no command changes the script, the key or a switch, or passes them to a pr
   expect(JSON.stringify(node.calls())).not.toMatch(/steward_|sshd_config/)
 })
 
+/** One shell sends all lines, which is much cheaper than starting a process for each from this large one. */
+function statusesOf(lines: readonly string[]): number[] {
+  const send = 'SSH_ORIGINAL_COMMAND=$line /bin/sh "$0" </dev/null >/dev/null 2>&1'
+  const loop = `while IFS= read -r line; do ${send}; echo $?; done`
+  const input = lines.map((line) => `${line}\n`).join('')
+  const { stdout } = spawnSync('/bin/sh', ['-c', loop, node.dispatcher], { input, env: {}, encoding: 'utf8' })
+  return stdout.trimEnd().split('\n').map(Number)
+}
+
 test('no argument of a command can name one of them', () => {
   const lines = Object.values(sampleCommands).flatMap(([command]) => {
     const words = dispatcherArguments(command!)
@@ -38,7 +48,7 @@ test('no argument of a command can name one of them', () => {
           .map((path) => words.with(index + 1, path).join(' ')),
       )
   })
-  expect([...new Set(lines)].filter((line) => node.ask(line).status !== 126)).toEqual([
-    'sha256sum /usr/local/sbin/steward-dispatch',
-  ])
+  const distinct = [...new Set(lines)]
+  const statuses = statusesOf(distinct)
+  expect(distinct.filter((_, at) => statuses[at] !== 126)).toEqual(['sha256sum /usr/local/sbin/steward-dispatch'])
 })
