@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process'
 import { writeFileSync } from 'node:fs'
 import { connect } from 'node:net'
 import { join } from 'node:path'
-import type { FindingRow, NotificationTarget, TargetSettings } from '@steward/contracts'
+import type { NotificationTarget, TargetSettings } from '@steward/contracts'
 import { cluster, type RunWorld } from '../../../changes/runs/testing/world.ts'
 import { freePort } from '../../../testing/listen.ts'
 import { eventually, clusterStatusOf, pollInRealTime, waitUntilIdle } from '../../../testing/steward.ts'
@@ -63,26 +63,4 @@ export const saveTarget = (
 ): Promise<NotificationTarget> =>
   root.call('saveTarget', { params: { target }, body: { ...defaultTargetSettings, secrets: {}, ...more } })
 
-/** An open problem of a node; pass only the values that should differ. */
-export const testProblem = (id: string, more: Partial<FindingRow> = {}): FindingRow => ({
-  id,
-  rule: 'node-offline',
-  area: 'node',
-  severity: 'warning',
-  subject: { kind: 'node', id: 'ash' },
-  params: { node: 'ash' },
-  evidence: [],
-  fix: 'bring-node-back',
-  state: 'open',
-  under: null,
-  firstSeenAt: 0,
-  since: 0,
-  confirmedAt: 0,
-  severityChangedAt: null,
-  resolvedAt: null,
-  unseenSince: null,
-  snooze: null,
-  onPurpose: null,
-  flaps: 0,
-  ...more,
-})
+export { testProblem } from '../../../health/incidents/testing/problem.ts'
