@@ -32,7 +32,7 @@ const isolated = '**/*.isolated.test.ts'
 
 /** The longest begin first, or the whole waits for one of them at its end. */
 const longest =
-  /\/(harness|golden|conformance|kill|exports|exports-declarative|install|repairs|outages|promises|batch)(\.slow)?\.test\.ts$/
+  /\/(harness-groups\/\w+|golden|conformance|kill|exports|exports-declarative|install|repairs|outages|promises|batch)(\.slow)?\.test\.ts$/
 class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]) {
     const sorted = await super.sort(files)
@@ -77,7 +77,12 @@ export default defineConfig(({ mode }) => ({
         test: {
           name,
           ...(name === 'web'
-            ? { setupFiles: ['apps/web/src/testing/setup.ts'] }
+            ? {
+                setupFiles: ['apps/web/src/testing/setup.ts'],
+                // Vite would transform them for each environment, and evaluate them again for each file that renders.
+                server: { deps: { external: [/\/packages\/[^/]+\/src\/[^?]+$/] } },
+                fsModuleCache: true,
+              }
             : // Node's own loader runs TypeScript and caches the result, but knows neither JSX nor `vi.mock`.
               {
                 setupFiles: ['tools/testing/resolve-sources.ts', 'tools/testing/record-checks.ts'],
