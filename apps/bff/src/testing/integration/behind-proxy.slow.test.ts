@@ -94,7 +94,7 @@ const answers = (at: number) =>
 
 describe.each(proxies)('behind $program', ({ program, file, start }) => {
   test.skipIf(file === null && !required.includes(program))(
-    `people sign in, watch, upload and open consoles (skipped without ${program}: tools/find-${program}.ts)`,
+    'people sign in, watch, upload and open consoles',
     async () => {
       const own = join(directory, program)
       mkdirSync(join(own, 'tmp'), { recursive: true })

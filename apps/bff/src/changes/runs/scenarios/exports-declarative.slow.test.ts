@@ -65,7 +65,7 @@ const password = { PASSWORD: 'correct horse' }
 
 const isRequired = (name: string) => (process.env['STEWARD_REQUIRE'] ?? '').split(',').includes(name)
 const hasProxmoxer = spawnSync('/usr/bin/python3', ['-c', 'import proxmoxer']).status === 0
-describe.skipIf(!hasProxmoxer && !isRequired('ansible'))('Python (skipped: proxmoxer is not installed)', () => {
+describe.skipIf(!hasProxmoxer && !isRequired('ansible'))('Python', () => {
   test('creates a template, and changes nothing the second time', async () => {
     const file = await exports.write('python', 'template-create', { ...template, name: 'py-tpl' })
     const first = await exports.run('/usr/bin/python3', file)
@@ -183,7 +183,7 @@ describe('Terraform', () => {
   })
 })
 
-describe.skipIf(!hasPulumi() && !isRequired('pulumi'))('Pulumi (skipped: run tools/find-pulumi.ts)', () => {
+describe.skipIf(!hasPulumi() && !isRequired('pulumi'))('Pulumi', () => {
   test.each([
     ['a template', 'template-create', { ...template, name: 'pu-tpl', password: 'correct horse' }],
     ['clones', 'guest-clones', { ...clones, name: 'pu-#', first: 460, ip: '192.168.1.110/24' }],
@@ -211,7 +211,7 @@ describe.skipIf(!hasPulumi() && !isRequired('pulumi'))('Pulumi (skipped: run too
 })
 
 const hasAnsible = spawnSync('ansible-playbook', ['--version']).status === 0
-describe.skipIf(!hasAnsible && !isRequired('ansible'))('Ansible (skipped: ansible-core is not installed)', () => {
+describe.skipIf(!hasAnsible && !isRequired('ansible'))('Ansible', () => {
   // Debian's modules behave differently in a second run from the ones that users use, so small ones replace them.
   const ours = join(import.meta.dirname, '../../../../../../packages/runbooks/src/export/testing')
   const more = { ...password, ANSIBLE_COLLECTIONS_PATH: ours, LC_ALL: 'C.UTF-8' }

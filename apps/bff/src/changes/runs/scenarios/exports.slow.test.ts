@@ -161,7 +161,7 @@ printf '%s\\n' "$said"
 
 const installed = spawnSync('ansible-playbook', ['--version']).status === 0
 const required = (process.env['STEWARD_REQUIRE'] ?? '').split(',').includes('ansible')
-describe.skipIf(!installed && !required)('the playbook (skipped: ansible-core is not installed)', () => {
+describe.skipIf(!installed && !required)('the playbook', () => {
   test('carries out the plan, and reports the changes', async () => {
     const { status, stdout } = await run('ansible-playbook', await exported('ansible', 'many', onTwoNodes))
     expect(stdout).toContain('changed=2')
