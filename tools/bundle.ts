@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import { shellSourceDirectories } from '../apps/bff/src/channel/shell-sources.ts'
 import { escapeNonAscii } from './packaging/escape-non-ascii.ts'
 import './build-web.ts'
+import { packOnlyBundle } from './packaging/npm-ignore.ts'
 import { readRelease } from './packaging/release.ts'
 import { rebuildIfChanged } from './packaging/source-digest.ts'
 import { buildWithoutWarnings } from './packaging/strict-build.ts'
@@ -71,8 +72,7 @@ await rebuildIfChanged(folder, sources, async (digest) => {
   )
   const manifest = { name: 'steward', version, type: 'module', license: 'MIT', bin: 'steward.mjs', dependencies }
   writeFileSync(join(folder, 'package.json'), `${JSON.stringify(manifest, null, 2)}\n`)
-  // Makes `npm pack` pack the bundle. Without a bundle, it packs the sources.
-  writeFileSync(join(root, '.npmignore'), '/*\n!/dist/\n/dist/*\n!/dist/steward/\n.made-of\n')
+  packOnlyBundle(root)
   writeRelease()
 })
 writeRelease()

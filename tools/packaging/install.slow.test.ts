@@ -1,10 +1,11 @@
 import { execFile, spawn } from 'node:child_process'
-import { mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, readdirSync, renameSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { dirname, join } from 'node:path'
 import { promisify } from 'node:util'
 import { afterAll, expect, test } from 'vitest'
 import { killChildOnExit } from '@steward/testing/end-with-parent'
+import { packOnlyBundle } from './npm-ignore.ts'
 
 const run = promisify(execFile)
 const root = join(import.meta.dirname, '../..')
@@ -42,20 +43,26 @@ async function openDemo(prefix: string) {
 
 const opened = { status: 200, type: 'text/javascript; charset=utf-8', left: [] }
 
-test('the npm package of the bundle runs outside the clone', async () => {
-  await run(process.execPath, [join(import.meta.dirname, '../bundle.ts')])
-  const { stdout } = await run('npm', ['pack', '--json', '--pack-destination', folder], { cwd: root, env })
-  const [made]: { filename: string; entryCount: number }[] = JSON.parse(stdout)
-  expect(made?.entryCount).toBeLessThanOrEqual(100)
-  const prefix = join(folder, 'packed')
-  await run('npm', ['install', '--global', '--prefix', prefix, join(folder, made?.filename ?? '')], { env })
-  expect(await openDemo(prefix)).toEqual(opened)
-})
-
-test('Steward installed from the clone’s git URL runs too', async () => {
+// Building takes most of the time, so the package is made of the bundle that the first start has built.
+test('Steward runs when installed from a git URL, and from the npm package of its bundle', async () => {
   const clone = join(folder, 'clone')
   await run('git', ['clone', '--quiet', root, clone])
-  const prefix = join(folder, 'from-git')
-  await run('npm', ['install', '--global', '--prefix', prefix, `git+file://${clone}`], { env })
-  expect(await openDemo(prefix)).toEqual(opened)
-})
+  const fromGit = join(folder, 'from-git')
+  await run('npm', ['install', '--global', '--prefix', fromGit, `git+file://${clone}`], { env })
+  expect(await openDemo(fromGit)).toEqual(opened)
+
+  const [built = ''] = readdirSync(join(env.XDG_CACHE_HOME, 'steward'))
+  const bundle = join(clone, 'dist/steward')
+  mkdirSync(dirname(bundle))
+  renameSync(join(env.XDG_CACHE_HOME, 'steward', built), bundle)
+  rmSync(join(bundle, 'node_modules'), { recursive: true, force: true })
+  rmSync(fromGit, { recursive: true })
+  packOnlyBundle(clone)
+  const { stdout } = await run('npm', ['pack', '--json', '--pack-destination', folder], { cwd: clone, env })
+  const [made]: { filename: string; entryCount: number }[] = JSON.parse(stdout)
+  expect(made?.entryCount).toBeLessThanOrEqual(100)
+  const packed = join(folder, 'packed')
+  await run('npm', ['install', '--global', '--prefix', packed, join(folder, made?.filename ?? '')], { env })
+  rmSync(clone, { recursive: true })
+  expect(await openDemo(packed)).toEqual(opened)
+}, 900_000)
