@@ -1,3 +1,4 @@
+import { everyRule } from './lint-every.ts'
 import { layersRule } from './lint-layers.ts'
 import { nodeStateRule } from './lint-node-state.ts'
 import { storageStateRule } from './lint-storage-state.ts'
@@ -7,6 +8,7 @@ import { uncheckedRule } from './lint-unchecked.ts'
 export default {
   meta: { name: 'steward' },
   rules: {
+    every: everyRule,
     layers: layersRule,
     'node-state': nodeStateRule,
     'storage-state': storageStateRule,

@@ -50,7 +50,7 @@ describe('a real cluster’s responses', () => {
   test('healthy: all three vote, nothing is unknown', () => {
     const picture = look({ resources: 'cl-healthy-from-pve3-resources', prefix: 'cl-healthy-from-pve3', node: 'pve3' })
     expect(picture.quorum).toMatchObject({ state: 'quorate', expected: 3, needed: 2, present: 3, mayFail: 1 })
-    expect([...picture.nodes.values()].every((node) => node.state === 'online')).toBe(true)
+    expect(new Set([...picture.nodes.values()].map((node) => node.state === 'online'))).toEqual(new Set([true]))
     expect([...picture.guests.values()].filter((guest) => guest.state === 'unknown')).toEqual([])
   })
 
@@ -65,8 +65,10 @@ describe('a real cluster’s responses', () => {
     const lost = [...picture.guests.values()].filter((guest) => guest.node === 'pve2')
     expect(lost.length).toBeGreaterThan(0)
     expect(
-      lost.every((guest) => guest.state === 'unknown' && guest.unknown === 'node-offline' && guest.name !== null),
-    ).toBe(true)
+      new Set(
+        lost.map((guest) => guest.state === 'unknown' && guest.unknown === 'node-offline' && guest.name !== null),
+      ),
+    ).toEqual(new Set([true]))
   })
 
   test('majority five minutes later: the names are still there', () => {
@@ -105,7 +107,7 @@ describe('a real cluster’s responses', () => {
   test('a token without permissions sees nodes, but none of their data', () => {
     const picture = look({ resources: 'reader-privsep-resources', prefix: 'reader-privsep', node: 'pve1' })
     expect(picture.quorum).toMatchObject({ state: 'unknown', unknown: 'no-right' })
-    expect([...picture.nodes.values()].every((node) => node.unknown === 'no-right')).toBe(true)
+    expect(new Set([...picture.nodes.values()].map((node) => node.unknown === 'no-right'))).toEqual(new Set([true]))
   })
 
   test('a guest whose storage is full is paused by QEMU, and not "running"', () => {
@@ -118,6 +120,6 @@ describe('a real cluster’s responses', () => {
     const picture = look({ resources: 'dead-storage-t345-resources', prefix: 'none', node: 'pve1' }, before)
     const unknown = [...picture.guests.values()].filter((guest) => guest.state === 'unknown')
     expect(unknown.length).toBeGreaterThan(0)
-    expect(unknown.every((guest) => guest.name !== null)).toBe(true)
+    expect(new Set(unknown.map((guest) => guest.name !== null))).toEqual(new Set([true]))
   })
 })

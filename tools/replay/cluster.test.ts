@@ -143,7 +143,7 @@ describe('a cluster of two, one of which dies', () => {
     const look = world.look(dying('t360'))
     const tasks = look.findings.filter(({ rule }) => rule === 'task-unconfirmed')
     expect(tasks.length).toBeGreaterThan(0)
-    expect(tasks.every(({ under }) => under === 'quorum-lost')).toBe(true)
+    expect(new Set(tasks.map(({ under }) => under === 'quorum-lost'))).toEqual(new Set([true]))
     expect(look.findings.some(({ rule }) => rule === 'shutdown-stuck')).toBe(false)
     const reply = await diagnoseStuckFromRecordings(look, { vmid: '211', answers: [] })
     expect(reply).toMatchObject({ verdict: 'task-unconfirmed', params: { type: 'qmshutdown', node: 'pve3' } })
@@ -169,9 +169,11 @@ describe('a cluster of two, one of which dies', () => {
     expect(lines).toContain('warning node-ghost node/pve3')
     expect(lines.join()).not.toMatch(/quorum-lost|two-nodes|node-offline/)
     // PVE no longer knows the names of the node's guests, but Steward does.
-    expect([...clusterState.guests.values()].filter((guest) => guest.node === 'pve3').every(({ name }) => name)).toBe(
-      true,
-    )
+    expect(
+      new Set(
+        [...clusterState.guests.values()].filter((guest) => guest.node === 'pve3').map(({ name }) => name !== null),
+      ),
+    ).toEqual(new Set([true]))
   })
 
   test('the removed node, powered on again, sees its old cluster without quorum', () => {

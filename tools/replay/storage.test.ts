@@ -31,7 +31,9 @@ describe('a storage that hangs', () => {
     )
     const { findings, clusterState } = world.look(hanging('t300'))
     expect(findings.map(findingSummary)).toContain('warning node-statistics-stalled node/pve9/statistics')
-    expect([...clusterState.guests.values()].every((guest) => guest.unknown === 'statistics-stalled')).toBe(true)
+    expect(new Set([...clusterState.guests.values()].map((guest) => guest.unknown === 'statistics-stalled'))).toEqual(
+      new Set([true]),
+    )
     expect(findings.map(findingSummary).join()).not.toMatch(/storage-unavailable|guest-down|node-offline/)
   })
 

@@ -52,6 +52,6 @@ test('reads an order of devices', async () => {
 })
 
 test('recognizes PVE’s values for yes', () => {
-  expect(['1', 'on', 'yes', 'True'].every(isPveTrue)).toBe(true)
+  expect(new Set(['1', 'on', 'yes', 'True'].map(isPveTrue))).toEqual(new Set([true]))
   expect(['0', 'off', '', '10', undefined].some(isPveTrue)).toBe(false)
 })

@@ -17,7 +17,7 @@ test('every listed file is read as it is, and output that is cut off anywhere yi
   expect(parseNodeFiles(whole)).toEqual({ files, unread: [], isWhole: true })
   for (let length = 0; length < whole.length - 1; length += 1) {
     const cut = parseNodeFiles(whole.slice(0, length))
-    expect([cut.isWhole, Object.values(cut.files).every((read) => read === text)]).toEqual([false, true])
+    expect([cut.isWhole, Object.values(cut.files).filter((read) => read !== text)]).toEqual([false, []])
   }
 })
 

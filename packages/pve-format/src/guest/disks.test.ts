@@ -66,7 +66,9 @@ test('reads sizes', async () => {
 test('reads volumes', async () => {
   expect(parseVolume('nas:iso/debian 13.iso')).toEqual({ storage: 'nas', name: 'iso/debian 13.iso' })
   expect(['none', '/dev/sdb', 'cdrom'].map(parseVolume)).toEqual([null, null, null])
-  expect(['local:vm-1-cloudinit', 'nas:1/vm-1-cloudinit.qcow2', 'local:cloudinit'].every(isCloudInitVolume)).toBe(true)
+  expect(
+    new Set(['local:vm-1-cloudinit', 'nas:1/vm-1-cloudinit.qcow2', 'local:cloudinit'].map(isCloudInitVolume)),
+  ).toEqual(new Set([true]))
   expect(['nas:1/vm-1-disk-0.qcow2', 'nas:iso/cloudinit-tools.iso'].some(isCloudInitVolume)).toBe(false)
   const volume = fc.record({
     storage: fc.stringMatching(/^[A-Za-z][\w.-]{0,10}$/),

@@ -29,7 +29,7 @@ describe('views of tasks', () => {
     const archive = (await bench.ask('GET', '/nodes/attic/tasks')).data as { type: string }[]
     expect(archive.map((task) => task.type)).not.toContain('qmshutdown')
     const active = (await bench.ask('GET', '/nodes/attic/tasks?source=active')).data as { status: string }[]
-    expect(active.every((task) => task.status === 'RUNNING')).toBe(true)
+    expect(new Set(active.map((task) => task.status === 'RUNNING'))).toEqual(new Set([true]))
   })
 
   it('tell malformed task ids from unknown ones', async () => {

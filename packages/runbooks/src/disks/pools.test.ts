@@ -113,7 +113,7 @@ test('stops following a resilver that damaged data has restarted', async () => {
 
 async function commandsOf(situation: Situation, id: 'zfs-disk-replace' | 'disk-make-bootable' = 'zfs-disk-replace') {
   const acts = (await plannedSteps(id, situation)).flatMap(({ act }) => act ?? [])
-  expect(acts.every((act) => act.kind === 'person' && isRiskyAct(act))).toBe(true)
+  expect(new Set(acts.map((act) => act.kind === 'person' && isRiskyAct(act)))).toEqual(new Set([true]))
   return acts
     .flatMap((act) => (act.kind === 'person' ? act.commands.flatMap(({ lines }) => lines) : []))
     .filter((line) => line.includes('/dev/'))

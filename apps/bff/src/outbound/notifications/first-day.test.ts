@@ -71,7 +71,7 @@ test('a VM that fails to start is reported at once; existing problems are listed
   await addTarget('tablet')
   await notifiedOf('tablet')
   expect(await waiting()).toHaveLength(2)
-  expect(received.every((message) => countIn(message) <= 5)).toBe(true)
+  expect(new Set(received.map((message) => countIn(message) <= 5))).toEqual(new Set([true]))
   await world.root.call('tellNow', { params })
   await eventually(async () => {
     await forward(10)

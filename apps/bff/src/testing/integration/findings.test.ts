@@ -91,7 +91,7 @@ test('users without the permission see neither the finding nor names in the list
   await mia.signIn(cluster, 'mia@pve')
   expect(await findings(mia)).toEqual([])
   const rules = await mia.call('listRules', { params: { cluster } })
-  expect(rules.rules.every((rule) => rule.unseen.length === 0 && rule.findings === 0)).toBe(true)
+  expect(new Set(rules.rules.map((rule) => rule.unseen.length === 0 && rule.findings === 0))).toEqual(new Set([true]))
 })
 
 test('a disabled rule finds nothing, and an unknown one is refused', async () => {

@@ -186,15 +186,17 @@ describe('whose permissions', () => {
     expect(await guestsOf(nobody, cluster)).toEqual([])
     const nodes = (await mia.call('listNodes', { params: { cluster } })).rows
     expect(nodes.map((node) => node.state)).toEqual(['online', 'online', 'online'])
-    expect(nodes.every((node) => node.cpu === null && node.unknown === 'no-right' && node.address === null)).toBe(true)
+    expect(
+      new Set(nodes.map((node) => node.cpu === null && node.unknown === 'no-right' && node.address === null)),
+    ).toEqual(new Set([true]))
     expect((await clusterStatusOf(mia, cluster)).quorum).toMatchObject({
       state: 'quorate',
       unknown: 'no-right',
       votes: [],
     })
-    expect((await mia.call('listTasks', { params: { cluster } })).rows.every((task) => task.user === 'mia@pve')).toBe(
-      true,
-    )
+    expect(
+      new Set((await mia.call('listTasks', { params: { cluster } })).rows.map((task) => task.user === 'mia@pve')),
+    ).toEqual(new Set([true]))
     expect((await mia.call('listStorages', { params: { cluster } })).rows).toEqual([])
   })
 

@@ -100,9 +100,9 @@ describe('when PVE does not respond', () => {
     await inTime(async () => (await nodeRow('cedar'))?.state === 'offline', 'cedar to be offline')
     const guests = (await guestsOf(root, cluster)).filter((row) => row.node === 'cedar')
     expect(guests.length).toBeGreaterThan(0)
-    expect(guests.every((row) => row.state === 'unknown' && row.unknown === 'node-offline' && row.name !== null)).toBe(
-      true,
-    )
+    expect(
+      new Set(guests.map((row) => row.state === 'unknown' && row.unknown === 'node-offline' && row.name !== null)),
+    ).toEqual(new Set([true]))
     expect((await clusterStatusOf(root, cluster)).quorum).toMatchObject({
       state: 'quorate',
       present: 2,

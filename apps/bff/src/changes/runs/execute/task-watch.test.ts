@@ -37,7 +37,7 @@ test.each([
     )
     await vi.runAllTimersAsync()
     const seen = await Promise.all(waits)
-    expect(seen.every(({ end }) => end !== 'cancelled' && end.outcome === 'ok')).toBe(true)
+    expect(new Set(seen.map(({ end }) => end !== 'cancelled' && end.outcome === 'ok'))).toEqual(new Set([true]))
     expect(Math.max(...seen.map(({ at }) => at))).toBeLessThanOrEqual(endsAt + knownAfter)
     const [oldFrom, earlyRequests] = count === 1 ? [8000, 35] : [2500, 17]
     expect(requestedAt.filter((at) => at > oldFrom).length).toBeLessThanOrEqual(9)

@@ -147,5 +147,5 @@ test('if a node fails during many copies, the rest waits, and interrupted copies
   expect(new Set(made.map(({ config }) => config['name']))).toEqual(
     new Set(Array.from({ length: 10 }, (_, at) => `many-${at + 1}`)),
   )
-  expect(made.every(({ config }) => config['lock'] === undefined)).toBe(true)
+  expect(new Set(made.map(({ config }) => config['lock'] === undefined))).toEqual(new Set([true]))
 })

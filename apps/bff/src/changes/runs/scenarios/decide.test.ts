@@ -160,7 +160,7 @@ test('cancelling a batch ends its waiting child runs', async () => {
   await decide(id, 'cancel')
   const run = await world.settled(id)
   expect(run.state).toBe('cancelled')
-  expect(run.runs.every((child) => child.endedAt !== null)).toBe(true)
+  expect(new Set(run.runs.map((child) => child.endedAt !== null))).toEqual(new Set([true]))
   await eventually(
     async () => (await world.root.call('listAudit')).find((row) => row.action === 'run-many'),
     'the audit row of the run of many',

@@ -64,7 +64,7 @@ test('clones of a template made from a used guest are independent systems (4)', 
   const systems = [original, await insideOf('own-1'), await insideOf('own-2')]
   for (const file of ['/etc/machine-id', '/etc/ssh/ssh_host_ed25519_key.pub']) {
     const contents = systems.map(({ files }) => files[file])
-    expect(contents.every(Boolean), file).toBe(true)
+    expect(new Set(contents.map(Boolean)), file).toEqual(new Set([true]))
     expect(new Set(contents).size, file).toBe(3)
   }
 })

@@ -154,7 +154,7 @@ test('many guests are started together, each as its own run, and impossible ones
   expect(plan.steps).toHaveLength(off.length - templates.length)
   const run = await world.settled(id)
   expect(run.runs).toHaveLength(plan.steps.length)
-  expect(run.runs.every((child) => child.endedAt !== null)).toBe(true)
+  expect(new Set(run.runs.map((child) => child.endedAt !== null))).toEqual(new Set([true]))
   expect(['succeeded', 'partly']).toContain(run.state)
   expect((await world.root.call('listRuns', { params })).filter((row) => row.parent !== null)).toEqual([])
 })
