@@ -2,7 +2,7 @@ type CleanUp = (cluster: string) => Promise<void>
 
 /**
  * A service that keeps anything per cluster registers how to drop it, because another cluster may later get the same
- * ID. `cluster-removal.test.ts` fails for a table that nobody cleans up.
+ * ID. `cluster-removal.slow.test.ts` fails for a table that nobody cleans up.
  */
 export type OnClusterRemoved = (cleanUp: CleanUp) => void
 

@@ -23,7 +23,7 @@ const situations = [
   ],
 ] as unknown as [Omit<FormContext, 'typed'>, Record<string, string>][]
 
-// `testing/one-default.test.ts` in the server compares the plans, also for the fields that only a plan fills in.
+// `testing/one-default.slow.test.ts` in the server compares the plans, also for the fields that only a plan fills in.
 test.each(forms.map((form) => [form.runbook, form] as const))('%s has one default for each field', (_, form) => {
   const fields = fieldsOf(form).filter(
     (field) =>
