@@ -194,9 +194,20 @@ describe('whose permissions', () => {
       unknown: 'no-right',
       votes: [],
     })
-    expect(
-      new Set((await mia.call('listTasks', { params: { cluster } })).rows.map((task) => task.user === 'mia@pve')),
-    ).toEqual(new Set([true]))
+    for (const user of ['root@pam', 'mia@pve'])
+      await simulator.event('task-start', {
+        node: some[0]?.node,
+        taskType: 'qmconfig',
+        id: some[0]?.id,
+        user,
+        seconds: 1,
+      })
+    const tasks = await eventually(async () => {
+      steward.clock.jump(1)
+      const { rows } = await mia.call('listTasks', { params: { cluster } })
+      return rows.some(({ type }) => type === 'qmconfig') && rows
+    }, 'her task')
+    expect(new Set(tasks.map(({ user }) => user))).toEqual(new Set(['mia@pve']))
     expect((await mia.call('listStorages', { params: { cluster } })).rows).toEqual([])
   })
 

@@ -2,7 +2,7 @@ import { newStepRecord, type RunRecord } from '@steward/runbooks'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { openDatabase } from '../../../data/store/database.ts'
 import { runStore } from '../../../data/store/tables/runs.ts'
-import { eventually, guestsOf, passTime, testClock } from '../../../testing/steward.ts'
+import { eventually, guestsOf, pauseWhen, passTime, testClock } from '../../../testing/steward.ts'
 import { createRootTickets } from '../execute/root-tickets.ts'
 import { cluster, openWorld, params, pressKey, type RunWorld } from '../testing/world.ts'
 
@@ -141,7 +141,23 @@ test('a run that is given up keeps its calls in the audit log, and its guest is 
   expect((await world.run('guest-power', { vmid, action: 'stop' })).state).toBe('succeeded')
 })
 
-test('cancelling a batch ends its waiting child runs', async () => {
+test('cancelling a batch lets the child run that has begun finish, and starts no other', async () => {
+  const vmids = (await guestsOf(world.root, cluster))
+    .filter((row) => row.kind === 'qemu' && row.state === 'running' && row.lock === null && row.ha === null)
+    .slice(0, 2)
+    .map(({ vmid }) => vmid)
+  expect(vmids).toHaveLength(2)
+  const runs = vmids.map((vmid, stage) => ({ runbook: 'guest-power', input: { vmid, action: 'stop' }, stage }))
+  const { id } = await world.start('many', { runs })
+  await pauseWhen(async () => {
+    const [child] = (await world.read(id)).runs
+    return child && (await world.read(child.id)).steps[0]?.upid
+  }, 'the first stop')
+  await decide(id, 'cancel')
+  expect(await world.settled(id)).toMatchObject({ state: 'cancelled', runs: [{ state: 'succeeded' }] })
+})
+
+test('a batch can be cancelled while changes are paused', async () => {
   const running = (await guestsOf(world.root, cluster)).filter(
     (row) => row.kind === 'qemu' && row.state === 'running' && row.lock === null && row.ha === null,
   )
@@ -160,7 +176,7 @@ test('cancelling a batch ends its waiting child runs', async () => {
   await decide(id, 'cancel')
   const run = await world.settled(id)
   expect(run.state).toBe('cancelled')
-  expect(new Set(run.runs.map((child) => child.endedAt !== null))).toEqual(new Set([true]))
+  expect(run.runs.filter(({ endedAt }) => endedAt === null)).toEqual([])
   await eventually(
     async () => (await world.root.call('listAudit')).find((row) => row.action === 'run-many'),
     'the audit row of the run of many',
