@@ -186,14 +186,11 @@ describe('Ansible', () => {
 
   const installed = spawnSync('ansible-playbook', ['--version']).status === 0
   const required = (process.env['STEWARD_REQUIRE'] ?? '').split(',').includes('ansible')
-  test.skipIf(!installed && !required)(
-    'passes Ansible’s own check of syntax (skipped: ansible-core is not installed)',
-    () => {
-      const file = join(mkdtempSync(join(tmpdir(), 'steward-export-')), 'plan.yml')
-      writeFileSync(file, textOf('ansible'))
-      execFileSync('ansible-playbook', ['--syntax-check', file], { stdio: 'pipe' })
-    },
-  )
+  test.skipIf(!installed && !required)('passes Ansible’s own check of syntax', () => {
+    const file = join(mkdtempSync(join(tmpdir(), 'steward-export-')), 'plan.yml')
+    writeFileSync(file, textOf('ansible'))
+    execFileSync('ansible-playbook', ['--syntax-check', file], { stdio: 'pipe' })
+  })
 })
 
 describe('Terraform', () => {
