@@ -31,11 +31,12 @@ export const browserStage = (...args: string[]): Stage => ({
 const fast: readonly Stage[] = [
   {
     name: 'static',
-    // The type checker and the linter's type rules are Go programs. Each further thread would repeat much of the work.
+    // The linter's type checker is a Go program. Each further thread would repeat much of the work.
     env: { GOMAXPROCS: '1', GOGC: '300' },
     groups: [
       [node('tools/generate.ts', '--check'), ['oxfmt', '--check']],
-      [['oxlint'], ['tsc', '-b', '--checkers', '1', '--builders', '1'], ['knip']],
+      // The linter works out all types for its rules, so it also reports the errors that `tsc` would.
+      [['oxlint', '--type-check'], ['knip']],
     ],
   },
   { name: 'unit', groups: [[vitest('--mode', 'fast')], [node('tools/testing/check-coverage.ts')]] },
