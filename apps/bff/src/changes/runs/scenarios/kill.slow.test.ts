@@ -89,7 +89,9 @@ describe('many runs', () => {
 
 describe('a save point', () => {
   useProcess('--scenario', 'home-lab', '--quiet')
-  beforeAll(async () => void (await listedGuests()))
+  beforeAll(async () => {
+    await listedGuests()
+  })
   const vmids = [101, 102, 103, 104, 105, 106]
   const guests = async () => (await simulator.ask<World>('/world')).guests.filter(({ vmid }) => vmids.includes(vmid))
 

@@ -233,6 +233,8 @@ function portsFor({ rig, pve, reach, one, trial, ledger, secrets }: PortsFor): E
       ledger.saved = JSON.stringify(run)
       if (run.steps.some(({ id, accepted }) => id === ledger.interrupted && accepted)) ledger.interrupted = null
       if (!trial.killAfterSaves || run.steps.some(isAboutToSend) || ledger.killedAfter.has(ledger.saved)) return
+      // A failure is the result of the last kill, which another one could hide.
+      if (run.steps.some(({ state }) => state === 'failed')) return
       ledger.killedAfter.add(ledger.saved)
       kill(ledger)
     },
