@@ -60,7 +60,7 @@ test('Steward runs when installed from a git URL, and from the npm package of it
   packOnlyBundle(clone)
   const { stdout } = await run('npm', ['pack', '--json', '--pack-destination', folder], { cwd: clone, env })
   const [made]: { filename: string; entryCount: number }[] = JSON.parse(stdout)
-  expect(made?.entryCount).toBeLessThanOrEqual(100)
+  expect.soft(made?.entryCount).toBeLessThanOrEqual(100)
   const packed = join(folder, 'packed')
   await run('npm', ['install', '--global', '--prefix', packed, join(folder, made?.filename ?? '')], { env })
   rmSync(clone, { recursive: true })
