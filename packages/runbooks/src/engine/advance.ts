@@ -9,6 +9,7 @@ import { isCleanedUp, runAlwaysSteps } from './always.ts'
 import { stopIfOffline } from './node-offline.ts'
 import { RunReplaced, TicketExpired, type EnginePorts } from './ports.ts'
 import {
+  isCancelled,
   isStepFinished,
   hasRunEnded,
   outputLookupFor,
@@ -91,7 +92,7 @@ async function runSteps(running: Running): Promise<void> {
     const context = { run, steps, step, record, ports }
     const isNeedless = step.reverts !== undefined && stepRecordOf(run, step.reverts).state === 'skipped'
     const result =
-      failureIn(step, record) ?? (await (isNeedless ? completeStep(context, 'skipped') : advanceStep(context)))
+      failureIn(run, step, record) ?? (await (isNeedless ? completeStep(context, 'skipped') : advanceStep(context)))
     if (result.kind === 'go-on' && step.outputs?.node) return runSteps({ ...running, steps: running.build() })
     if (result.kind === 'go-on') continue
     if (result.kind !== 'failed' || step.branch === undefined) return conclude(running, result)
@@ -104,9 +105,14 @@ async function runSteps(running: Running): Promise<void> {
 
 type Failure = Extract<StepResult, { kind: 'failed' }>
 
-/** After a restart of the process, a failed branch stays failed until a user decides. */
-const failureIn = ({ branch }: Step, { state, problem }: StepRecord): Failure | null =>
-  branch !== undefined && state === 'failed' && problem ? { kind: 'failed', says: problem, doubtful: false } : null
+/**
+ * After a restart of the process, a failed step stays failed until a user decides. Whether the failure was in doubt is not
+ * saved, so it counts as such unless the step is known to have changed nothing.
+ */
+function failureIn(run: RunRecord, { branch }: Step, record: StepRecord): Failure | null {
+  if (record.state !== 'failed' || !record.problem || (branch === undefined && isCancelled(run))) return null
+  return { kind: 'failed', says: record.problem, doubtful: branch === undefined && mayHaveChanged(record) }
+}
 
 /** Decides what follows a step that did not succeed. */
 async function conclude(running: Running, result: Exclude<StepResult, { kind: 'go-on' }>): Promise<void> {

@@ -310,6 +310,17 @@ describe('a write without an answer', () => {
     expect(toy.sent).toHaveLength(1)
   })
 
+  test('is not sent again after a crash between the failure of its step and the stop of the run', async () => {
+    open(step(1, { neverRepeat: toySays('once') }))
+    toy.answers = [() => lost]
+    const save = toy.ports.save.bind(toy.ports)
+    toy.ports.save = (run) => (run.state === 'running' ? save(run) : Promise.resolve())
+    await toy.go()
+    expect(toy.disk()).toMatchObject({ state: 'running', steps: [{ state: 'failed' }] })
+    expect(await toy.restart()).toMatchObject({ state: 'needs-attention', problem: toySays('once') })
+    expect(toy.sent).toHaveLength(1)
+  })
+
   test('is not sent again during a freeze, after a cancellation, or against the guard', async () => {
     const doubted = async (change: () => void, more: Partial<Step> = {}) => {
       open(step(1, more))
