@@ -39,7 +39,7 @@ export function createAddressService(deps: ConnectionDeps, note: ConnectionAudit
   return {
     async probe(address, joins = false) {
       const target = parseAddressInput(address)
-      const seen = await probeCertificate({ ...target, isAllowedAddress })
+      const { trustedBySystem, ...seen } = await probeCertificate({ ...target, isAllowedAddress })
       if (!joins) assertNodeNotConnected(registry, seen.fingerprint)
       return {
         ...target,
@@ -48,7 +48,7 @@ export function createAddressService(deps: ConnectionDeps, note: ConnectionAudit
           ...seen,
           validFrom: Math.floor(Date.parse(seen.validFrom) / 1000),
           validTo: Math.floor(Date.parse(seen.validTo) / 1000),
-          trusted: seen.trustedBySystem,
+          trusted: trustedBySystem,
         },
         compareCommand:
           'openssl x509 -noout -fingerprint -sha256 -in "$(test -e /etc/pve/local/pveproxy-ssl.pem && echo /etc/pve/local/pveproxy-ssl.pem || echo /etc/pve/local/pve-ssl.pem)"',
