@@ -16,6 +16,7 @@ import { releaseNotesPage } from './generate/release-notes-page.ts'
 import { rulesPage } from './generate/rules-page.ts'
 import { runbookInputs } from './generate/runbook-inputs.ts'
 import { textPlaces } from './generate/text-places.ts'
+import { withTokenTable } from './generate/tokens-table.ts'
 
 /**
  * Writes docs/generated, the list of rules, a copy of the lockfile, and the version in the deployment
@@ -137,6 +138,7 @@ const folder = join(root, 'docs/generated')
 mkdirSync(folder, { recursive: true })
 for (const [name, text] of Object.entries(pages)) put(join(folder, name), text)
 put(join(folder, 'rules.md'), await rulesPage())
+put(join(root, 'SECURITY.md'), withTokenTable(readFileSync(join(root, 'SECURITY.md'), 'utf8')))
 
 const { version }: { version: string } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'))
 for (const name of [

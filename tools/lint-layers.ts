@@ -7,8 +7,8 @@ import { dirname, relative, resolve, sep } from 'node:path'
 const layers: Readonly<Record<string, string>> = {
   'apps/bff/src': `version.ts config.ts installation.ts < runtime < data
     < pve backups/catalog backups/readers backups/results rebuild/installations
-    < clusters health history backups rebuild/saved-settings updates/nodes < users < channel
-    < changes tokens updates backups/restore-tests backups/token.ts boards/account.ts boards/tokens.ts
+    < tokens < clusters health history backups rebuild/saved-settings updates/nodes < users < channel
+    < changes updates backups/restore-tests backups/token.ts boards/account.ts boards/tokens.ts
       boards/replaced-guests.ts < power
     < wiring/run-services.ts < boards rebuild update-tasks < outbound < demo < http routes < wiring *`,
   'packages/runbooks/src': `* generated messages channel reader form ways-out < shared < effects < engine < resource

@@ -1,7 +1,7 @@
 import { afterEach, expect, test } from 'vitest'
 import { callAsRoot, eventually, passTime } from '../testing/steward.ts'
-import { splitTokenId } from '../tokens/limited-token.ts'
 import { cluster, openWorld, params, type RunWorld } from '../changes/runs/testing/world.ts'
+import { splitTokenId } from '../tokens/steps.ts'
 
 let world: RunWorld
 afterEach(() => world.end())

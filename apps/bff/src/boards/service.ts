@@ -19,7 +19,6 @@ import type { HouseholdBoardStore, StoredBoard, StoredDevice } from '../data/sto
 import type { SettingsAuditor } from '../data/store/tables/settings-auditor.ts'
 import { AppError } from '../runtime/app-error.ts'
 import type { Cluster } from '../clusters/cluster.ts'
-import { toAuditCalls } from '../clusters/connections/reading-account-service.ts'
 import type { Requester } from '../clusters/connections/service.ts'
 import type { PageMonitor } from '../health/web-checks/monitor.ts'
 import type { BoardDeviceService } from './devices.ts'
@@ -30,6 +29,7 @@ import { createBoardViews, photosOf, type BoardInput, type BoardViewDeps } from 
 import { createTileReports, type TileReportDeps } from './tile-reports.ts'
 import { tileCauseOf, tileStateOf } from './tiles.ts'
 import type { BoardTokens } from './tokens.ts'
+import { toAuditCalls } from '../tokens/own-tokens.ts'
 
 type Saved = BoardInput & { id: string; version: number; pin?: string | undefined }
 type Pressed = { tile: string; action: TileAction; pin: string; key: string }

@@ -44,7 +44,9 @@ test('a token serves one board in one cluster, and is revoked with that board on
   ])
   expect(tokens.ticketOf('lab', 'steward-board@pve!den')).toMatchObject({ token: 'den' })
   expect(tokens.ticketOf('office', 'steward-board@pve!den')).toBeNull()
-  const call = vi.fn(async () => {})
+  const call = vi.fn(async (_name: string, _args: object) => ({ data: [] }))
   await tokens.remove('den', () => ({ call }) as never)
-  expect(call.mock.calls).toEqual([['tokenDelete', { userid: 'steward-board@pve', tokenid: 'den' }]])
+  expect(call.mock.calls.filter(([name]) => name === 'tokenDelete')).toEqual([
+    ['tokenDelete', { userid: 'steward-board@pve', tokenid: 'den' }],
+  ])
 })

@@ -7,13 +7,13 @@ import type { HouseholdBoardStore, StoredBoardToken, StoredBoard } from '../data
 import { AppError } from '../runtime/app-error.ts'
 import type { Cluster } from '../clusters/cluster.ts'
 import type { ClusterRegistry } from '../clusters/registry.ts'
-import { runAccountSteps } from '../clusters/connections/reader-account.ts'
 import { normalizePastedToken } from '../clusters/connections/reading-account-service.ts'
 import type { Clock } from '../runtime/clock.ts'
 import { readUserAccess } from '../users/access/permission-refresher.ts'
-import { compareBoardTokenPermissions, isBoardToken, removeBoardToken, boardTokenCreationSteps } from './account.ts'
+import { compareBoardTokenPermissions, isBoardToken, planBoardToken } from './account.ts'
 import { isReplacedGuest, withMovedTiles } from './replaced-guests.ts'
 import type { OnClusterRemoved } from '../runtime/cluster-removal.ts'
+import { createToken, removeToken } from '../tokens/own-tokens.ts'
 
 /** The tokens with which boards act: one for each board and cluster, with permissions on exactly its guests. */
 export type BoardTokens = {
@@ -121,20 +121,20 @@ export async function createBoardTokens({ clock, registry, store, onClusterRemov
             name: cluster?.record.name ?? id,
             state: cluster ? await stateOf(cluster, access, guests) : 'unknown',
             identity: access?.identity ?? null,
-            calls: boardTokenCreationSteps(newIdOf(board.id, id), guests).map(({ planned }) => planned),
+            calls: planBoardToken(newIdOf(board.id, id), guests).plan.calls,
           }
         }),
       ),
     async make(board, cluster, admin) {
       const { id } = cluster.record
       const before = find(board.id, id)
-      const steps = boardTokenCreationSteps(newIdOf(board.id, id), guestsOf(board).get(id) ?? [])
-      const { results, token } = await runAccountSteps(steps, admin)
-      // PVE shows a token's secret only once, so the next attempt needs an unused name.
+      const planned = planBoardToken(newIdOf(board.id, id), guestsOf(board).get(id) ?? [])
+      const { results, token } = await createToken(planned, admin)
+      // Another attempt must not replace the token that is in use.
       newIds.delete(`${board.id} ${id}`)
       if (token === null) return { ok: false, results }
       await save({ board: board.id, cluster: id, identity: token.split('=')[0] ?? '', token })
-      if (before) await removeBoardToken(admin, before.identity).catch(() => undefined)
+      if (before) await removeToken({ kind: 'board', token: before.identity }, admin)
       return { ok: true, results }
     },
     async paste(board, cluster, text) {
@@ -169,7 +169,7 @@ export async function createBoardTokens({ clock, registry, store, onClusterRemov
       for (const access of held.filter((entry) => entry.board === board)) {
         const cluster = registry.find(access.cluster)
         const api = cluster && adminOf(cluster)
-        if (api) await removeBoardToken(api, access.identity).catch(() => undefined)
+        if (api) await removeToken({ kind: 'board', token: access.identity }, api)
       }
       held = await store.access()
     },

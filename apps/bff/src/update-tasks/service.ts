@@ -6,8 +6,6 @@ import PQueue from 'p-queue'
 import type { JsonSetting } from '../data/store/tables/settings.ts'
 import type { SettingsAuditor } from '../data/store/tables/settings-auditor.ts'
 import type { Cluster } from '../clusters/cluster.ts'
-import { extendReaderRoleSteps, runAccountSteps, type AccountStep } from '../clusters/connections/reader-account.ts'
-import { toAuditCalls } from '../clusters/connections/reading-account-service.ts'
 import { emptyInternalInput } from '../health/problems/rule-inputs.ts'
 import { AppError } from '../runtime/app-error.ts'
 import type { Clock } from '../runtime/clock.ts'
@@ -16,6 +14,9 @@ import { hasPrivilege, type Actor } from '../users/access/actor.ts'
 import type { SshSetupService } from '../channel/setup/service.ts'
 import type { Runs } from '../wiring/run-services.ts'
 import { createStableInputs } from '../changes/runs/stable-inputs.ts'
+import { privilegesOfRole } from '../tokens/kinds.ts'
+import { sendSteps, toAuditCalls } from '../tokens/own-tokens.ts'
+import { extendRoleStep, type AccountStep } from '../tokens/steps.ts'
 
 type Input = InternalRuleInput['unfinishedSetup']
 
@@ -51,7 +52,10 @@ async function readerSteps(cluster: Cluster): Promise<AccountStep[]> {
   const api = cluster.reader()
   if (!api || !cluster.record.madeReader) return []
   const { data } = await api.call('accessPermissions', { path: '/' })
-  return extendReaderRoleSteps(new Set(Object.keys(data['/'] ?? {})))
+  const held = data['/'] ?? {}
+  const missing = (privilegesOfRole('StewardReader') ?? []).filter((privilege) => !(privilege in held))
+  // A token that has lost the role itself has a problem of its own.
+  return missing.length > 0 && 'Sys.Audit' in held ? [extendRoleStep('StewardReader', missing)] : []
 }
 
 /** A revoked token has to be created again, and is then complete. */
@@ -146,7 +150,7 @@ export async function createUpdateTaskService(deps: Deps): Promise<UpdateTaskSer
         const results: CallResult[] = []
         // No call depends on another, so a failure does not stop the rest.
         for (const step of tasks.flatMap(({ steps }) => steps))
-          results.push(...(await runAccountSteps([step], cluster.api(auth))).results)
+          results.push(...(await sendSteps([step], cluster.api(auth))).results)
         if (results.length > 0) {
           await auditSettings('tokens-extended', admin, tasks.map(({ kind }) => kind).join(', '), {
             cluster: cluster.record.id,

@@ -101,11 +101,7 @@ export function wireConnections(core: Core, runs: Runs, registry: ClusterRegistr
     audit,
     clock,
     useCode: (code) => accessCode.use(code),
-    tokenRemovalSteps: (id) => [
-      ...runs.schedules.tokenRemovalSteps(id),
-      ...runs.ups.tokenRemovalSteps(id),
-      ...runs.backupToken.removalSteps(id),
-    ],
+    heldTokensOf: runs.heldTokensOf,
     async onMoved(id) {
       await sessions.forgetCluster(id, 'ending')
       await runs.forgetCredentials(id)

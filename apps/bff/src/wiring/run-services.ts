@@ -61,6 +61,7 @@ import { createShareEndCheck } from '../changes/runs/schedule/share-ends.ts'
 import type { OnClusterRemoved } from '../runtime/cluster-removal.ts'
 import { createBackupToken } from '../backups/token.ts'
 import { createUpsServices } from '../power/ups/services.ts'
+import { listHeldTokens, type HeldTokensOf } from '../tokens/own-tokens.ts'
 
 type Deps = {
   clock: Clock
@@ -84,6 +85,8 @@ type Deps = {
   checkRollback: () => Promise<boolean>
   wasSent: (cluster: string, problem: string) => Promise<boolean>
 }
+
+const ifAny = (token: string | null | undefined) => (token ? [{ token }] : [])
 
 /** Creates the services that plan, start, schedule and follow changes. */
 // oxlint-disable-next-line max-lines-per-function -- only wires services together
@@ -110,13 +113,24 @@ export async function createRuns(deps: Deps) {
     liveRun: (id): RunRecord | null => executor.live(id),
   })
   const guestUpdatesOf = createSourcesOf(updateRecords, deps.isDemo)
+  const heldTokensOf: HeldTokensOf = listHeldTokens({
+    reader: async (cluster) => ifAny(findCluster(cluster)?.record.token?.replace(/=[^=]*$/, '')),
+    'restore-tests': async (cluster) => ((await testToken.isSetUp(cluster)) ? ifAny(await testToken.idOf()) : []),
+    board: async (cluster) =>
+      (await boardTokens().inCluster(cluster)).map(({ identity: token, name }) => ({ token, name })),
+    backups: async (cluster) => ifAny(backupToken.idIn(cluster)),
+    ups: async (cluster) => ifAny(upsMonitor.stored(cluster)?.automatic?.token),
+    // One without grants uses the token of restore tests.
+    schedule: async (cluster) =>
+      scheduler
+        .all()
+        .flatMap(({ cluster: id, recurring, user }) => (id === cluster && recurring?.grants.length ? ifAny(user) : [])),
+  })
   const dependentsOf = createDependentsOf({
     schedules: () => scheduler.all(),
     runs: (): RunRecord[] => executor.all(),
     boardTokens,
-    testToken,
-    backupTokenOf: backupToken.idIn,
-    upsTokenOf: (cluster): string | undefined => upsMonitor.stored(cluster)?.automatic?.token,
+    heldTokensOf,
   })
   const newSecrets = createNewSecrets(clock)
   const plannerDeps = {
@@ -321,6 +335,7 @@ export async function createRuns(deps: Deps) {
     }),
     testToken,
     backupToken,
+    heldTokensOf,
     /** Checks waiting runs and schedules again: their time may have come, a user signed in, or PVE be back. */
     wake() {
       executor.wake()
@@ -339,15 +354,10 @@ export async function createRuns(deps: Deps) {
       const needed = await unfinished()
       cleanUps.note()
       await cleanUps.check()
-      const user = await testToken.idOf()
-      const testTokens = clusters().map(({ record }) => ({ cluster: record.id, user }))
-      const ownTokens = testTokens.flatMap(({ cluster }) =>
-        [upsMonitor.stored(cluster)?.automatic?.token, backupToken.idIn(cluster)].map((id) => ({
-          cluster,
-          user: id ?? '',
-        })),
+      const own = clusters().map(async ({ record: { id } }) =>
+        (await heldTokensOf(id)).map(({ token }) => ({ cluster: id, user: token })),
       )
-      await tokens.sweep([...testTokens, ...ownTokens, ...needed, ...cleanUps.pending(), ...scheduler.all()])
+      await tokens.sweep([...(await Promise.all(own)).flat(), ...needed, ...cleanUps.pending(), ...scheduler.all()])
     },
     /** Removes the credentials that runs would send to a cluster, after its address was changed. */
     async forgetCredentials(cluster: string) {

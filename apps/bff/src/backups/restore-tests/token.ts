@@ -4,29 +4,22 @@ import { PveError } from '@steward/pve-client'
 import { emptyBridgePath, emptyMapping, needsEmptyBridge, testPool } from '@steward/runbooks'
 import type { Database } from '../../data/store/database.ts'
 import { jsonSetting } from '../../data/store/tables/settings.ts'
-import {
-  createUserStep,
-  describeAccountCall,
-  runAccountSteps,
-  unlessTokenIsGone,
-  withoutResultMessage,
-  type AccountStep,
-} from '../../clusters/connections/reader-account.ts'
 import type { Cluster } from '../../clusters/cluster.ts'
 import type { Clock } from '../../runtime/clock.ts'
 import { readRoles, type RolePrivileges } from '../../pve/permissions/grants.ts'
 import { refreshUserAccess } from '../../users/access/permission-refresher.ts'
-import {
-  createRoleSteps,
-  createTokenStep,
-  assertRolesUnedited,
-  grantStep,
-  permissionsOf,
-  splitTokenId,
-  type TokenSpec,
-} from '../../tokens/limited-token.ts'
 import { ownerOf, tokenActor, type Actor } from '../../users/access/actor.ts'
 import type { ActorTokens } from '../../changes/runs/actor-tokens.ts'
+import {
+  accountTokenId,
+  assertRolesUnedited,
+  createToken,
+  grantStepOf,
+  planToken,
+  removeToken,
+  type TokenSpec,
+} from '../../tokens/own-tokens.ts'
+import { createPoolStep, type AccountStep } from '../../tokens/steps.ts'
 
 /** The API token used by all of a cluster's restore tests, regardless of which user starts them. */
 export type RestoreTestToken = {
@@ -39,32 +32,19 @@ export type RestoreTestToken = {
   upgradeSteps(cluster: Cluster): Promise<AccountStep[]>
   plan(admin: Actor): Promise<TokenPlan>
   create(admin: Actor): Promise<TokenSetUpReply>
-  remove(admin: Actor): Promise<void>
+  remove(admin: Actor): ReturnType<typeof removeToken>
 }
 
-const user = 'steward-test@pve'
+const kind = 'restore-tests'
 const bridgeGrant = { path: emptyBridgePath, role: 'PVESDNUser', propagate: false }
 
 function specOf(token: string, existing: RolePrivileges): TokenSpec {
   // PVE 8 has no lesser privilege for asking the guest agent.
-  const agent = existing.get('Administrator')?.has('VM.GuestAgent.Audit') ? 'VM.GuestAgent.Audit' : 'VM.Monitor'
-  const config = ['CDROM', 'Disk', 'HWType', 'Network', 'Options'].map((part) => `VM.Config.${part}`)
-  // The role's name differs by version, because the privileges do.
-  const copyRole = agent === 'VM.Monitor' ? 'StewardTestCopy8' : 'StewardTestCopy'
+  const copyRole = existing.get('Administrator')?.has('VM.GuestAgent.Audit') ? 'StewardTestCopy' : 'StewardTestCopy8'
   return {
+    kind,
     token,
-    comment: 'restore tests of Steward',
-    roles: {
-      StewardTestSource: [
-        'Datastore.AllocateSpace',
-        'Datastore.Audit',
-        'Pool.Audit',
-        'Sys.Audit',
-        'VM.Audit',
-        'VM.Backup',
-      ],
-      [copyRole]: ['Pool.Audit', 'VM.Allocate', 'VM.Audit', ...config, 'VM.Console', 'VM.PowerMgmt', agent],
-    },
+    prepare: [createPoolStep(testPool, 'temporary copies for restore tests of Steward')],
     grants: [
       { path: '/', role: 'StewardTestSource', propagate: true },
       { path: `/pool/${testPool}`, role: copyRole, propagate: true },
@@ -73,21 +53,6 @@ function specOf(token: string, existing: RolePrivileges): TokenSpec {
       { path: `/mapping/dir/${emptyMapping}`, role: 'PVEMappingUser', propagate: false },
     ],
   }
-}
-
-const poolComment = 'temporary copies for restore tests of Steward'
-const createPoolStep: AccountStep = {
-  planned: describeAccountCall(
-    'create-pool',
-    'POST',
-    '/pools',
-    { poolid: testPool, comment: poolComment },
-    `pveum pool add ${testPool} --comment '${poolComment}'`,
-  ),
-  run: (api) =>
-    withoutResultMessage(
-      api.callRaw({ method: 'POST', path: '/pools', args: { poolid: testPool, comment: poolComment } }),
-    ),
 }
 
 type Deps = { clock: Clock; database: Database; tokens: ActorTokens }
@@ -103,21 +68,11 @@ export function createRestoreTestToken({ clock, database, tokens }: Deps): Resto
     await suffixSetting.save(created)
     return created
   }
-  const idOf = async () => `${user}!test-${await (suffix ??= loadSuffix())}`
+  const idOf = async () => accountTokenId(kind, `test-${await (suffix ??= loadSuffix())}`)
 
-  async function prepare({ cluster, auth }: Actor) {
-    const api = cluster.api(auth)
-    const existing = await readRoles(api)
-    const spec = specOf(await idOf(), existing)
-    assertRolesUnedited(spec, existing)
-    const steps = [
-      createUserStep(user, spec.comment),
-      createPoolStep,
-      ...createRoleSteps(spec, existing),
-      createTokenStep(spec),
-      ...spec.grants.map((grant) => grantStep(grant, spec.token, user)),
-    ]
-    return { api, spec, steps, existing }
+  async function plan({ cluster, auth }: Actor) {
+    const existing = await readRoles(cluster.api(auth))
+    return planToken(specOf(await idOf(), existing), existing)
   }
 
   return {
@@ -149,23 +104,24 @@ export function createRestoreTestToken({ clock, database, tokens }: Deps): Resto
       const auth = tokens.authOf(cluster.record.id, id)
       if (!auth) return []
       const { data } = await cluster.api(auth).call('accessPermissions', { path: emptyBridgePath })
-      return 'SDN.Use' in (data[emptyBridgePath] ?? {}) ? [] : [grantStep(bridgeGrant, id, user)]
+      return 'SDN.Use' in (data[emptyBridgePath] ?? {}) ? [] : [grantStepOf({ kind, token: id }, bridgeGrant)]
     },
     async plan(admin) {
-      const { spec, steps, existing } = await prepare(admin)
-      const calls = steps.map(({ planned }) => planned)
-      return { token: spec.token, permissions: permissionsOf(spec, existing), calls, adminCommands: [] }
+      const planned = await plan(admin)
+      assertRolesUnedited(planned)
+      return planned.plan
     },
     async create(admin) {
-      const { api, spec, steps } = await prepare(admin)
-      const { results, token } = await runAccountSteps(steps, api)
-      if (token !== null) await tokens.save({ cluster: admin.cluster.record.id, user: spec.token, token })
-      return { ok: token !== null, results }
+      const { cluster, auth } = admin
+      const { token, ...reply } = await createToken(await plan(admin), cluster.api(auth))
+      if (token !== null) await tokens.save({ cluster: cluster.record.id, user: await idOf(), token })
+      return reply
     },
     async remove({ cluster, auth }) {
       const id = await idOf()
-      await cluster.api(auth).call('tokenDelete', splitTokenId(id)).catch(unlessTokenIsGone)
-      await tokens.remove({ cluster: cluster.record.id, user: id })
+      const reply = await removeToken({ kind, token: id }, cluster.api(auth))
+      if (reply.isGone) await tokens.remove({ cluster: cluster.record.id, user: id })
+      return reply
     },
   }
 }

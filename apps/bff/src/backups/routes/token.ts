@@ -1,9 +1,9 @@
 import type { FastifyRequest } from 'fastify'
-import { toAuditCalls } from '../../clusters/connections/reading-account-service.ts'
 import { type RequestAuth, signedInActor } from '../../http/routes/auth.ts'
 import type { Runs } from '../../wiring/run-services.ts'
 import type { SettingsAuditor } from '../../data/store/tables/settings-auditor.ts'
 import type { Handlers } from '../../http/routes/register-handlers.ts'
+import { toAuditCalls } from '../../tokens/own-tokens.ts'
 
 type Deps = { requestAuth: RequestAuth; runs: Pick<Runs, 'backupToken'>; auditSettings: SettingsAuditor }
 type Names = 'readBackupToken' | 'createBackupToken' | 'removeBackupToken'

@@ -4,7 +4,7 @@ import type { Schedule } from '../../data/store/tables/schedules.ts'
 import type { Cluster } from '../../clusters/cluster.ts'
 import { isAdminOfAllGuests } from '../../users/access/actor.ts'
 import type { BoardTokens } from '../../boards/tokens.ts'
-import type { RestoreTestToken } from '../../backups/restore-tests/token.ts'
+import type { HeldTokensOf } from '../../tokens/own-tokens.ts'
 import { targetOf } from '../schedules/guests.ts'
 
 export type DependentsOf = (cluster: Cluster, user: string, vmid?: number) => Promise<AccessDependent[]>
@@ -12,9 +12,7 @@ type Deps = {
   schedules: () => readonly Schedule[]
   runs: () => readonly RunRecord[]
   boardTokens: () => BoardTokens
-  testToken: RestoreTestToken
-  backupTokenOf: (cluster: string) => string | null
-  upsTokenOf: (cluster: string) => string | undefined
+  heldTokensOf: HeldTokensOf
 }
 
 /** A message cannot contain another, so these are passed as parameters in both languages. */
@@ -63,9 +61,9 @@ function listsGuest({ recurring }: Schedule, vmid: number): boolean {
 
 /** Lists what in Steward relies on a user or token of PVE. Only administrators learn what the others' are about. */
 export const createDependentsOf =
-  ({ schedules, runs, boardTokens, testToken, backupTokenOf, upsTokenOf }: Deps): DependentsOf =>
+  ({ schedules, runs, boardTokens, heldTokensOf }: Deps): DependentsOf =>
   async (cluster, user, vmid) => {
-    const { id, token } = cluster.record
+    const { id } = cluster.record
     const isAdmin = isAdminOfAllGuests({ cluster, user })
     const describe = (schedule: Schedule) =>
       toDependent(schedule, cluster, isAdmin || schedule.recurring?.owner === user)
@@ -78,13 +76,10 @@ export const createDependentsOf =
         ),
       ]
     return [
-      ...(token ? [ofToken('reader', token.slice(0, token.lastIndexOf('=')))] : []),
-      ...((await testToken.isSetUp(id)) ? [ofToken('restore-tests', await testToken.idOf())] : []),
-      ...(await boardTokens().inCluster(id)).map(({ identity, name }) =>
-        ofToken('board', identity, isAdmin ? name : identity),
+      // A schedule is listed below, with what it does.
+      ...(await heldTokensOf(id)).flatMap(({ kind, token, name }) =>
+        kind === 'schedule' ? [] : ofToken(kind, token, isAdmin ? name : token),
       ),
-      ...[backupTokenOf(id) ?? []].flat().map((holder) => ofToken('backups', holder)),
-      ...[upsTokenOf(id) ?? []].flat().map((holder) => ofToken('ups', holder)),
       ...inCluster.map(describe),
       ...runs()
         .filter((run) => run.cluster === id && run.parent === null && run.user !== user)

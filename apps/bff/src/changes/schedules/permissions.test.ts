@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
-import { grantForRelease, permissionsFor, tokenPermissionsFor } from './permissions.ts'
+import { privilegesOfRole } from '../../tokens/kinds.ts'
+import { grantForRelease, permissionsFor, grantsFor } from './permissions.ts'
 
 const guests = { vmids: [101] }
 const power = 'VM.Audit VM.PowerMgmt'
@@ -33,13 +34,13 @@ test.each([
   const needs = permissionsFor(action as never).map(({ path, privilege }) => `${path} ${privilege}`)
   expect(needs.toSorted()).toEqual(privileges.split(' ').map((privilege) => `${on} ${privilege}`))
 
-  const { roles, grants } = tokenPermissionsFor(action as never, circumstances)
-  const granted = grants.map(({ path, role }) => `${path} ${roles[role]?.toSorted().join(' ') ?? role}`)
+  const grants = grantsFor(action as never, circumstances)
+  const granted = grants.map(({ path, role }) => `${path} ${privilegesOfRole(role)?.toSorted().join(' ') ?? role}`)
   expect(granted.toSorted()).toEqual([`${on} ${privileges}`, ...more].toSorted())
 })
 
 test('the permission to set Ceph’s flags does not reach below /', () => {
-  const { grants } = tokenPermissionsFor({ kind: 'node-updates', nodes: [] } as never, {
+  const grants = grantsFor({ kind: 'node-updates', nodes: [] } as never, {
     ...circumstances,
     hasCeph: true,
   })

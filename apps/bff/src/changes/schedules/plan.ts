@@ -2,7 +2,6 @@ import { createHash } from 'node:crypto'
 import type { GuestRow, RunCheck, ScheduleAction, SchedulePlan } from '@steward/contracts'
 import { parseDisks } from '@steward/pve-format'
 import { block, listChecks, ok, say, warn, withGeneralWaysOut } from '@steward/runbooks'
-import { editedRoleChecks } from '../../tokens/limited-token.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import { refreshUserAccess } from '../../users/access/permission-refresher.ts'
 import type { SshAccessService } from '../../channel/service.ts'
@@ -19,7 +18,8 @@ import { joinNames, selectedGuests, stopsSteward, titleOf } from './guests.ts'
 import { permissionsFor } from './permissions.ts'
 import { nextStartChecks } from './power-checks.ts'
 import { snapshotStorageChecks } from './storage-checks.ts'
-import { planToken, type ScheduleRequest, type TokenSetUp } from './token.ts'
+import { planScheduleToken, type ScheduleRequest, type TokenSetUp } from './token.ts'
+import { editedRoleChecks } from '../../tokens/own-tokens.ts'
 
 export type PreparedSchedule = {
   plan: SchedulePlan
@@ -62,7 +62,7 @@ export async function planSchedule(actor: Actor, request: ScheduleRequest, deps:
   if (!checks.some(isBlock)) checks.push(...(await actionChecks(viewer, action, deps)))
   const { confirmedGuests, sshNodes } = sshScopeOf(viewer, action)
   const hasOwnToken = action.kind !== 'restore-test' && !checks.some(isBlock)
-  const setUp = hasOwnToken ? await planToken(viewer, { ...request, confirmedGuests }, deps.checkAccess) : null
+  const setUp = hasOwnToken ? await planScheduleToken(viewer, { ...request, confirmedGuests }, deps.checkAccess) : null
   checks.push(...editedRoleChecks(setUp?.editedRole))
   if (setUp && setUp.plan.adminCommands.length > 0) checks.push(warn('admin', say('schedule.needs-admin')))
   const token = setUp?.plan ?? null

@@ -3,19 +3,17 @@ import { say } from '@steward/runbooks'
 import type { NodeInstallation } from '../../data/store/tables/saved-settings.ts'
 import { isRecurring, type RecurringSchedule } from '../../data/store/tables/schedules.ts'
 import type { Cluster } from '../../clusters/cluster.ts'
-import { runAccountSteps } from '../../clusters/connections/reader-account.ts'
 import { readRoles } from '../../pve/permissions/grants.ts'
-import { AppError } from '../../runtime/app-error.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import type { Actor } from '../../users/access/actor.ts'
-import { createRoleSteps, createTokenStep, editedRole, grantStep } from '../../tokens/limited-token.ts'
 import type { ActorTokens } from '../runs/actor-tokens.ts'
-import { inEnglish } from '../runs/english-messages.ts'
 import type { Scheduler } from '../runs/schedule/scheduler.ts'
 import type { AccessCheck } from './access.ts'
 import { isListedVmidReused, isSelected } from './guests.ts'
-import { areRolesBefore9, grantForRelease, rolesOfGrants } from './permissions.ts'
+import { areRolesBefore9, grantForRelease } from './permissions.ts'
 import { pausedBySteward } from './start-check.ts'
+import { commentFor } from './token.ts'
+import { createToken, planToken } from '../../tokens/own-tokens.ts'
 
 /** What the reinstallation of a node means for recurring schedules. */
 export type ReinstalledSchedules = {
@@ -73,22 +71,10 @@ export function createReinstalledSchedules({ clock, scheduler, tokens, checkAcce
       const grants = recurring.grants
         .filter(({ path }) => !isListedVmidReused(recurring, cluster, path.replace('/vms/', '')))
         .map((grant) => grantForRelease(grant, areRolesBefore9(existing)))
-      const spec = {
-        token: user,
-        comment: `Steward schedule: ${recurring.definition.action.kind}`,
-        roles: rolesOfGrants(grants),
-        grants,
-      }
-      const role = editedRole(spec, existing)
-      if (role !== null) throw new AppError('token-refused', inEnglish(say('schedule.role-differs', { role })))
-      const steps = [
-        ...createRoleSteps(spec, existing),
-        createTokenStep(spec),
-        ...grants.map((grant) => grantStep(grant, user)),
-      ]
-      const { results, token } = await runAccountSteps(steps, api)
+      const spec = { kind: 'schedule', token: user, comment: commentFor(recurring.definition.action), grants } as const
+      const { token, ...reply } = await createToken(planToken(spec, existing), api)
       if (token !== null) await tokens.save({ cluster: cluster.record.id, user, token })
-      return { ok: token !== null, results }
+      return reply
     },
   }
 }

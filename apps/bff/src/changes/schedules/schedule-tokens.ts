@@ -1,33 +1,23 @@
 import type { RunActor } from '@steward/runbooks'
-import { isRecurring, type Recurring, type RecurringSchedule } from '../../data/store/tables/schedules.ts'
-import { AppError } from '../../runtime/app-error.ts'
-import { runAccountSteps, unlessTokenIsGone, type AccountStep } from '../../clusters/connections/reader-account.ts'
-import { removeGrants, removeTokenStep, splitTokenId } from '../../tokens/limited-token.ts'
+import type { RecurringSchedule } from '../../data/store/tables/schedules.ts'
 import { toRunActor, type Actor } from '../../users/access/actor.ts'
 import type { ActorTokens } from '../runs/actor-tokens.ts'
 import type { Scheduler } from '../runs/schedule/scheduler.ts'
 import type { PlanDeps, PreparedSchedule } from './plan.ts'
-import type { ScheduleRequest } from './token.ts'
+import { assertCreated, createToken, removeToken } from '../../tokens/own-tokens.ts'
 
 type Deps = Pick<PlanDeps, 'testToken'> & { scheduler: Scheduler; tokens: ActorTokens }
-type ScheduleToken = Pick<RecurringSchedule, 'user' | 'actor'> & { recurring: Pick<Recurring, 'grants'> }
 
 /** Creates and removes the tokens of recurring schedules, in PVE and in the store. */
 export function createScheduleTokens({ scheduler, tokens, testToken }: Deps) {
   /** Returns whether the token is gone in PVE too. */
-  async function removeToken({ cluster, auth }: Actor, { user, actor, recurring }: ScheduleToken) {
+  async function dropToken({ cluster, auth }: Actor, { user, actor }: Pick<RecurringSchedule, 'user' | 'actor'>) {
     if (actor.kind === 'token' && actor.scope === 'restore-test') return true
     await tokens.remove({ cluster: cluster.record.id, user })
-    const api = cluster.api(auth)
-    await removeGrants(api, user, recurring.grants)
-    const removal = api.call('tokenDelete', splitTokenId(user)).catch(unlessTokenIsGone)
-    return removal.then(
-      () => true,
-      () => false,
-    )
+    return (await removeToken({ kind: 'schedule', token: user }, cluster.api(auth))).isGone
   }
 
-  async function createToken(actor: Actor, { replaces }: ScheduleRequest, { setUp, sshNodes }: PreparedSchedule) {
+  async function setUpToken(actor: Actor, { setUp, sshNodes }: PreparedSchedule) {
     const owner = actor.user
     if (!setUp)
       return {
@@ -42,17 +32,10 @@ export function createScheduleTokens({ scheduler, tokens, testToken }: Deps) {
       owner,
       ...(sshNodes && { sshNodes }),
     })
-    const { results, token } = await runAccountSteps(setUp.steps, actor.cluster.api(actor.auth))
-    const failed = results.find(({ outcome }) => outcome === 'failed')
-    if (failed) {
-      if (user !== replaces?.user) await removeToken(actor, { user, actor: runActor, recurring: setUp })
-      const words = `${failed.call.command}: ${failed.message}`
-      throw new AppError('pve-refused', `The token could not be created. ${words}`, {
-        reason: { key: 'schedule-token', params: { words } },
-      })
-    }
+    const { token, ...created } = await createToken(setUp, actor.cluster.api(actor.auth))
+    assertCreated(created)
     if (token !== null) await tokens.save({ cluster: actor.cluster.record.id, user, token })
-    return { user, actor: runActor, results }
+    return { user, actor: runActor, results: created.results }
   }
 
   /** The clean-ups after a schedule's runs would otherwise lose their token. */
@@ -63,14 +46,5 @@ export function createScheduleTokens({ scheduler, tokens, testToken }: Deps) {
     for (const cleanUp of cleanUps) await scheduler.edit(cleanUp, to, () => Promise.resolve())
   }
 
-  const tokenRemovalSteps = (cluster: string): AccountStep[] =>
-    scheduler
-      .all()
-      .filter(isRecurring)
-      .filter(
-        (schedule) => schedule.cluster === cluster && schedule.recurring.definition.action.kind !== 'restore-test',
-      )
-      .map(({ user, recurring }) => removeTokenStep(user, recurring.grants))
-
-  return { createToken, removeToken, handOverCleanUps, tokenRemovalSteps }
+  return { setUpToken, dropToken, handOverCleanUps }
 }

@@ -9,8 +9,6 @@ import {
 } from '../../data/store/tables/schedules.ts'
 import type { SettingsAuditor } from '../../data/store/tables/settings-auditor.ts'
 import { AppError } from '../../runtime/app-error.ts'
-import type { AccountStep } from '../../clusters/connections/reader-account.ts'
-import { toAuditCalls } from '../../clusters/connections/reading-account-service.ts'
 import { unixSeconds } from '../../runtime/clock.ts'
 import type { Actor, Viewer } from '../../users/access/actor.ts'
 import type { ActorTokens } from '../runs/actor-tokens.ts'
@@ -25,6 +23,7 @@ import { permissionChecks, planSchedule, type PlanDeps } from './plan.ts'
 import { mayEdit, maySee, toScheduleRow } from './rows.ts'
 import { createScheduleTokens } from './schedule-tokens.ts'
 import { shortIdOf, type ScheduleRequest } from './token.ts'
+import { toAuditCalls } from '../../tokens/own-tokens.ts'
 
 type Request = ScheduleDefinition & { key: string; id?: number | undefined }
 
@@ -37,8 +36,6 @@ export type ScheduleService = {
   setPaused(actor: Actor, id: number, isPaused: boolean): Promise<ScheduleRow>
   /** Returns the id of the schedule's token if PVE did not remove it. */
   remove(actor: Actor, id: number): Promise<string | null>
-  /** The calls that remove the tokens of all schedules of a cluster from PVE. */
-  tokenRemovalSteps(cluster: string): AccountStep[]
 }
 
 type Deps = PlanDeps & {
@@ -54,7 +51,7 @@ const maxSchedules = 2000
 export function createScheduleService(deps: Deps): ScheduleService {
   const { clock, scheduler, monitor, checkAccess, auditSettings } = deps
   const { visibleTo, find, findEditable } = createScheduleFinder(scheduler)
-  const { createToken, removeToken, handOverCleanUps, tokenRemovalSteps } = createScheduleTokens(deps)
+  const { setUpToken, dropToken, handOverCleanUps } = createScheduleTokens(deps)
   /** Saving takes several calls to PVE, and a repeated request must find the result of the first. */
   const saves = new PQueue({ concurrency: 1 })
   const rowOf = (viewer: Viewer, id: number) => toScheduleRow(find(viewer, id), viewer, unixSeconds(clock))
@@ -120,7 +117,7 @@ export function createScheduleService(deps: Deps): ScheduleService {
       })
     if (replaces && replaces.user !== setUp?.plan.token && replaces.recurring.grants.length > 0)
       await assertIdle(actor, replaces.id)
-    const { results, ...identity } = await createToken(actor, request, prepared)
+    const { results, ...identity } = await setUpToken(actor, prepared)
     const now = unixSeconds(clock)
     const settings = {
       definition: { action, recurrence },
@@ -153,7 +150,7 @@ export function createScheduleService(deps: Deps): ScheduleService {
         await checkAccess(find(actor, id), actor.cluster)
         await deps.runs.handOver(replaces, identity)
       }
-      await removeToken(actor, replaces)
+      await dropToken(actor, replaces)
     }
     if (!replaces?.recurring.paused?.by) await resumeIfAllowed(actor, id)
     return rowOf(actor, id)
@@ -164,7 +161,6 @@ export function createScheduleService(deps: Deps): ScheduleService {
       await monitor.check()
       return visibleTo(viewer).map((schedule) => toScheduleRow(schedule, viewer, unixSeconds(clock)))
     },
-    tokenRemovalSteps,
     plan: async (actor, request) => (await planSchedule(actor, requestOf(actor, request), deps)).plan,
     save: (actor, request) => saves.add(() => save(actor, request)),
     async setPaused(actor, id, isPaused) {
@@ -187,7 +183,7 @@ export function createScheduleService(deps: Deps): ScheduleService {
       const schedule = find(actor, id)
       if (!(await scheduler.remove(schedule))) throw new AppError('run-busy', 'The schedule has just started a change.')
       await audit('schedule-removed', actor, { id, definition: schedule.recurring.definition })
-      return (await removeToken(actor, schedule)) ? null : schedule.user
+      return (await dropToken(actor, schedule)) ? null : schedule.user
     },
   }
 }

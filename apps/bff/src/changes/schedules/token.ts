@@ -1,35 +1,22 @@
 import { createHash } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
-import type { ScheduleDefinition, TokenPlan } from '@steward/contracts'
+import type { ScheduleDefinition } from '@steward/contracts'
 import type { RecurringSchedule } from '../../data/store/tables/schedules.ts'
-import type { AccountStep } from '../../clusters/connections/reader-account.ts'
 import { readRoles } from '../../pve/permissions/grants.ts'
-import {
-  createRoleSteps,
-  createTokenStep,
-  editedRole,
-  grantStep,
-  permissionsOf,
-  type Grant,
-  type TokenSpec,
-} from '../../tokens/limited-token.ts'
 import { hasPrivilege, type Actor } from '../../users/access/actor.ts'
 import type { AccessCheck } from './access.ts'
-import { areRolesBefore9, tokenPermissionsFor } from './permissions.ts'
+import { areRolesBefore9, grantsFor } from './permissions.ts'
+import { planToken, type PlannedToken } from '../../tokens/own-tokens.ts'
+import type { Grant } from '../../tokens/steps.ts'
 
 export type ScheduleRequest = ScheduleDefinition & {
   key: string
   replaces: RecurringSchedule | null
 }
 
-/** `steps` are those that the user may send. */
-export type TokenSetUp = {
-  plan: TokenPlan
-  steps: AccountStep[]
-  grants: readonly Grant[]
-  ungrantedPaths: readonly string[]
-  editedRole: string | null
-}
+export type TokenSetUp = PlannedToken & { grants: readonly Grant[]; ungrantedPaths: readonly string[] }
+
+export const commentFor = ({ kind }: ScheduleDefinition['action']): string => `Steward schedule: ${kind}`
 
 /** The same for planning and saving, so that the plan can show the token's name. */
 export const shortIdOf = (key: string): string => createHash('sha256').update(key).digest('hex').slice(0, 6)
@@ -50,7 +37,7 @@ function mayGrant(actor: Actor, path: string): boolean {
  * Plans the token of a schedule. It belongs to the user, so PVE itself takes from it whatever the user loses
  * (docs/dev/decisions/0025-schedules-have-their-own-tokens.md).
  */
-export async function planToken(
+export async function planScheduleToken(
   actor: Actor,
   { action, key, replaces, confirmedGuests }: ScheduleRequest & { confirmedGuests: readonly number[] },
   checkAccess: AccessCheck,
@@ -60,7 +47,7 @@ export async function planToken(
   const storages = [...clusterView.poller.clusterState().storages.values()]
   const hasCeph = storages.some(({ kind }) => kind === 'rbd' || kind === 'cephfs')
   const forBackups = storages.flatMap(({ storage, content }) => (content.includes('backup') ? storage : []))
-  const wanted = tokenPermissionsFor(action, {
+  const grants = grantsFor(action, {
     confirmedGuests,
     hasCeph,
     mayGrantOnStorages: mayGrant(actor, '/storage'),
@@ -69,40 +56,26 @@ export async function planToken(
       .toSorted(),
     isBefore9: areRolesBefore9(existing),
   })
-  const isSame = replaces?.recurring.owner === user && isDeepStrictEqual(replaces.recurring.grants, wanted.grants)
+  const isSame = replaces?.recurring.owner === user && isDeepStrictEqual(replaces.recurring.grants, grants)
   // Saving again confirms a guest that has taken over a listed VMID, and PVE has dropped the token's permission for it.
   const access = isSame
     ? await checkAccess({ ...replaces, recurring: { ...replaces.recurring, savedAt: Infinity } }, cluster)
     : null
   const isWorking = access !== null && 'actor' in access && action.kind !== 'node-updates'
   const isKept = isSame && access !== null && !('lost' in access && access.lost.key === 'schedule.token-refused')
-  const spec: TokenSpec = {
-    ...wanted,
-    token: isKept ? replaces.user : `${user}!steward-schedule-${shortIdOf(key)}`,
-    comment: `Steward schedule: ${action.kind}`,
-  }
+  const token = isKept ? replaces.user : `${user}!steward-schedule-${shortIdOf(key)}`
   const mayCreateRoles = hasPrivilege(actor, { path: '/access', privilege: 'Sys.Modify' })
-  const steps = isWorking
-    ? []
-    : [
-        ...(isKept ? [] : [{ step: createTokenStep(spec), isAllowed: true }]),
-        ...createRoleSteps(spec, existing).map((step) => ({ step, isAllowed: mayCreateRoles })),
-        ...spec.grants.map((grant) => ({
-          step: grantStep(grant, spec.token),
-          isAllowed: (mayCreateRoles || existing.has(grant.role)) && mayGrant(actor, grant.path),
-        })),
-      ]
-  const own = steps.flatMap(({ step, isAllowed }) => (isAllowed ? step : []))
+  const planned = planToken({ kind: 'schedule', token, comment: commentFor(action), grants }, existing, {
+    isKept,
+    maySend: ({ purpose, parameters: { path = '', roles = '' } }) =>
+      purpose === 'grant-path'
+        ? (mayCreateRoles || existing.has(roles)) && mayGrant(actor, path)
+        : purpose === 'create-token' || mayCreateRoles,
+  })
   return {
-    steps: own,
-    grants: spec.grants,
+    ...planned,
+    ...(isWorking && { steps: [], plan: { ...planned.plan, calls: [], adminCommands: [] } }),
+    grants,
     ungrantedPaths: mayGrant(actor, '/storage') ? [] : ['/storage'],
-    editedRole: editedRole(spec, existing),
-    plan: {
-      token: spec.token,
-      permissions: permissionsOf(spec, existing),
-      calls: own.map(({ planned }) => planned),
-      adminCommands: steps.flatMap(({ step, isAllowed }) => (isAllowed ? [] : step.planned.command)),
-    },
   }
 }

@@ -1,14 +1,14 @@
 import { isRecurring, type Recurring } from '../../data/store/tables/schedules.ts'
-import type { AccountStep } from '../../clusters/connections/reader-account.ts'
-import { grantStep, type Grant } from '../../tokens/limited-token.ts'
 import type { Scheduler } from '../runs/schedule/scheduler.ts'
-import { tokenPermissionsFor } from './permissions.ts'
+import { grantsFor } from './permissions.ts'
+import { grantStepOf } from '../../tokens/own-tokens.ts'
+import type { AccountStep, Grant } from '../../tokens/steps.ts'
 
 /** The reading permissions that the schedule would get today. Anything more needs its owner to save it again. */
 function missingGrants({ definition, grants, ungrantedPaths = [], paused }: Recurring): Grant[] {
   if (grants.length === 0 || paused?.reason?.key === 'schedule.token-refused') return []
   const today = { confirmedGuests: [], hasCeph: false, mayGrantOnStorages: true, backupStorages: [], isBefore9: false }
-  return tokenPermissionsFor(definition.action, today).grants.filter(
+  return grantsFor(definition.action, today).filter(
     ({ path, role }) =>
       role === 'PVEAuditor' &&
       !ungrantedPaths.includes(path) &&
@@ -24,7 +24,7 @@ export function scheduleUpgradeSteps(scheduler: Scheduler, cluster: string): Acc
       .filter(isRecurring)
       .filter((schedule) => schedule.cluster === cluster)
   const stepOf = (token: string, grant: Grant): AccountStep => {
-    const { planned, run } = grantStep(grant, token)
+    const { planned, run } = grantStepOf({ kind: 'schedule', token }, grant)
     return {
       planned,
       async run(api) {

@@ -26,9 +26,24 @@ test.each<
       api: () => ({ call }),
       sharedPoller: () => null,
     }
-    const deps = { registry: { get: () => cluster, remove() {} }, onRemoved() {}, tokenRemovalSteps: () => [] }
+    const deps = { registry: { get: () => cluster, remove() {} }, onRemoved() {}, heldTokensOf: async () => [] }
     const ignore = async () => {}
     await createReadingAccountService(deps as never, ignore, ignore).remove('lab', isWanted, { auth: {} } as never)
     expect(writes).toEqual(expected)
   },
 )
+
+test('disconnecting removes every other token of Steward’s, and the reading token only on request', async () => {
+  const removed: unknown[] = []
+  const call = async (name: string, args: object) => ({ data: name === 'tokenDelete' ? removed.push(args) : [] })
+  const cluster = {
+    record: { madeReader: true, token: 'steward@pve!reading=secret' },
+    api: () => ({ call }),
+    sharedPoller: () => ({ status: () => ({ connection: { state: 'connected' } }) }),
+  }
+  const held = ['reader', 'board', 'restore-tests', 'ups'].map((kind) => ({ kind, token: `ann@pve!${kind}` }))
+  const deps = { registry: { get: () => cluster, remove() {} }, onRemoved() {}, heldTokensOf: async () => held }
+  const ignore = async () => {}
+  await createReadingAccountService(deps as never, ignore, ignore).remove('lab', false, { auth: {} } as never)
+  expect(removed).toMatchObject([{ tokenid: 'board' }, { tokenid: 'restore-tests' }, { tokenid: 'ups' }])
+})

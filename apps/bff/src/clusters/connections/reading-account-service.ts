@@ -1,14 +1,29 @@
 import { randomBytes } from 'node:crypto'
 import type { CallResult, PermissionCheck } from '@steward/contracts'
 import { PveError, signIn, type PveAuth, type TicketResult } from '@steward/pve-client'
-import type { AuditEntry } from '../../data/store/tables/audit.ts'
 import { AppError } from '../../runtime/app-error.ts'
 import { unixSeconds } from '../../runtime/clock.ts'
 import { checkFeaturePermissions } from '../../pve/permissions/features.ts'
 import { readRoles } from '../../pve/permissions/grants.ts'
 import type { Cluster } from '../cluster.ts'
-import { readerAccountCreationSteps, readerAccountRemovalSteps, runAccountSteps } from './reader-account.ts'
 import type { ConnectionDeps, Credentials, ConnectionAuditor, ReadingAccountService } from './service.ts'
+import {
+  accountTokenId,
+  createToken,
+  planToken,
+  removalSteps,
+  removeToken,
+  toAuditCalls,
+} from '../../tokens/own-tokens.ts'
+
+const planReadingToken = (name: string) =>
+  planToken({
+    kind: 'reader',
+    token: accountTokenId('reader', name),
+    grants: [{ path: '/', role: 'StewardReader', propagate: true }],
+  })
+
+const readingTokenOf = (secret: string) => ({ kind: 'reader', token: secret.split('=')[0] ?? '' }) as const
 
 /** The account with which Steward reads a cluster, and its permissions. */
 export function createReadingAccountService(
@@ -71,13 +86,13 @@ export function createReadingAccountService(
     },
     planReader: (id) => {
       registry.get(id)
-      return readerAccountCreationSteps(tokenIdOf(id)).map((step) => step.planned)
+      return planReadingToken(tokenIdOf(id)).plan.calls
     },
     async makeReader(id, credentials, actor) {
       const cluster = registry.get(id)
       const { username: user, auth } = await signInAdmin(cluster, credentials)
       const holder = { cluster: id, user, auth, ticketAtMs: clock.now() }
-      const { results, token } = await runAccountSteps(readerAccountCreationSteps(tokenIdOf(id)), cluster.api(auth))
+      const { results, token } = await createToken(planReadingToken(tokenIdOf(id)), cluster.api(auth))
       const by = { ...actor, user: `${credentials.username}@${credentials.realm}` }
       await note(
         {
@@ -89,7 +104,7 @@ export function createReadingAccountService(
         },
         by,
       )
-      // PVE shows a token's secret only once, so the next attempt needs an unused name.
+      // Another attempt must not replace the token that is in use.
       tokenIds.delete(id)
       if (token === null) return { ok: false, results, check: null, holder }
       return { ok: true, results, check: await takeToken(cluster, token, true), holder }
@@ -110,7 +125,7 @@ export function createReadingAccountService(
     planRemoval(id) {
       const { record } = registry.get(id)
       return record.madeReader && record.token
-        ? readerAccountRemovalSteps(record.token.split('=')[0] ?? '').map((step) => step.planned)
+        ? removalSteps(readingTokenOf(record.token)).map((step) => step.planned)
         : []
     },
     async remove(id, removeReader, { actor, auth }) {
@@ -124,15 +139,13 @@ export function createReadingAccountService(
             'signed-out',
             'Sign in to this cluster first: the account is removed with your own permissions.',
           )
-        results = (
-          await runAccountSteps(readerAccountRemovalSteps(record.token.split('=')[0] ?? ''), cluster.api(auth))
-        ).results
+        results = (await removeToken(readingTokenOf(record.token), cluster.api(auth))).results
       }
       const ok = results.every((result) => result.outcome !== 'failed' && result.outcome !== 'not-tried')
       // A cluster that no longer answers must stay removable, so a token that is left only shows in the results.
       if (ok && auth && isConnected)
-        for (const step of deps.tokenRemovalSteps(id))
-          results.push(...(await runAccountSteps([step], cluster.api(auth))).results)
+        for (const held of await deps.heldTokensOf(id))
+          if (held.kind !== 'reader') results.push(...(await removeToken(held, cluster.api(auth))).results)
       await note(
         {
           cluster: id,
@@ -189,14 +202,3 @@ export function normalizePastedToken(text: string): string {
   }
   return token
 }
-
-export const toAuditCalls = (results: readonly CallResult[]): AuditEntry['calls'] =>
-  results
-    .filter((result) => result.outcome !== 'not-tried')
-    .map(({ call, outcome, message }) => ({
-      method: call.method,
-      path: call.path,
-      parameters: call.parameters,
-      status: outcome === 'done' ? 200 : null,
-      result: message ?? outcome,
-    }))

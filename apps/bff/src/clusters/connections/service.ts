@@ -5,7 +5,7 @@ import type { Clock } from '../../runtime/clock.ts'
 import type { Cluster } from '../cluster.ts'
 import type { ClusterRegistry } from '../registry.ts'
 import type { ClusterSignIn } from '../user-access.ts'
-import type { AccountStep } from './reader-account.ts'
+import type { HeldTokensOf } from '../../tokens/own-tokens.ts'
 
 /**
  * The user who asks for a change, for the audit log. `rootTicket`: set if they are signed in to this cluster as
@@ -75,7 +75,7 @@ export type ConnectionDeps = {
   /** Accepts the code from Steward's log; throws if it is wrong. */
   useCode: (code: string) => void
   /** The calls that remove the tokens of a cluster's schedules. */
-  tokenRemovalSteps(id: string): AccountStep[]
+  heldTokensOf: HeldTokensOf
   /** Called when a cluster was removed. */
   onRemoved(id: string): Promise<void>
   /** Called when a user has changed the connection to an address that the cluster itself did not confirm. */

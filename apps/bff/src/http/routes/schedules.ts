@@ -1,10 +1,10 @@
 import type { FastifyRequest } from 'fastify'
 import type { Runs } from '../../wiring/run-services.ts'
 import type { SettingsAuditor } from '../../data/store/tables/settings-auditor.ts'
-import { toAuditCalls } from '../../clusters/connections/reading-account-service.ts'
 import { AppError } from '../../runtime/app-error.ts'
 import { signedInActor, viewerOf, type RequestAuth } from './auth.ts'
 import type { Handlers } from './register-handlers.ts'
+import { toAuditCalls } from '../../tokens/own-tokens.ts'
 
 type Names =
   | 'listSchedules'
@@ -64,8 +64,13 @@ export function scheduleHandlers({ requestAuth, runs, auditSettings }: Deps): Pi
       const admin = adminOf(request, params.cluster)
       const { running } = await restoreTests.list(admin)
       if (running) throw new AppError('run-busy', `R-${running.run} is using the token. Wait for it, or cancel it.`)
-      await testToken.remove(admin)
-      await auditSettings('restore-test-token-removed', admin, await testToken.idOf(), { cluster: params.cluster })
+      const { isGone, results } = await testToken.remove(admin)
+      await auditSettings('restore-test-token-removed', admin, await testToken.idOf(), {
+        cluster: params.cluster,
+        calls: toAuditCalls(results),
+        outcome: isGone ? 'done' : 'failed',
+      })
+      if (!isGone) throw new AppError('pve-refused', `The token could not be removed. ${results[0]?.message}`)
       admin.cluster.publishChange('runs')
       return { ok: true }
     },

@@ -4,12 +4,9 @@ import PQueue from 'p-queue'
 import type { SettingsAuditor } from '../../data/store/tables/settings-auditor.ts'
 import type { AutomaticShutdown, StoredUps } from '../../data/store/tables/ups.ts'
 import type { Cluster } from '../../clusters/cluster.ts'
-import { runAccountSteps, type AccountStep } from '../../clusters/connections/reader-account.ts'
-import { toAuditCalls } from '../../clusters/connections/reading-account-service.ts'
 import { AppError } from '../../runtime/app-error.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import { isAdmin, type Actor } from '../../users/access/actor.ts'
-import { editedRoleChecks, removeTokenStep } from '../../tokens/limited-token.ts'
 import type { ActorTokens } from '../../changes/runs/actor-tokens.ts'
 import { changeFor, checkNow, refusal, type UpsAction } from './actions.ts'
 import { estimateOf, type AutomaticRuns } from './automatic-runs.ts'
@@ -17,6 +14,7 @@ import type { UpsMonitor } from './monitor.ts'
 import { formatNutAddress, parseNutAddress, probeNutServer } from './nut-client.ts'
 import { emptyHistory } from './power-policy.ts'
 import { missingPrivileges, planShutdownToken } from './token.ts'
+import { assertCreated, createToken, editedRoleChecks, removeToken, toAuditCalls } from '../../tokens/own-tokens.ts'
 
 type Device = { address: string; name?: string | undefined }
 
@@ -34,7 +32,6 @@ export type UpsService = {
   act(actor: Actor, action: UpsAction): Promise<void>
   /** Checks the token now, and returns its ID if PVE refuses it. */
   refusedToken(cluster: Cluster): Promise<string | null>
-  tokenRemovalSteps(cluster: string): AccountStep[]
 }
 
 type Deps = {
@@ -57,13 +54,9 @@ function assertNoneMissing([missing]: UpsPlan['missing']): void {
   )
 }
 
-async function removeToken(
-  { cluster, auth }: Actor,
-  { token, grants }: Pick<AutomaticShutdown, 'token' | 'grants'>,
-  tokens: ActorTokens,
-) {
+async function dropToken({ cluster, auth }: Actor, token: string, tokens: ActorTokens) {
   await tokens.remove({ cluster: cluster.record.id, user: token })
-  return (await runAccountSteps([removeTokenStep(token, grants)], cluster.api(auth))).results
+  return (await removeToken({ kind: 'ups', token }, cluster.api(auth))).results
 }
 
 export function createUpsService({ clock, monitor, runs, tokens, auditSettings }: Deps): UpsService {
@@ -105,16 +98,9 @@ export function createUpsService({ clock, monitor, runs, tokens, auditSettings }
       throw new AppError('run-blocked', 'The plan of the automatic shutdown is blocked.')
     if (plan.hash !== hash) throw new AppError('run-plan-changed', 'Something has changed. Review the plan again.')
     const identity = { token: plan.token.token, grants: setUp.grants }
-    const { results, token } = await runAccountSteps(setUp.steps, actor.cluster.api(actor.auth))
-    const failed = results.find(({ outcome }) => outcome === 'failed')
-    if (failed || token === null) {
-      await removeToken(actor, identity, tokens)
-      const words = `${failed?.call.command}: ${failed?.message}`
-      throw new AppError('pve-refused', `The token could not be created. ${words}`, {
-        reason: { key: 'schedule-token', params: { words } },
-      })
-    }
-    await tokens.save({ cluster: actor.cluster.record.id, user: identity.token, token })
+    const { token, ...created } = await createToken(setUp, actor.cluster.api(actor.auth))
+    assertCreated(created)
+    if (token !== null) await tokens.save({ cluster: actor.cluster.record.id, user: identity.token, token })
     const automatic: AutomaticShutdown = {
       ...identity,
       waitSec,
@@ -125,7 +111,10 @@ export function createUpsService({ clock, monitor, runs, tokens, auditSettings }
     }
     // The proof: the token itself makes the plan.
     const result = await runs.check(actor.cluster, automatic)
-    return { automatic: { ...automatic, ...result, checkedAt: result ? unixSeconds(clock) : 0 }, results }
+    return {
+      automatic: { ...automatic, ...result, checkedAt: result ? unixSeconds(clock) : 0 },
+      results: created.results,
+    }
   }
 
   async function save(actor: Actor, wanted: Parameters<UpsService['save']>[1]) {
@@ -164,7 +153,7 @@ export function createUpsService({ clock, monitor, runs, tokens, auditSettings }
     })
     const removed =
       before?.automatic && before.automatic.token !== automatic?.token
-        ? await removeToken(actor, before.automatic, tokens)
+        ? await dropToken(actor, before.automatic.token, tokens)
         : []
     const detail = `${storedFor(actor)?.name}@${formatNutAddress(server)} ${automatic ? `after ${waitSec} s` : 'read only'}`
     await audit('ups-saved', actor, detail, toAuditCalls([...(confirmed?.results ?? []), ...removed]))
@@ -193,7 +182,7 @@ export function createUpsService({ clock, monitor, runs, tokens, auditSettings }
         const before = storedFor(actor)
         if (!before) return
         await monitor.change(actor.cluster.record.id, () => null)
-        const results = before.automatic ? await removeToken(actor, before.automatic, tokens) : []
+        const results = before.automatic ? await dropToken(actor, before.automatic.token, tokens) : []
         await audit('ups-removed', actor, `${before.name}@${formatNutAddress(before)}`, toAuditCalls(results))
       }),
     act: (actor, action) =>
@@ -207,10 +196,6 @@ export function createUpsService({ clock, monitor, runs, tokens, auditSettings }
       const automatic = monitor.stored(cluster.record.id)?.automatic
       const obstacle = automatic && (await checkNow(cluster, automatic, { clock, monitor, runs }))
       return obstacle?.reason === 'token' ? obstacle.detail : null
-    },
-    tokenRemovalSteps(cluster) {
-      const automatic = monitor.stored(cluster)?.automatic
-      return automatic ? [removeTokenStep(automatic.token, automatic.grants)] : []
     },
   }
 }

@@ -1,24 +1,9 @@
-import type { TokenPlan } from '@steward/contracts'
 import type { Permission } from '@steward/runbooks'
-import type { AccountStep } from '../../clusters/connections/reader-account.ts'
 import { hasPrivilege, seesAllGuests, type Actor } from '../../users/access/actor.ts'
-import {
-  createRoleSteps,
-  createTokenStep,
-  editedRole,
-  grantStep,
-  permissionsOf,
-  type Grant,
-  type TokenSpec,
-} from '../../tokens/limited-token.ts'
 import { readRoles } from '../../pve/permissions/grants.ts'
-
-const roles: Readonly<Record<string, readonly string[]>> = {
-  // `VM.Config.Options` keeps a stopped guest from starting at the next boot.
-  StewardShutdown: ['Datastore.Audit', 'Sys.Audit', 'Sys.PowerMgmt', 'VM.Audit', 'VM.Config.Options', 'VM.PowerMgmt'],
-  StewardShutdownHa: ['Sys.Console'],
-  StewardCephFlags: ['Sys.Modify'],
-}
+import { privilegesOfRole } from '../../tokens/kinds.ts'
+import { planToken, type PlannedToken } from '../../tokens/own-tokens.ts'
+import type { Grant } from '../../tokens/steps.ts'
 
 /** The last two are not propagated: on a node, they would open its shell and its settings. */
 function grantsFor({ clusterView }: Actor): Grant[] {
@@ -36,9 +21,9 @@ function grantsFor({ clusterView }: Actor): Grant[] {
 const subtrees = { Datastore: '/storage', Sys: '/nodes', VM: '/vms' }
 
 /** The privileges of a token with these grants, with those below `/` where it uses them. */
-export const privilegesOf = (grants: readonly Grant[]): Permission[] =>
+const privilegesOf = (grants: readonly Grant[]): Permission[] =>
   grants.flatMap(({ role, propagate }) =>
-    (roles[role] ?? []).flatMap((privilege) => [
+    (privilegesOfRole(role) ?? []).flatMap((privilege) => [
       { path: '/', privilege },
       ...Object.entries(subtrees).flatMap(([prefix, path]) =>
         propagate && privilege.startsWith(`${prefix}.`) ? { path, privilege } : [],
@@ -61,40 +46,18 @@ export function missingPrivileges(actor: Actor, grants: readonly Grant[]): Permi
   return needs.filter((need) => !hasPrivilege(actor, need)).slice(0, 10)
 }
 
-export type ShutdownToken = {
-  plan: TokenPlan
-  steps: AccountStep[]
-  grants: Grant[]
-  missing: Permission[]
-  editedRole: string | null
-}
+export type ShutdownToken = PlannedToken & { grants: Grant[]; missing: Permission[] }
 
 /** The token belongs to the user, and loses any privilege that the user loses. `suffix` makes its name unique. */
 export async function planShutdownToken(actor: Actor, suffix: string): Promise<ShutdownToken> {
   const existing = await readRoles(actor.cluster.api(actor.auth))
   const grants = grantsFor(actor)
-  const spec: TokenSpec = {
-    token: `${actor.user}!steward-ups-${suffix}`,
-    comment: 'Steward: automatic shutdown on battery',
-    roles: Object.fromEntries(grants.map(({ role }) => [role, roles[role] ?? []])),
-    grants,
-  }
-  const roleSteps = createRoleSteps(spec, existing)
-  const steps = [createTokenStep(spec), ...roleSteps, ...grants.map((grant) => grantStep(grant, spec.token))]
+  const token = `${actor.user}!steward-ups-${suffix}`
+  const planned = planToken({ kind: 'ups', token, comment: 'Steward: automatic shutdown on battery', grants }, existing)
   const toCreate = [
     { path: '/', privilege: 'Permissions.Modify' },
-    ...(roleSteps.length > 0 ? [{ path: '/access', privilege: 'Sys.Modify' }] : []),
+    ...(grants.every(({ role }) => existing.has(role)) ? [] : [{ path: '/access', privilege: 'Sys.Modify' }]),
   ]
-  return {
-    steps,
-    grants,
-    missing: [...missingPrivileges(actor, grants), ...toCreate.filter((need) => !hasPrivilege(actor, need))],
-    editedRole: editedRole(spec, existing),
-    plan: {
-      token: spec.token,
-      permissions: permissionsOf(spec, existing),
-      calls: steps.map(({ planned }) => planned),
-      adminCommands: [],
-    },
-  }
+  const missing = [...missingPrivileges(actor, grants), ...toCreate.filter((need) => !hasPrivilege(actor, need))]
+  return { ...planned, grants, missing }
 }

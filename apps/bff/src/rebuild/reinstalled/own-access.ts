@@ -5,14 +5,14 @@ import PQueue from 'p-queue'
 import type { OwnDataServices } from '../../data/own-data/services.ts'
 import type { RecurringSchedule } from '../../data/store/tables/schedules.ts'
 import type { SettingsAuditor } from '../../data/store/tables/settings-auditor.ts'
-import { toAuditCalls } from '../../clusters/connections/reading-account-service.ts'
 import { errorMessageOf, toAppError } from '../../runtime/app-error.ts'
 import type { Actor } from '../../users/access/actor.ts'
 import type { BoardService } from '../../boards/service.ts'
 import type { SshAccessService } from '../../channel/service.ts'
-import { splitTokenId } from '../../tokens/limited-token.ts'
 import type { Runs } from '../../wiring/run-services.ts'
 import { titleOf } from '../../changes/schedules/guests.ts'
+import { toAuditCalls } from '../../tokens/own-tokens.ts'
+import { splitTokenId } from '../../tokens/steps.ts'
 
 export type OwnAccessDeps = {
   runs: Runs

@@ -37,13 +37,7 @@ describe('first start', () => {
   test('a reading token is created with read-only permissions, and each call is shown before and audited after', async () => {
     const { steward, browser, cluster } = await unlocked()
     const plan = await browser.call('planReader', { params: { cluster } })
-    expect(plan.map((call) => call.purpose)).toEqual([
-      'create-role',
-      'create-user',
-      'grant-user',
-      'create-token',
-      'grant-token',
-    ])
+    expect(plan.map((call) => call.purpose)).toEqual(['create-role', 'create-user', 'create-token', 'grant-path'])
     expect(JSON.stringify(plan)).not.toMatch(/Modify|Allocate|PowerMgmt|Unrestricted/)
     const made = await browser.call('makeReader', {
       params: { cluster },
@@ -68,7 +62,7 @@ describe('first start', () => {
     const audit = await admin.call('listAudit')
     const entry = audit.find((row) => row.action === 'reader-made')
     expect(entry).toMatchObject({ user: 'root@pam', outcome: 'done', cluster })
-    expect(entry?.calls).toHaveLength(5)
+    expect(entry?.calls).toHaveLength(4)
 
     // Neither the password nor the ticket nor the token's secret is stored in the clear or logged.
     const removal = await admin.call('planRemoval', { params: { cluster } })
@@ -130,14 +124,10 @@ describe('first start', () => {
       body: { username: 'auditor', realm: 'pve', password: 'steward-demo' },
     })
     expect(made.ok).toBe(false)
-    expect(made.results.map((result) => result.outcome)).toEqual([
-      'failed',
-      'not-tried',
-      'not-tried',
-      'not-tried',
-      'not-tried',
-    ])
-    expect(made.results[0]?.message).toContain('Permission check failed')
+    // Another test may have created the role.
+    const sent = made.results.filter(({ outcome }) => outcome !== 'already-there')
+    expect(sent.map(({ outcome }) => outcome).join()).toMatch(/^failed(,not-tried){2,3}$/)
+    expect(sent[0]?.message).toContain('Permission check failed')
     await steward.end()
   })
 

@@ -1,6 +1,6 @@
 import { afterAll, assert, beforeAll, expect, test } from 'vitest'
-import { cluster, openWorld, type RunWorld } from '../../changes/runs/testing/world.ts'
-import { callAsRoot } from '../../testing/steward.ts'
+import { cluster, openWorld, type RunWorld } from '../changes/runs/testing/world.ts'
+import { callAsRoot } from '../testing/steward.ts'
 import { createOwnToken } from './create-token.ts'
 
 let world: RunWorld

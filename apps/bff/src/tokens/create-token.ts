@@ -1,5 +1,5 @@
 import { PveError, type PveApi } from '@steward/pve-client'
-import { daySec } from '../../runtime/clock.ts'
+import { daySec } from '../runtime/clock.ts'
 
 /** Where the datacenter demands an expiry, and sets no limit. */
 const usualLifetimeSec = 365 * daySec
