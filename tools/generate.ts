@@ -4,7 +4,6 @@ import { errorCodes, passThrough } from '@steward/contracts'
 import { listEndpoints, type RouteAccess } from '@steward/contracts/schemas'
 import { pveCalls, pveValidationMethods, versionDifferences } from '@steward/pve-client'
 import { resourceSources } from '@steward/runbooks'
-import { dispatcherScript } from '../apps/bff/src/channel/dispatcher.ts'
 import { migrations } from '../apps/bff/src/data/store/migrations/migrations.ts'
 import { causesPage } from './generate/causes-page.ts'
 import { documentedRoutesModule, publicEndpointNames } from './generate/documented-routes.ts'
@@ -128,8 +127,6 @@ put(join(root, 'packages/runbooks/src/generated/pve-writes.ts'), pveWrites())
 put(join(root, 'packages/contracts/src/generated/documented-endpoints.ts'), documentedRoutesModule())
 // Lines are only added here. A test fails for one that no longer holds.
 put(snapshotFile, `${[...new Set([...readSnapshot(), ...publicInterface()])].toSorted().join('\n')}\n`)
-
-put(join(root, 'apps/bff/src/channel/steward-dispatch.sh'), dispatcherScript)
 
 // npm drops the lockfile from a package that it installs from a git URL, so `build-once.mjs` needs this copy.
 put(join(root, 'tools/generated/pnpm-lock.yaml'), readFileSync(join(root, 'pnpm-lock.yaml'), 'utf8'))

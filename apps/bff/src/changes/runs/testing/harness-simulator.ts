@@ -1,8 +1,9 @@
-import { join } from 'node:path'
+import { tmpdir } from 'node:os'
 import { afterAll, beforeAll, expect } from 'vitest'
 import { pveValidationMethods } from '@steward/pve-client'
 import { resourceSources } from '@steward/runbooks'
 import { startSimulator, type Simulator } from '@steward/testing/start-simulator'
+import { writeDispatcherFile } from '../../../channel/dispatcher-file.ts'
 import type { HarnessCase } from './harness-rig.ts'
 
 export const withNames = <Case extends HarnessCase>(cases: readonly Case[]): (readonly [string, Case])[] =>
@@ -12,7 +13,7 @@ export const withNames = <Case extends HarnessCase>(cases: readonly Case[]): (re
 export function useHarnessSimulator(): () => Simulator {
   let simulator: Simulator
   beforeAll(async () => {
-    const dispatcher = join(import.meta.dirname, '../../../channel/steward-dispatch.sh')
+    const dispatcher = writeDispatcherFile(tmpdir())
     simulator = await startSimulator(['--scenario', 'healthy', '--dispatcher', dispatcher])
   })
   afterAll(async () => {
