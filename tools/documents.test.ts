@@ -34,6 +34,18 @@ test('every link in the documents leads to a file and heading that exist', () =>
   expect(broken).toEqual([])
 })
 
+const guidePages = documents.filter((file) => file.startsWith('docs/guide/'))
+
+test.each(guidePages.filter((file) => !file.endsWith('README.md')))(
+  '%s begins with the steps of a task, and ends with one short table of limits',
+  (file) => {
+    const [opening = '', ...sections] = read(file).split('\n## ')
+    expect(opening).toMatch(/^1\. .+\n2\. /m)
+    expect(read(file).match(/^#+ Limits$/gm)).toHaveLength(1)
+    expect(sections.at(-1), 'a header and at most eight rows').toMatch(/^Limits\n\n(?:\|.+\|\n){3,10}$/)
+  },
+)
+
 test('every button and page that the guide names in italics exists in the app', () => {
   const texts = globSync(
     [
@@ -47,14 +59,12 @@ test('every button and page that the guide names in italics exists in the app', 
     .map(read)
     .join('\n')
     .replaceAll("\\'", "'")
-  const missing = documents
-    .filter((file) => file.startsWith('docs/guide/'))
-    .flatMap((from) =>
-      [...read(from).matchAll(/(?<![\w`])_([^_`\n]+)_(?!\w)/g)]
-        .flatMap(([, path = '']) => path.split(' → '))
-        .filter((label) => !texts.includes(label))
-        .map((label) => `${from}: ${label}`),
-    )
+  const missing = guidePages.flatMap((from) =>
+    [...read(from).matchAll(/(?<![\w`])_([^_`\n]+)_(?!\w)/g)]
+      .flatMap(([, path = '']) => path.split(' → '))
+      .filter((label) => !texts.includes(label))
+      .map((label) => `${from}: ${label}`),
+  )
   expect(missing).toEqual([])
 })
 
