@@ -69,7 +69,7 @@ export function GuestsPage() {
           </div>
         ) : (
           <div className="flex gap-2">
-            {/* Others find it among the actions of a selection. */}
+            {/* Users who can select guests create a save point from the selection's actions instead. */}
             {canSave && !canPick && <ButtonLink {...savePoint}>{t('guests:savePoint')}</ButtonLink>}
             {canCreate && <CreateMenu variant="primary" />}
           </div>

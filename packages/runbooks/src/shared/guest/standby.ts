@@ -6,7 +6,10 @@ export const roleLinesOf = (config: ConfigValues): ConfigValues =>
 
 const cardsOf = (config: ConfigValues) => Object.entries(config).filter(([key]) => isNetworkKey(key))
 
-/** Both have the same addresses, so nothing may start the old one with a network: no boot, and no schedule by tag. */
+/**
+ * The guest on standby has the same addresses as the one in use, so it must not come up with a network. Without
+ * `onboot` and tags, neither its node's boot nor a schedule by tag starts it.
+ */
 export const standbyLinesOf = (role: ConfigValues): Record<string, string | null> => ({
   ...Object.fromEntries(cardsOf(role).map(([key, line]) => [key, withOption(line, 'link_down', '1')])),
   tags: null,
