@@ -1,3 +1,5 @@
+import { utcOffsetSec } from './utc-offset.ts'
+
 /** The guest and the node's local time, as encoded in a backup's name. */
 export type BackupName = { vmid: number; kind: 'qemu' | 'lxc'; madeAt: number }
 
@@ -29,30 +31,15 @@ export function parseBackupName(volid: string): BackupName | null {
 export const isUnfinishedBackup = (volid: string, bytes: number | null | undefined): boolean =>
   bytes === 1 && snapshot.test(volid)
 
+const toLocalTime = (at: number, timeZone?: string | null): number => at + (utcOffsetSec(at, timeZone ?? 'UTC') ?? 0)
+
 /**
  * When a backup was made by the local clock, treated as UTC. A file's name has the node's time, but a Backup Server's
  * name has UTC, which stays if the time zone is not known.
  */
 export function localBackupTime(volid: string, timeZone?: string | null): number {
   const madeAt = parseBackupName(volid)?.madeAt ?? 0
-  return madeAt === 0 || file.test(volid) ? madeAt : madeAt + utcOffsetSec(madeAt, timeZone)
-}
-
-/** Creating a format takes much longer than using it, and a preview converts thousands of times. */
-const offsetFormats = new Map<string, Intl.DateTimeFormat>()
-
-function utcOffsetSec(at: number, timeZone?: string | null): number {
-  if (!timeZone) return 0
-  try {
-    const format =
-      offsetFormats.get(timeZone) ?? new Intl.DateTimeFormat('en', { timeZone, timeZoneName: 'longOffset' })
-    offsetFormats.set(timeZone, format)
-    const [, sign, hours = 0, minutes = 0] = /GMT([+-])(\d\d):(\d\d)/.exec(format.format(at * 1000)) ?? []
-    return (sign === '-' ? -60 : 60) * (Number(hours) * 60 + Number(minutes))
-  } catch {
-    // A node may have a zone that this runtime does not know.
-    return 0
-  }
+  return madeAt === 0 || file.test(volid) ? madeAt : toLocalTime(madeAt, timeZone)
 }
 
 /** A storage's retention rules per guest: `keep-last`, `keep-daily` and so on. Without rules, all backups are kept. */
@@ -123,7 +110,7 @@ export function backupsToPrune(
   const next = {
     volid: '',
     madeAt: nextAt,
-    localAt: file.test(latest?.volid ?? '') ? nextAt : now + utcOffsetSec(now, timeZone),
+    localAt: file.test(latest?.volid ?? '') ? nextAt : toLocalTime(now, timeZone),
   }
   const rows = [next, ...dated].toSorted((a, b) => b.madeAt - a.madeAt)
   const marks = new Map<string, 'kept' | 'gone'>()

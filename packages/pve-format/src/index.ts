@@ -176,3 +176,4 @@ export {
   type ZfsDataset,
   type ZfsSnapshot,
 } from './node/zfs-datasets.ts'
+export { utcOffsetSec } from './utc-offset.ts'

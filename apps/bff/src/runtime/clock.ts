@@ -65,3 +65,7 @@ export const hourSec = 3600
 export const daySec = 24 * hourSec
 export const hourMs = hourSec * 1000
 export const dayMs = daySec * 1000
+
+/** Unix seconds as a time in a zone, by default the server's. */
+export const zonedTime = (at: number, timeZone: string = Temporal.Now.timeZoneId()): Temporal.ZonedDateTime =>
+  Temporal.Instant.fromEpochMilliseconds(Math.floor(at * 1000)).toZonedDateTimeISO(timeZone)

@@ -1,4 +1,5 @@
 import * as z from 'zod'
+import { utcOffsetSec } from '@steward/pve-format'
 import { pveshAct } from '../acts.ts'
 import { defineRunbook, listChecks, noImpact, ok, warn } from '../define-runbook.ts'
 import { node as nodeField, text } from '../form/fields.ts'
@@ -9,7 +10,7 @@ import { nullIfUnreadable } from '../reader/errors.ts'
 import { say } from '../say.ts'
 import { isNodeOnline, offlineNodeCheck } from './online-node.ts'
 import { settingsStep } from './settings-step.ts'
-import { findTimeZone, zoneOffsetMinutes } from './zone-names.ts'
+import { findTimeZone } from './zone-names.ts'
 
 const Input = z
   .object({
@@ -67,9 +68,9 @@ export const nodeTimeZone = defineRunbook<z.infer<typeof Input>, Readings>({
     if (!(await isNodeOnline(node, pve))) return { zones: null, aheadMinutes: 0, jobs: [] }
     const [from, jobs] = await Promise.all([readZone(node, pve), readJobs(node, pve).catch(nullIfUnreadable)])
     const to = findTimeZone(timezone) ?? from
-    const [before, after] = [zoneOffsetMinutes(from, pve.now()), zoneOffsetMinutes(to, pve.now())]
+    const [before, after] = [utcOffsetSec(pve.now(), from), utcOffsetSec(pve.now(), to)]
     if (before === null || after === null) return { zones: { from, to }, aheadMinutes: 0, jobs: null }
-    return { zones: { from, to }, aheadMinutes: after - before, jobs }
+    return { zones: { from, to }, aheadMinutes: (after - before) / 60, jobs }
   },
   title: ({ node }) => say('zone.title', { node }),
   checks({ node }, { zones, aheadMinutes, jobs }) {

@@ -20,10 +20,3 @@ export function findTimeZone(typed: string): string | null {
   if (found === null || !known.includes(found)) return null
   return currentNames.find((name) => resolveZone(name) === found) ?? found
 }
-
-/** Minutes by which a zone is ahead of UTC at a time (Unix seconds); null for an unknown zone. */
-export function zoneOffsetMinutes(timeZone: string, at: number): number | null {
-  if (resolveZone(timeZone) === null) return null
-  const local = new Date(at * 1000).toLocaleString('sv-SE', { timeZone })
-  return Math.round((Date.parse(`${local.replace(' ', 'T')}Z`) / 1000 - at) / 60)
-}

@@ -8,6 +8,7 @@ import {
   type QuietHours,
   type TargetSettings,
 } from '@steward/contracts'
+import { zonedTime } from '../../runtime/clock.ts'
 import type { NotifiedProblem } from '../../data/store/tables/notifications.ts'
 import { isAboutUps } from '@steward/diagnostics'
 import { expectedAbsenceSec } from '@steward/verdicts'
@@ -203,6 +204,4 @@ function endOf({ to, timeZone }: QuietHours, now: number): number {
 
 const minutesOf = (time: string) => Number(time.slice(0, 2)) * 60 + Number(time.slice(3))
 const clockIn = (timeZone: string, now: number) =>
-  new Intl.DateTimeFormat('en-GB', { timeZone, hour: '2-digit', minute: '2-digit', hourCycle: 'h23' }).format(
-    new Date(now * 1000),
-  )
+  zonedTime(now, timeZone).toPlainTime().toString({ smallestUnit: 'minute' })

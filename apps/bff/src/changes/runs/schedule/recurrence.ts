@@ -1,23 +1,19 @@
-import { tzOffset } from '@date-fns/tz'
 import type { Recurrence } from '@steward/contracts'
 import { suggestCron } from '@steward/pve-format'
 import { Cron } from 'croner'
 import { AppError } from '../../../runtime/app-error.ts'
-import { daySec } from '../../../runtime/clock.ts'
+import { daySec, zonedTime } from '../../../runtime/clock.ts'
 
 /** The cron expression is evaluated on local times written as UTC, where every day has the same 24 hours. */
 const patternOf = (cron: string): Cron => new Cron(cron, { utcOffset: 0, mode: '5-part' })
-const offsetSec = (timeZone: string, at: number): number => Math.round(tzOffset(timeZone, new Date(at * 1000)) * 60)
+const offsetSec = (timeZone: string, at: number): number => zonedTime(at, timeZone).offsetNanoseconds / 1e9
 
 /** A local time that daylight saving repeats is its first occurrence, and one that it skips is the end of the gap. */
 function instantOf(local: number, timeZone: string): number {
-  const offsets = [offsetSec(timeZone, local - daySec), offsetSec(timeZone, local + daySec)]
-  const candidates = offsets.map((offset) => local - offset).toSorted((a, b) => a - b)
-  const exact = candidates.find((at) => at + offsetSec(timeZone, at) === local)
-  if (exact !== undefined) return exact
-  let at = Math.min(...candidates)
-  while (at + offsetSec(timeZone, at) < local) at += 60
-  return at
+  const wanted = zonedTime(local, 'UTC').toPlainDateTime()
+  const earlier = wanted.toZonedDateTime(timeZone, { disambiguation: 'earlier' })
+  const isSkipped = !earlier.toPlainDateTime().equals(wanted)
+  return ((isSkipped && earlier.getTimeZoneTransition('next')) || earlier).epochMilliseconds / 1000
 }
 
 type Range = { after: number; until?: number; limit?: number }
@@ -58,11 +54,11 @@ export function dueTimes(recurrence: Recurrence, first: number, now: number): { 
 
 /** A time in the schedule's zone as `20261227-2300`. */
 export const localLabel = (at: number, timeZone: string): string =>
-  new Date((at + offsetSec(timeZone, at)) * 1000).toISOString().slice(0, 16).replaceAll(/[-:]/g, '').replace('T', '-')
+  zonedTime(at, timeZone).toString().slice(0, 16).replaceAll(/[-:]/g, '').replace('T', '-')
 
 export function assertValidRecurrence({ cron, timeZone }: Recurrence): void {
   try {
-    new Intl.DateTimeFormat('en', { timeZone }).format()
+    zonedTime(0, timeZone)
   } catch {
     throw new AppError('bad-input', `"${timeZone}" is not a time zone. Use a name such as Europe/Berlin.`, {
       fields: { timeZone: 'unknown' },
