@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs'
 import { isIP } from 'node:net'
 import { join, resolve } from 'node:path'
 import { decodeTextFile, type SetupNode } from '@steward/contracts'
+import { isLoopback } from '@steward/pve-format'
 
 /** Settings from the environment. This file is the only reader of `process.env`; all else is set in the UI and kept in the store. */
 export type Config = {
@@ -117,9 +118,6 @@ function ownUrlOf(text = ''): { address: string; host: string } | null {
     throw new ConfigError(`STEWARD_URL is "${text}". It must be an address like https://steward.example.org.`)
   return { address: `${url.origin}${url.pathname}`.replace(/\/+$/, ''), host: url.hostname }
 }
-
-export const isLoopback = (host: string) =>
-  host === 'localhost' || host === '::1' || (isIP(host) === 4 && host.startsWith('127.'))
 
 /** The default is no TLS on loopback, and Steward's own certificate elsewhere unless a trusted proxy terminates TLS. */
 function tlsOf(text: string | undefined, host: string, proxies: readonly string[]): Config['tls'] {

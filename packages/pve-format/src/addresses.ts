@@ -36,6 +36,17 @@ export function parseCidr(text: string | null | undefined): Cidr | null {
 export const isInNetwork = (address: ipaddr.IPv4, network: Cidr): boolean =>
   address.match(network.address, network.prefix)
 
+export const isIpAddress = (text: string): boolean => parseAddress(text) !== null
+
+/** For an address, or the name `localhost`. */
+export const isLoopback = (host: string): boolean => host === 'localhost' || parseAddress(host)?.range() === 'loopback'
+
+/** Loopback and link-local IPv6 addresses, which every machine has, and which lead to no other network. */
+export function isLocalOnly(text: string): boolean {
+  const address = parseAddress(text)
+  return address?.range() === 'loopback' || (address?.kind() === 'ipv6' && address.range() === 'linkLocal')
+}
+
 /** Whether the address is in 10/8, 172.16/12, 192.168/16 or fc00::/7. */
 export const isPrivateAddress = (text: string): boolean =>
   ['private', 'uniqueLocal'].includes(parseAddress(text)?.range() ?? '')

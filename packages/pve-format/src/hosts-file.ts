@@ -1,4 +1,4 @@
-import { normalizeAddress } from './addresses.ts'
+import { isLoopback, normalizeAddress } from './addresses.ts'
 
 /** The addresses that /etc/hosts gives a name. PVE skips loopback addresses (pve-cluster: src/pmxcfs/pmxcfs.c). */
 export const addressesInHostsFile = (text: string, name: string): string[] =>
@@ -7,11 +7,7 @@ export const addressesInHostsFile = (text: string, name: string): string[] =>
     .split('\n')
     .flatMap((line) => {
       const [address = '', ...names] = line.replace(/#.*/, '').trim().split(/\s+/)
-      return names.includes(name.toLowerCase()) &&
-        !address.startsWith('127.') &&
-        normalizeAddress(address) !== normalizeAddress('::1')
-        ? address
-        : []
+      return names.includes(name.toLowerCase()) && !isLoopback(address) ? address : []
     })
 
 /**

@@ -1,4 +1,7 @@
 export {
+  isIpAddress,
+  isLocalOnly,
+  isLoopback,
   offsetAddress,
   isInNetwork,
   isHostAddress,

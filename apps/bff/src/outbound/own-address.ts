@@ -1,4 +1,4 @@
-import { isLoopback } from '../config.ts'
+import { isLoopback } from '@steward/pve-format'
 import type { BaseUrlStore } from '../data/store/tables/base-url.ts'
 import { unixSeconds, type Clock } from '../runtime/clock.ts'
 

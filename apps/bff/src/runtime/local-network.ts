@@ -4,8 +4,6 @@ import { isIP } from 'node:net'
 import { networkInterfaces } from 'node:os'
 import { rangeContains } from '@steward/pve-format'
 
-export const isLoopbackAddress = (address: string): boolean => address === '::1' || address.startsWith('127.')
-
 export async function resolveHost(host: string): Promise<string | null> {
   const name = host.replace(/^\[(.*)\]$/, '$1')
   return isIP(name) ? name : ((await lookup(name).catch(() => null))?.address ?? null)

@@ -1,7 +1,5 @@
-import { normalizeAddress, parseNodeInterface } from '@steward/pve-format'
+import { isIpAddress, normalizeAddress, parseNodeInterface } from '@steward/pve-format'
 import type { NodeNetwork, PveConfigNode } from '../engine/rule-input.ts'
-
-export const isIpAddress = (host: string): boolean => /^[\d.]+$|:/.test(host)
 
 /** Host names are skipped, because only the nodes can resolve them. */
 export const corosyncAddressesOf = (member: PveConfigNode): string[] =>

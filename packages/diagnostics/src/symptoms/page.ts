@@ -12,6 +12,7 @@ import {
 } from '@steward/causes/repairs'
 import type { PageFailure, Repair } from '@steward/contracts'
 import {
+  isLoopback,
   canonicalNetwork,
   formatDisplaySize,
   isPrivateAddress,
@@ -19,7 +20,7 @@ import {
   normalizeAddress,
   type GuestInspection,
 } from '@steward/pve-format'
-import { devicesOf, failedResolverOf, guestsAt, isLoopback, isSameAddress } from '@steward/verdicts/dependencies'
+import { devicesOf, failedResolverOf, guestsAt, isSameAddress } from '@steward/verdicts/dependencies'
 import { endpointAt, evaluateConnection, withoutPrefix } from '@steward/verdicts/firewall'
 import { cpuTypeOf, genericCpuRepairs } from './cpu-type.ts'
 import { hasJustStarted, isAgentAwaited, lacksNesting, type SymptomFacts } from './facts.ts'

@@ -1,4 +1,4 @@
-import { isOnLink, parsePortList, rangeContains, type ConfigValues } from '@steward/pve-format'
+import { isLoopback, isOnLink, parsePortList, type ConfigValues } from '@steward/pve-format'
 import { addressedCardsOf, isSameAddress, isSameSegment, mainCardOf, type Card, type Segment } from './cards.ts'
 import { cardDependencies, nameserversOf } from './dependencies.ts'
 import { majorityOf, neighborsOf, usualSegmentOf, type Neighbor } from './neighbors.ts'
@@ -82,8 +82,6 @@ function duplicatesOf(card: Card, guest: TopologyGuest, topology: Topology): Net
     return other ? [{ id: 'address-duplicate', card, address: address.replace(/\/.*/, ''), other }] : []
   })
 }
-
-export const isLoopback = (address: string): boolean => rangeContains('127.0.0.0/8', address) || address === '::1'
 
 /** Tailscale's resolver only answers on a host that runs Tailscale, and the node's loopback only on the node. */
 function isUnusableNameserver(address: string, { kind, config }: TopologyGuest): boolean {

@@ -1,5 +1,5 @@
 import type { SshSetupAction, SshSetupResult } from '@steward/contracts'
-import { isLoopback } from '../../config.ts'
+import { isLoopback } from '@steward/pve-format'
 import type { SshAccessStore } from '../../data/store/tables/ssh-access.ts'
 import type { Cluster } from '../../clusters/cluster.ts'
 import type { Requester } from '../../clusters/connections/service.ts'

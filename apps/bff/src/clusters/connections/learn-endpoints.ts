@@ -1,4 +1,5 @@
 import type { PveApi } from '@steward/pve-client'
+import { isLoopback } from '@steward/pve-format'
 import type { StoredConnection, StoredEndpoint } from '../../data/store/tables/connections.ts'
 
 /** A removed node is watched for this long, in case it starts again with its old configuration. */
@@ -57,7 +58,7 @@ export async function learnEndpoints(
     return now - removedAt > removedKeptSec ? [] : [{ ...endpoint, removedAt }]
   })
   const learned: StoredEndpoint[] = []
-  if (first && !/^(127\.|localhost$|::1$)/.test(first.host)) {
+  if (first && !isLoopback(first.host)) {
     for (const node of nodes) {
       const address = rows.find((row) => row.type === 'node' && row.name === node.node)?.ip
       const known = named.some((endpoint) => endpoint.node === node.node || endpoint.host === address)

@@ -1,6 +1,7 @@
 import { routes } from '@steward/contracts'
 import type { FastifyInstance, FastifyRequest } from 'fastify'
-import { isLoopback, type Config } from '../../config.ts'
+import { isLoopback } from '@steward/pve-format'
+import type { Config } from '../../config.ts'
 import { apiTokenOf } from '../../users/sessions/script-tokens.ts'
 import { AppError } from '../../runtime/app-error.ts'
 import { createOwnHostCheck } from './own-names.ts'

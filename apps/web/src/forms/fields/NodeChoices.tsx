@@ -1,5 +1,5 @@
 import type { GuestRow } from '@steward/contracts'
-import type { DownloadableTemplate } from '@steward/pve-format'
+import { isLocalOnly, type DownloadableTemplate } from '@steward/pve-format'
 import { useQuery } from '@tanstack/react-query'
 import { pveQuery } from '../../api/index.ts'
 import { useClusterId } from '../../cluster/index.ts'
@@ -100,7 +100,7 @@ export function OwnAddressField({ node, ...rest }: Omit<ChoiceProps, 'options'> 
   const options = rows.flatMap(({ iface, cidr, cidr6 }) =>
     [cidr, cidr6].flatMap((text) => {
       const value = text?.split('/')[0]
-      return value === undefined || /^(127\.|::1$|fe80:)/i.test(value) ? [] : [{ value, label: `${value} · ${iface}` }]
+      return value === undefined || isLocalOnly(value) ? [] : [{ value, label: `${value} · ${iface}` }]
     }),
   )
   return <ChoiceField {...rest} unread={unreadOf(query)} options={options} />

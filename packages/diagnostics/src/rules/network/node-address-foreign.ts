@@ -1,8 +1,8 @@
 import { editHostsFile } from '@steward/causes/repairs'
-import { normalizeAddress } from '@steward/pve-format'
+import { isIpAddress, normalizeAddress } from '@steward/pve-format'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
-import { corosyncAddressesOf, isIpAddress, ownAddresses } from '../../helpers/node-addresses.ts'
+import { corosyncAddressesOf, ownAddresses } from '../../helpers/node-addresses.ts'
 import { nodeSubject, readingsOfOnlineNodes } from '../../helpers/nodes.ts'
 
 /**

@@ -1,9 +1,8 @@
 import { chooseBridge, editNetwork, replugCard, setCardModel, setVlanTag } from '@steward/causes/repairs'
-import { formatSpeed, isOnLink, isPveTrue } from '@steward/pve-format'
+import { isLoopback, formatSpeed, isOnLink, isPveTrue } from '@steward/pve-format'
 import {
   addressedCardsOf,
   cardDependencies,
-  isLoopback,
   isPortMissing,
   isSameAddress,
   isSameSegment,

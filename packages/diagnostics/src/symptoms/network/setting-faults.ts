@@ -12,12 +12,11 @@ import {
   setVlanTag,
 } from '@steward/causes/repairs'
 import type { Repair } from '@steward/contracts'
-import { canonicalNetwork, isOnLink } from '@steward/pve-format'
+import { isLoopback, canonicalNetwork, isOnLink } from '@steward/pve-format'
 import {
   addressedCardsOf,
   hasLeases,
   hasManagedNetwork,
-  isLoopback,
   isSameAddress,
   isSameSegment,
   mainCardOf,

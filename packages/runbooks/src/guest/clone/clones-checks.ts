@@ -1,5 +1,5 @@
 import type { RunCheck } from '@steward/contracts'
-import { isAgentEnabled } from '@steward/pve-format'
+import { isLoopback, isAgentEnabled } from '@steward/pve-format'
 import { block, inform, listChecks, ok, warn } from '../../define-runbook.ts'
 import { say } from '../../say.ts'
 import { listNames } from '../../shared/list-names.ts'
@@ -93,7 +93,7 @@ function accessChecks({ keys, password }: Wanted, { config, guest }: Readings): 
 
 function networkChecks(wanted: Wanted, { guest, addresses, config, dns }: Readings): RunCheck[] {
   const ways = addressGatewayPairs(wanted)
-  const isInside = dns && dns.length > 0 && dns.every((server) => /^(127\.|::1$)/.test(server))
+  const isInside = dns && dns.length > 0 && dns.every(isLoopback)
   const server = isInside
     ? [warn('dns', say('clone.dns-loopback', { node: guest?.node ?? '', server: dns.join(', ') }))]
     : []

@@ -1,4 +1,5 @@
 import {
+  isLoopback,
   isDataDisk,
   isSettingEnabled,
   normalizeAddress,
@@ -230,7 +231,7 @@ async function readHeld(guests: readonly ListedGuest[], configs: Configs, pve: P
 async function readOwnNeeds(nodes: readonly string[], pve: PveReader): Promise<GuestService[]> {
   const needs = new Set<GuestService>()
   for (const host of (await Promise.all(nodes.map((node) => pve.node.endpoints(node)))).flat()) {
-    if (/^(localhost|127\.[\d.]+|::1)$/.test(host)) continue
+    if (isLoopback(host)) continue
     if (!normalizeAddress(host)) needs.add('dns').add('gateway')
     else if (!(await pve.guest.isInOwnSubnet(host))) needs.add('gateway')
   }

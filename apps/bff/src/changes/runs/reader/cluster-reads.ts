@@ -1,5 +1,5 @@
 import { PveError, unresolvedNodeName, type CallReply, type PveApi } from '@steward/pve-client'
-import { allowedContentOf } from '@steward/pve-format'
+import { isLocalOnly, allowedContentOf } from '@steward/pve-format'
 import type { AddressNow, MembershipNow, QdeviceNow, StorageSettings, UpdateNow } from '@steward/runbooks'
 import type { Clock } from '../../../runtime/clock.ts'
 
@@ -125,8 +125,7 @@ export async function readAddresses(api: PveApi, node: string): Promise<AddressN
       { cidr: row.cidr6, gateway: row.gateway6, method: row.method6 },
     ].flatMap(({ cidr, gateway, method }): AddressNow[] => {
       const [address = '', prefix] = cidr?.split('/') ?? []
-      // Loopback and link-local addresses cannot lead to another node.
-      if (address === '' || /^(127\.|::1$|fe80:)/i.test(address)) return []
+      if (address === '' || isLocalOnly(address)) return []
       return [
         {
           address,

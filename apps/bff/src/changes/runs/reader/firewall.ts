@@ -1,16 +1,16 @@
 import { isIP } from 'node:net'
 import type { GuestRow, NodeRow } from '@steward/contracts'
-import { addressesInHostsFile, parseDisks } from '@steward/pve-format'
+import { isLoopback, addressesInHostsFile, parseDisks } from '@steward/pve-format'
 import type { ExternalClient, FirewallHosts, FirewallReader } from '@steward/runbooks'
 import { cardsOf, parseScope } from '@steward/verdicts/firewall'
 import { firewallReadingOf } from '../../../pve/readers/sources/firewall.ts'
 import { connects } from '../../../pve/readers/sources/node-views.ts'
-import { isLoopbackAddress, onLinkSourceOf, resolveHost, routedSourceOf } from '../../../runtime/local-network.ts'
+import { onLinkSourceOf, resolveHost, routedSourceOf } from '../../../runtime/local-network.ts'
 import { auditorApi, nullIfCallFails, type ReaderContext } from './reader-context.ts'
 
 function clientAddressOf(text: string): string | null {
   const address = text.replace(/^::ffff:(?=\d+\.)|\/(32|128)$/, '')
-  return address === 'loopback' || isLoopbackAddress(address) ? 'local' : isIP(address) ? address : null
+  return address === 'loopback' || isLoopback(address) ? 'local' : isIP(address) ? address : null
 }
 
 /** A link may be given by a name, which the node resolves. */
@@ -118,7 +118,7 @@ export function firewallReader(
       const { port, proxies, sourceAddress, isInContainer } = await outside.server()
       const routes = endpoints().map(async ({ node, host }) => {
         const resolved = await resolveHost(host)
-        const target = resolved === null || isLoopbackAddress(resolved) ? null : resolved
+        const target = resolved === null || isLoopback(resolved) ? null : resolved
         const source =
           sourceAddress ?? (target && (isInContainer ? onLinkSourceOf(target) : await routedSourceOf(target)))
         // An endpoint without a name, such as a load balancer, may lead to any node.

@@ -1,3 +1,4 @@
+import { isLoopback } from '@steward/pve-format'
 import { oneOf, shortName, type Frame } from '../frame.ts'
 import { maskLogLine } from '../mask-log.ts'
 import { composeLabel, type Labels } from './labels.ts'
@@ -14,11 +15,11 @@ function portsOf(rows: readonly Row[], answers: readonly string[] = []): DockerC
   const ports = new Map<number, boolean>()
   for (const [inner = '', address = '', published] of valuesOf(rows, 'port')) {
     const port = wholeNumber(published)
-    if (port && inner.endsWith('/tcp')) ports.set(port, (ports.get(port) ?? true) && /^(?:127\.|::1$)/.test(address))
+    if (port && inner.endsWith('/tcp')) ports.set(port, (ports.get(port) ?? true) && isLoopback(address))
   }
-  return Array.from(ports, ([port, isLoopback]) => ({
+  return Array.from(ports, ([port, isLocal]) => ({
     port,
-    isLoopback,
+    isLoopback: isLocal,
     isWeb: statuses.has(port),
     status: statuses.get(port) ?? null,
   }))

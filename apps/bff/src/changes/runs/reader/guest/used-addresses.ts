@@ -1,4 +1,5 @@
 import {
+  isLocalOnly,
   isSettingEnabled,
   sortedNumberedKeys,
   parseDisks,
@@ -104,9 +105,6 @@ const known = (texts: OfNode['addresses']) =>
     const address = normalizeAddress(text)
     return address === null || isLocalOnly(address) ? [] : [address]
   })
-
-/** Loopback and link-local addresses, which every machine has. */
-const isLocalOnly = (address: string): boolean => /^(127\.|0:0:0:0:0:0:0:1$|fe[89ab])/.test(address)
 
 /**
  * The rows of a list; null without members, as on a single node, or without permission to see a node's network. The
