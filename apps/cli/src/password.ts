@@ -37,7 +37,7 @@ export async function readPasswordsToTry(file: string | undefined): Promise<stri
  */
 export function addEncodingHint(error: unknown, file: string | undefined): unknown {
   if (file === undefined || !(error instanceof Error) || !error.message.includes('password is wrong')) return error
-  if (!/[\0\uFFFD]/.test(decodeTextFile(readBytes(file)) ?? '\0')) return error
+  if (decodeTextFile(readBytes(file)) !== null) return error
   return new UsageError(`The password file ${file} is not UTF-8 text and does not open the backup. Save it as UTF-8.`)
 }
 

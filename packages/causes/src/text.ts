@@ -1,4 +1,5 @@
 import type { LocalizedText } from '@steward/contracts'
+import { replaceUnprintable } from '@steward/pve-format'
 import type { Values } from './context.ts'
 
 export type Translations = readonly [en: string, zh: string]
@@ -9,9 +10,7 @@ const placeholder = /\{\{(\w+)\}\}/g
 /** Replaces each `{{name}}` once, so that a value that looks like a placeholder stays text. */
 const fill = (template: string, values: Values): string =>
   template.replaceAll(placeholder, (_, name: string) =>
-    String(values[name] ?? '?')
-      .replaceAll(/[\p{Cc}\p{Cf}]/gu, '')
-      .slice(0, maxValueLength),
+    replaceUnprintable(String(values[name] ?? '?'), '').slice(0, maxValueLength),
   )
 
 export const localize = ([en, zh]: Translations, values: Values = {}): LocalizedText => ({

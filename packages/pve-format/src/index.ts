@@ -180,3 +180,4 @@ export {
   type ZfsSnapshot,
 } from './node/zfs-datasets.ts'
 export { utcOffsetSec } from './utc-offset.ts'
+export { replaceUnprintable } from './printable.ts'

@@ -1,4 +1,5 @@
 import { PveError, type PveApi } from '@steward/pve-client'
+import { decodeBytes } from '@steward/pve-format'
 import type { Clock } from '../runtime/clock.ts'
 import { applicationScript, guestScript } from './guest-scripts.ts'
 
@@ -8,10 +9,6 @@ const maxCharacters = 512 * 1024
 /** When the agent cannot start a program, PVE's daemon drops the connection, and its proxy answers 596. */
 export const isAgentFailure = (error: unknown): boolean =>
   error instanceof PveError && (['failed', 'timeout', 'too-large'].includes(error.kind) || error.status === 596)
-
-/** PVE passes on each byte of the output as one character. */
-const decodeOutput = (output: string): string =>
-  /[\u0100-\uffff]/.test(output) ? output : Buffer.from(output, 'latin1').toString('utf8')
 
 const scriptFor = ([verb = '']: readonly string[]) => (verb.startsWith('app') ? applicationScript : guestScript)
 
@@ -39,7 +36,7 @@ export async function runScriptByAgent(
     if (ms === undefined) break
     await clock.sleep(ms)
     const { data } = await api().call('agentExecStatus', { node, vmid, pid })
-    if (data.exited === 1) return decodeOutput((data['out-data'] ?? '').slice(0, maxCharacters))
+    if (data.exited === 1) return decodeBytes((data['out-data'] ?? '').slice(0, maxCharacters))
   }
   return null
 }

@@ -1,6 +1,6 @@
-import { stripVTControlCharacters } from 'node:util'
 import { describeCause, findCauses, keyLines } from '@steward/causes'
 import type { Locale } from '@steward/messages'
+import { toPrintableText } from '@steward/bff/printable-text'
 
 const maxLineLength = 600
 const labels = {
@@ -28,9 +28,7 @@ const labels = {
 export function forTerminal(line: string): string {
   const half = maxLineLength / 2
   const short = line.length > maxLineLength ? `${line.slice(0, half)} … ${line.slice(-half)}` : line
-  return stripVTControlCharacters(short)
-    .replaceAll(/[\p{Cc}\p{Cf}]/gu, ' ')
-    .trim()
+  return toPrintableText(short, Infinity)
 }
 
 const causesOf = (log: readonly string[]) =>

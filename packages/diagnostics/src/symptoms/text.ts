@@ -1,12 +1,12 @@
 import type { LocalizedText } from '@steward/contracts'
-import { formatDisplaySize } from '@steward/pve-format'
+import { replaceUnprintable, formatDisplaySize } from '@steward/pve-format'
 import type { TopologyGuest } from '@steward/verdicts/dependencies'
 
 export type Translations = readonly [en: string, zh: string]
 export type TextValue = string | number | LocalizedText
 
 /** Names and log lines come from guests, and end up in terminals and notifications. */
-export const printable = (value: string): string => value.replaceAll(/[\p{Cc}\p{Cf}]/gu, ' ').slice(0, 400)
+export const printable = (value: string): string => replaceUnprintable(value, ' ').slice(0, 400)
 
 /** Names, addresses and numbers are the same in both languages. */
 export const text = (en: string, zh = en): LocalizedText => ({ en: printable(en), 'zh-CN': printable(zh) })

@@ -1,3 +1,4 @@
+import { replaceUnprintable } from '@steward/pve-format'
 import { guestReportMaxBytes } from '../../channel/command-limits.ts'
 
 /** The outer format of the script's reports, which `source/01-basics.sh` writes. */
@@ -8,14 +9,12 @@ export type Frame = {
   section(name: string): string[] | undefined
 }
 
-/** Control characters except the tab, and the marks that hide or reorder text. */
-const unprintable = /[^\P{Cc}\t]|[\p{Cf}\p{Cs}\u2028\u2029]/gu
 // oxlint-disable-next-line no-control-regex -- terminals' colour codes begin with a control character
 const colours = /\u001b\[[0-9;?]{0,20}[A-Za-z]/g
 const maxLineLength = 1000
 
 export const plainLine = (line: string): string =>
-  line.slice(0, maxLineLength).replaceAll(colours, '').replaceAll(unprintable, '')
+  replaceUnprintable(line.slice(0, maxLineLength).replaceAll(colours, ''), '')
 
 /** `node` is the dispatcher's own report. */
 type Verb =
