@@ -191,9 +191,7 @@ const noticeSending: Dispatcher.DispatcherComposeInterceptor = (dispatch) => (op
 const noticingAgents = new WeakMap<Dispatcher, Dispatcher>()
 
 function noticing(agent: Dispatcher): Dispatcher {
-  const composed = noticingAgents.get(agent) ?? agent.compose(noticeSending)
-  noticingAgents.set(agent, composed)
-  return composed
+  return noticingAgents.getOrInsertComputed(agent, () => agent.compose(noticeSending))
 }
 
 export async function readBody(body: Readable, maxBytes: number, isGzip: boolean): Promise<string> {

@@ -86,11 +86,7 @@ export function createNodeGate(now: () => number): NodeGate {
   let changed = Promise.withResolvers<void>()
 
   function placeOf(node: string): Place {
-    const known = places.get(node)
-    if (known) return known
-    const made: Place = { flights: new Set(), answeredMs: null, heldSince: null }
-    places.set(node, made)
-    return made
+    return places.getOrInsertComputed(node, () => ({ flights: new Set(), answeredMs: null, heldSince: null }))
   }
   function wakeWaiting() {
     const before = changed

@@ -38,13 +38,11 @@ export async function createReportLog(setting: JsonSetting<StoredReport[]>, onCl
       save(reports.map((report) => (report.id === id ? { ...report, ...change } : report))),
     remove,
     ruleInput(id: string): InternalRuleInput['tileReports'] {
-      const input = inputs.get(id) ?? {
+      return inputs.getOrInsertComputed(id, () => ({
         value: reports.filter(({ cluster }) => cluster === id),
         readAt: 0,
         call: 'seen by Steward',
-      }
-      inputs.set(id, input)
-      return input
+      }))
     },
   }
 }

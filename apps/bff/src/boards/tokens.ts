@@ -54,9 +54,7 @@ export async function createBoardTokens({ clock, registry, store, onClusterRemov
   /** The id that the plan showed. */
   function newIdOf(board: string, cluster: string): string {
     const key = `${board} ${cluster}`
-    const id = newIds.get(key) ?? `board-${randomBytes(4).toString('hex')}`
-    newIds.set(key, id)
-    return id
+    return newIds.getOrInsertComputed(key, () => `board-${randomBytes(4).toString('hex')}`)
   }
 
   async function stateOf(cluster: Cluster, access: StoredBoardToken | null, guests: readonly string[]) {

@@ -36,8 +36,7 @@ export function divideTransport(transport: PveTransport, guard: HangGuard): Divi
   const queues = new Map<string, PQueue>()
 
   async function takeTurn<T>(userQueue: string, call: () => Promise<T>): Promise<T> {
-    const queue = queues.get(userQueue) ?? new PQueue({ concurrency: callsPerUser })
-    queues.set(userQueue, queue)
+    const queue = queues.getOrInsertComputed(userQueue, () => new PQueue({ concurrency: callsPerUser }))
     try {
       return await queue.add(() => userCalls.add(call))
     } finally {

@@ -185,13 +185,12 @@ export async function createGuestIdentities<Source extends Poller>(
 
   return {
     unconfirmed(poller) {
-      const watch: Watch = watches.get(poller) ?? {
+      const watch: Watch = watches.getOrInsertComputed(poller, () => ({
         guests: null,
         basis: [],
         doubts: new Map(),
         compared: new WeakSet(),
-      }
-      watches.set(poller, watch)
+      }))
       const { guests, tasks } = poller.clusterState()
       const basis = [guests, tasks, poller.gathered().inputs.guestConfigs.version]
       // The stored cluster state from before a restart is not a reading.

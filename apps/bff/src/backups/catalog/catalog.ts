@@ -236,10 +236,8 @@ const isUnchanged = (a: CurrentGuest | null, b: CurrentGuest | null): boolean =>
 const identities = new WeakMap<ConfigValues, { config: string; createdAt: number }>()
 
 function identityOf(values: ConfigValues) {
-  const identity = identities.get(values) ?? {
+  return identities.getOrInsertComputed(values, () => ({
     config: serializeGuestIdentity(values),
     createdAt: Number(parseProperty(values['meta'] ?? '').options['ctime']) || 0,
-  }
-  identities.set(values, identity)
-  return identity
+  }))
 }

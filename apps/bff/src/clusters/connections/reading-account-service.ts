@@ -35,9 +35,7 @@ export function createReadingAccountService(
   const tokenIds = new Map<string, string>()
 
   function tokenIdOf(id: string): string {
-    const held = tokenIds.get(id) ?? `reading-${randomBytes(3).toString('hex')}`
-    tokenIds.set(id, held)
-    return held
+    return tokenIds.getOrInsertComputed(id, () => `reading-${randomBytes(3).toString('hex')}`)
   }
 
   async function checkIdentity(cluster: Cluster, identity: string, auth: PveAuth): Promise<PermissionCheck> {

@@ -54,12 +54,12 @@ export function createAddressAnonymizer(raw: string): AddressAnonymizer {
     const groups = plain.split(':')
     const [site, host] = [groups.slice(0, 3).join(':'), groups.slice(4).join(':')]
     const isLocal = plain.startsWith('fe80:')
-    const prefix = prefixes.get(site) ?? next(prefixes, (count) => `2001:db8:${count.toString(16)}:`)
-    prefixes.set(site, prefix)
+    const prefix = prefixes.getOrInsertComputed(site, () =>
+      next(prefixes, (count) => `2001:db8:${count.toString(16)}:`),
+    )
     // Long host parts mostly contain the network card's address.
     const short = /^0:0:0:[0-9a-f]{1,2}$/.test(host) ? host : `0:0:0:${(hosts.size + 0x100).toString(16)}`
-    const end = hosts.get(host) ?? short
-    hosts.set(host, end)
+    const end = hosts.getOrInsertComputed(host, () => short)
     return isLocal ? `fe80::${end.split(':').at(-1)}` : `${prefix}${groups[3]}:${end}`
   }
   return {

@@ -67,9 +67,7 @@ export function createAnonymizer(raw: string): Anonymizer {
     name(kind, old) {
       if (usual[kind]?.test(old)) return old
       const key = `${kind} ${old}`
-      const name = names.get(key) ?? fresh(kind, old)
-      names.set(key, name)
-      return name
+      return names.getOrInsertComputed(key, () => fresh(kind, old))
     },
     table: () => names,
   }

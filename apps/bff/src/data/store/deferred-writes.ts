@@ -14,8 +14,7 @@ export const isWriteFailure = (error: unknown): boolean => /^SQLITE_(FULL|IOERR|
  * one.
  */
 export async function writeOrDefer<T>(database: Database, key: string, write: () => Promise<T>): Promise<T | null> {
-  const pending = pendingOf.get(database) ?? new Map<string, Write>()
-  pendingOf.set(database, pending)
+  const pending = pendingOf.getOrInsertComputed(database, () => new Map<string, Write>())
   pending.delete(key)
   try {
     // Queue behind any deferred writes, to keep the order.

@@ -103,9 +103,7 @@ export function ruleInputsOf(
       clusterState.tasks,
       () => new WeakMap<object, typeof clusterState.tasks>(),
     )
-    const tasks = fromClusterState.get(reused) ?? withoutFormerGuestTasks(clusterState.tasks, reused)
-    fromClusterState.set(reused, tasks)
-    return tasks
+    return fromClusterState.getOrInsertComputed(reused, () => withoutFormerGuestTasks(clusterState.tasks, reused))
   }
   const gathered = poller.gathered()
   const { inputs: store } = gathered

@@ -70,9 +70,7 @@ export function createRuleRunner(cluster: string, log: Log) {
 function runOnce(inputs: RuleInputs, settings: RuleRunSettings): (rule: AnyRule) => RuleOutcome {
   const known = new Map<AnyRule, RuleOutcome>()
   return (rule) => {
-    const outcome = known.get(rule) ?? runRule(rule, inputs, settings)
-    known.set(rule, outcome)
-    return outcome
+    return known.getOrInsertComputed(rule, () => runRule(rule, inputs, settings))
   }
 }
 

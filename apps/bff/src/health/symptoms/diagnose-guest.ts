@@ -36,9 +36,7 @@ export async function startDiagnosis(request: DiagnosisRequest): Promise<Running
   let ending: { error?: unknown } | null = null
 
   function chartFor(timeframe: DiagnosisTimeframe): Promise<Metrics> {
-    const chart = charts.get(timeframe) ?? readMetrics(request, facts, timeframe)
-    charts.set(timeframe, chart)
-    return chart
+    return charts.getOrInsertComputed(timeframe, () => readMetrics(request, facts, timeframe))
   }
   async function readLoad(): Promise<void> {
     facts.tasks = await readTasks(request, facts)

@@ -77,9 +77,7 @@ function createNetworkReports(cluster: Cluster, clock: Pick<Clock, 'now'>): Netw
 const byCluster = new WeakMap<Cluster, NetworkReports>()
 
 export function networkReportsOf(cluster: Cluster, clock: Pick<Clock, 'now'>): NetworkReports {
-  const reports = byCluster.get(cluster) ?? createNetworkReports(cluster, clock)
-  byCluster.set(cluster, reports)
-  return reports
+  return byCluster.getOrInsertComputed(cluster, () => createNetworkReports(cluster, clock))
 }
 
 export const nodeLinksInput = (cluster: Cluster | null, clock: Pick<Clock, 'now'>): InternalRuleInput['nodeLinks'] =>

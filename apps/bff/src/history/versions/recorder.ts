@@ -65,9 +65,11 @@ export function createSettingsVersionRecorder(deps: Deps): SettingsVersionRecord
   let sweptMs = 0
 
   function knownOf({ record: { id } }: Cluster): Known {
-    const held = known.get(id) ?? { comparedVersions: new Map(), compared: new Map(), taskAt: new Map() }
-    known.set(id, held)
-    return held
+    return known.getOrInsertComputed(id, () => ({
+      comparedVersions: new Map(),
+      compared: new Map(),
+      taskAt: new Map(),
+    }))
   }
 
   async function compare(cluster: Cluster, poller: ClusterPoller, source: SettingsSource) {
@@ -76,8 +78,7 @@ export function createSettingsVersionRecorder(deps: Deps): SettingsVersionRecord
     const { version, read: readings } = source.readings(poller)
     if (parts.get(kind) === version) return
     const unconfirmed = cluster.identities.unconfirmed(poller)
-    const done = compared.get(kind) ?? new Map<string, SettingsReading>()
-    compared.set(kind, done)
+    const done = compared.getOrInsertComputed(kind, () => new Map<string, SettingsReading>())
     const news = [...readings].filter(
       ([target, read]) => done.get(target) !== read && !partial.has(read) && !source.skips?.(read.value),
     )

@@ -20,9 +20,7 @@ export function installCompression(app: FastifyInstance) {
    */
   const kept = new WeakMap<Buffer, Promise<Buffer>>()
   const compressOnce = (bytes: Buffer) => {
-    const known = kept.get(bytes) ?? compress(bytes)
-    kept.set(bytes, known)
-    return known
+    return kept.getOrInsertComputed(bytes, () => compress(bytes))
   }
   app.addHook('onSend', async (request, reply, payload) => {
     if (typeof payload !== 'string' && !Buffer.isBuffer(payload)) return payload

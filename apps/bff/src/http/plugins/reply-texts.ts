@@ -42,8 +42,7 @@ export function installReplyTexts(app: FastifyInstance): void {
     reply.header('content-language', locale)
     const { addTexts } = await import('../texts/add-texts.ts')
     if (typeof payload === 'string') return addTexts(payload, places, locale)
-    const cached = translations.get(payload) ?? {}
-    translations.set(payload, cached)
+    const cached = translations.getOrInsertComputed(payload, () => ({}))
     return (cached[locale] ??= addTexts(payload.toString(), places, locale).then((json) => Buffer.from(json)))
   })
 }

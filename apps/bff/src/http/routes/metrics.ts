@@ -24,8 +24,7 @@ export function installMetricsRoute(
     const clusterView = await requestAuth.readingView(request, request.params.cluster)
     const { view, poller } = clusterView
     await poller.membersNow()
-    const totalsOf = totals.get(poller) ?? createMonotonicCounters()
-    totals.set(poller, totalsOf)
+    const totalsOf = totals.getOrInsertComputed(poller, () => createMonotonicCounters())
     const tests = await runs.restoreTests.ofCluster(registry.get(request.params.cluster))
     const measured = {
       clusterStatus: clusterView.status(),

@@ -6,9 +6,7 @@ import { notificationStrings } from './strings.ts'
 const translators = new Map<Locale, Promise<RuleTranslator>>()
 
 export function notificationTranslator(locale: Locale): Promise<RuleTranslator> {
-  const known = translators.get(locale) ?? createRuleTranslator(locale, notificationStrings[locale])
-  translators.set(locale, known)
-  return known
+  return translators.getOrInsertComputed(locale, () => createRuleTranslator(locale, notificationStrings[locale]))
 }
 
 /** The pieces of which messages about problems and incidents are made, in a target's language. */

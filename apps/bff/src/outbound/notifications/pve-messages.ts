@@ -113,9 +113,7 @@ export async function createPveMessages({ clock, store, sightOf }: Deps): Promis
   for (const { cluster, message } of await store.messages()) messagesOf(cluster).set(message.topic, message)
 
   function messagesOf(cluster: string): Map<string, PveMessage> {
-    const known = held.get(cluster) ?? new Map<string, PveMessage>()
-    held.set(cluster, known)
-    return known
+    return held.getOrInsertComputed(cluster, () => new Map<string, PveMessage>())
   }
 
   async function keep(cluster: string, message: PveMessage) {

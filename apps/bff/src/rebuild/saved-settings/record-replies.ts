@@ -114,8 +114,7 @@ export async function recordReplies(
 
   const get: Reader['get'] = (path, ...args) => {
     const key = savedReplyKey(path, args[0])
-    const reply = asked.get(key) ?? record(key, path, () => pve.get(path, ...args))
-    asked.set(key, reply)
+    const reply = asked.getOrInsertComputed(key, () => record(key, path, () => pve.get(path, ...args)))
     // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the key holds the reply of this very call
     return reply as Promise<never>
   }

@@ -70,15 +70,13 @@ export function createSettingsSaver({ clock, log, clusters, nodeFiles }: Deps): 
   const works = new WeakMap<Cluster, Work>()
 
   function workOf(cluster: Cluster): Work {
-    const work = works.get(cluster) ?? {
+    return works.getOrInsertComputed(cluster, () => ({
       queue: new PQueue({ concurrency: 1 }),
       sinceMs: clock.monotonic(),
       requested: new Map(),
       boots: new Map(),
       retryAtMs: new Map(),
-    }
-    works.set(cluster, work)
-    return work
+    }))
   }
 
   const readerOf = (cluster: Cluster, isPaced: () => boolean): Reader => ({

@@ -121,8 +121,7 @@ export function createUpdatesWatch(clock: Clock): UpdatesWatch {
 
   return (question) => {
     const { cluster, api, mayList } = question
-    const known = clusters.get(cluster) ?? nothingKnown()
-    clusters.set(cluster, known)
+    const known = clusters.getOrInsertComputed(cluster, () => nothingKnown())
     const members = question.nodes.filter(({ ghost }) => !ghost)
     const nodes = members.filter((row) => reachOf(row).isMember && mayList(row.name)).map(({ name }) => name)
     const isDue = dueLists(known, nodes, question).length + dueChangelogs(known, nodes).length > 0

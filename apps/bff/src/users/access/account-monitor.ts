@@ -41,13 +41,11 @@ export function createAccountMonitor(deps: Deps): AccountMonitor {
   const states = new WeakMap<Cluster, State>()
 
   function stateOf(cluster: Cluster): State {
-    const state = states.get(cluster) ?? {
+    return states.getOrInsertComputed(cluster, () => ({
       dueMs: -Infinity,
       checking: Promise.resolve(),
       readPasswordChanges: createPasswordChangeReader(answerMs),
-    }
-    states.set(cluster, state)
-    return state
+    }))
   }
 
   async function check(context: Context) {

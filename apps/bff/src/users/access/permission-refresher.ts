@@ -141,11 +141,14 @@ export function createPermissionRefresher({ clock, log, registry, hub, sessions 
   const shared = new WeakMap<Cluster, { atMs: number; paths: Promise<string | null> }>()
 
   function judgedOf(cluster: Cluster, user: string): Judged {
-    const users = known.get(cluster) ?? new Map<string, Judged>()
-    known.set(cluster, users)
-    const judged = users.get(user) ?? { count: 0, paths: null, isInvalid: false, failedAtMs: -retryMs, busy: null }
-    users.set(user, judged)
-    return judged
+    const users = known.getOrInsertComputed(cluster, () => new Map<string, Judged>())
+    return users.getOrInsertComputed(user, () => ({
+      count: 0,
+      paths: null,
+      isInvalid: false,
+      failedAtMs: -retryMs,
+      busy: null,
+    }))
   }
 
   /**

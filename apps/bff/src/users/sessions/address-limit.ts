@@ -23,8 +23,7 @@ export function createSignInRateLimiter(clock: Pick<Clock, 'monotonic'>): SignIn
       for (const [other, { failures, pending }] of addresses)
         if (pending.size === 0 && recent(failures).length === 0) addresses.delete(other)
     }
-    const state = addresses.get(address) ?? { failures: [], pending: new Set() }
-    addresses.set(address, state)
+    const state = addresses.getOrInsertComputed(address, () => ({ failures: [], pending: new Set() }))
     state.failures = recent(state.failures)
     return state
   }

@@ -117,9 +117,7 @@ export function createRunDriver(deps: ExecutorDeps) {
   }
 
   function turnsOf(cluster: string): PQueue {
-    const queue = turns.get(cluster) ?? new PQueue({ concurrency: 1 })
-    turns.set(cluster, queue)
-    return queue
+    return turns.getOrInsertComputed(cluster, () => new PQueue({ concurrency: 1 }))
   }
 
   /** A child run that needs an offline node is left out: the run must not wait for a node that may never return. */
@@ -145,11 +143,9 @@ export function createRunDriver(deps: ExecutorDeps) {
   /** Readings that the child runs of a batch share, for each user with their own ticket. */
   function sharedOf(parent: number, { cluster, user, actor }: RunOwner): SharedGuests {
     const key = `${parent} ${user}`
-    const known = shared.get(key)
-    if (known) return known
-    const made = createSharedGuests(() => apiOf({ cluster, user, actor }, parent), clock)
-    shared.set(key, made)
-    return made
+    return shared.getOrInsertComputed(key, () =>
+      createSharedGuests(() => apiOf({ cluster, user, actor }, parent), clock),
+    )
   }
 
   function apiOf(owner: RunOwner, run: number) {

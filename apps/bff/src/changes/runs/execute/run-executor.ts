@@ -79,13 +79,8 @@ export function createRunExecutor(deps: ExecutorDeps): RunExecutor {
     !hasRunEnded(record) &&
     (again === 'decided' || (again === 'woken' && record.state !== 'needs-attention'))
 
-  function hold(record: RunRecord, plan: StoredPlan): Held {
-    const known = held.get(record.id)
-    if (known) return known
-    const entry: Held = { record, plan, work: null, again: null, overtaken: new AbortController() }
-    held.set(record.id, entry)
-    return entry
-  }
+  const hold = (record: RunRecord, plan: StoredPlan): Held =>
+    held.getOrInsert(record.id, { record, plan, work: null, again: null, overtaken: new AbortController() })
 
   function release(record: RunRecord) {
     held.delete(record.id)

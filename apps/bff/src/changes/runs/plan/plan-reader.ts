@@ -50,8 +50,7 @@ export async function createPlanReader(
     secrets: opened,
     address: actor.address,
     into(id) {
-      const there = elsewhere.get(id) ?? actor.elsewhere(id)
-      elsewhere.set(id, there)
+      const there = elsewhere.getOrInsertComputed(id, () => actor.elsewhere(id))
       return wayOf(there)
     },
   })

@@ -50,8 +50,7 @@ export function backupReads({ api, clusterView, owner, user }: Deps) {
 
   /** The configuration in a backup; null if PVE cannot or may not show it. */
   async function config({ node, volid }: { node: string; volid: string }): Promise<ConfigValues | null> {
-    const kept = known.get(owner) ?? new Map<string, ConfigValues>()
-    known.set(owner, kept)
+    const kept = known.getOrInsertComputed(owner, () => new Map<string, ConfigValues>())
     const key = `${user} ${volid}`
     const before = kept.get(key)
     if (before) return before

@@ -38,8 +38,7 @@ export const savedSettingsReads = ({
     if (hanging !== null) throw new ReadRefused(`the report of ${node} would wait for ${hanging}, which hangs`)
     const pve: Pick<PveReader, 'get'> = { get: (path, ...[args]) => readPath(api(), path, args) }
     if (options === 'or-earlier') {
-      const memory = memories.get(cluster) ?? createReportMemory(clock)
-      memories.set(cluster, memory)
+      const memory = memories.getOrInsertComputed(cluster, () => createReportMemory(clock))
       return memory(pve, { node, installation: cluster.installations?.of(node)?.id })
     }
     const report = readReport(pve, node)

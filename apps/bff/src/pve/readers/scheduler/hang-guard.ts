@@ -174,8 +174,7 @@ export function createHangGuard(deps: Deps): HangGuard {
       if (!call.slow) return attempt(call)
       const hang = blockerOf(call)
       if (hang) throw new CallPausedError(hang)
-      const queue = queues.get(call.node) ?? new PQueue({ concurrency: 1 })
-      queues.set(call.node, queue)
+      const queue = queues.getOrInsertComputed(call.node, () => new PQueue({ concurrency: 1 }))
       if (!call.own && queue.sizeBy({ priority: 0 }) >= maxWaiting)
         throw new AppError('too-many-requests', `Several slow calls to ${call.node} are already waiting.`, {
           reason: { key: 'node-slow', params: { node: call.node } },
