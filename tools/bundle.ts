@@ -1,6 +1,6 @@
-import { copyFileSync, existsSync, globSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
+import { copyFileSync, existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { shellSourceDirectories } from '../apps/bff/src/channel/shell-sources.ts'
+import { shellFiles } from '../apps/bff/src/channel/shell-files.ts'
 import { escapeNonAscii } from './packaging/escape-non-ascii.ts'
 import './build-web.ts'
 import { packOnlyBundle } from './packaging/npm-ignore.ts'
@@ -61,12 +61,6 @@ await rebuildIfChanged(folder, sources, async (digest) => {
     ['tools/health-check.mjs', 'health-check.mjs'],
   ] as const)
     copyFileSync(join(root, from), join(folder, to))
-  const channel = join(root, 'apps/bff/src/channel')
-  for (const name of shellSourceDirectories) {
-    mkdirSync(join(folder, 'lib', name))
-    for (const file of globSync(`${name}/*.sh`, { cwd: channel }))
-      copyFileSync(join(channel, file), join(folder, 'lib', file))
-  }
   const { version, dependencies }: Record<string, unknown> = JSON.parse(
     readFileSync(join(root, 'package.json'), 'utf8'),
   )
@@ -96,7 +90,14 @@ async function bundle(outDir: string, identity: { hash: string }) {
     // CommonJS modules need `__dirname`.
     define: { __dirname: 'import.meta.dirname', STEWARD_BUILD: JSON.stringify(identity) },
     // `cpu-features` only lets SSH choose a faster cipher, and is never installed.
-    plugins: [{ name: 'ascii', renderChunk: (code) => ({ code: escapeNonAscii(code), map: null }) }],
+    plugins: [
+      { name: 'ascii', renderChunk: (code) => ({ code: escapeNonAscii(code), map: null }) },
+      {
+        name: 'shell-files',
+        load: (id) =>
+          id.endsWith('/channel/shell-files.ts') ? `export const shellFiles = ${JSON.stringify(shellFiles)}` : null,
+      },
+    ],
     resolve: {
       alias: Object.fromEntries(unused.map((name) => [name, join(import.meta.dirname, 'unused-compiler.cjs')])),
     },
