@@ -14,6 +14,8 @@ export type AccountStep = {
 /** `propagate`: the grant also covers everything below the path. */
 export type Grant = { path: string; role: string; propagate: boolean }
 
+const nothing = () => undefined
+
 /** `words` follow `pveum`. The parameters that are not among them become options. */
 function describeCall(
   purpose: PlannedCall['purpose'],
@@ -40,12 +42,12 @@ function unlessGone(error: unknown): undefined {
 
 export const createUserStep = (userid: string, comment: string): AccountStep => ({
   planned: describeCall('create-user', ['POST', '/access/users'], { userid, comment }, ['user', 'add', userid]),
-  run: async (api) => void (await api.call('userCreate', { userid, comment })),
+  run: (api) => api.call('userCreate', { userid, comment }).then(nothing),
 })
 
 export const createPoolStep = (poolid: string, comment: string): AccountStep => ({
   planned: describeCall('create-pool', ['POST', '/pools'], { poolid, comment }, ['pool', 'add', poolid]),
-  run: async (api) => void (await api.callRaw({ method: 'POST', path: '/pools', args: { poolid, comment } })),
+  run: (api) => api.callRaw({ method: 'POST', path: '/pools', args: { poolid, comment } }).then(nothing),
 })
 
 /** A role that somebody has edited could give a new token more than its plan shows. */
@@ -82,7 +84,7 @@ export function extendRoleStep(roleid: string, privs: readonly string[]): Accoun
   const parameters = { append: '1', privs: privs.join() }
   return {
     planned: describeCall('extend-role', ['PUT', `/access/roles/${roleid}`], parameters, ['role', 'modify', roleid]),
-    run: async (api) => void (await api.call('roleUpdate', { roleid, privs: [...privs], append: true })),
+    run: (api) => api.call('roleUpdate', { roleid, privs: [...privs], append: true }).then(nothing),
   }
 }
 
@@ -113,7 +115,7 @@ export function grantStep({ path, role, propagate }: Grant, token: string, user?
   const args = { path, tokens: [token], roles: [role], propagate, ...(user && { users: [user] }) }
   return {
     planned: describeCall('grant-path', ['PUT', '/access/acl'], parameters, ['acl', 'modify', path]),
-    run: async (api) => void (await api.call('aclUpdate', args)),
+    run: (api) => api.call('aclUpdate', args).then(nothing),
   }
 }
 
