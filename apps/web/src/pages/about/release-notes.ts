@@ -10,7 +10,7 @@ const entries = [
       'stepEntryPoints',
       'stepInternalRoutes',
     ],
-    keys: ['newLongHistory'],
+    keys: ['newLongHistory', 'newSaferResume', 'newOwnTokens'],
   },
   {
     version: '0.22.0',
