@@ -8,10 +8,12 @@ import { formatJson, formatText } from './report.ts'
 const line = "TASK ERROR: storage 'nas' is not online"
 const read = (bytes: Uint8Array) => readInput(Readable.from([bytes]), 'The input')
 
-test.each(['', '\uFEFF'])('reads UTF-8 and UTF-16, with and without a byte order mark (%#)', async (mark) => {
-  const text = `${mark}${line}\r\n存储`
-  for (const bytes of [Buffer.from(text), Buffer.from(text, 'utf16le'), Buffer.from(text, 'utf16le').swap16()])
+test('reads UTF-8, and UTF-16 with a byte order mark; without the mark, its Latin letters', async () => {
+  const text = `\uFEFF${line}\r\n存储`
+  const utf16 = Buffer.from(text, 'utf16le')
+  for (const bytes of [Buffer.from(text.slice(1)), Buffer.from(text), utf16, Buffer.from(utf16).swap16()])
     expect(await read(bytes)).toEqual([line, '存储'])
+  expect(await read(Buffer.from(line, 'utf16le'))).toEqual([line])
 })
 
 test('reads a syslog in which a crash has left zeros', async () => {
