@@ -9,7 +9,7 @@ const layers: Readonly<Record<string, string>> = {
     < pve backups/catalog backups/readers backups/results rebuild/installations
     < tokens < clusters health history backups rebuild/saved-settings updates/nodes < users < channel
     < changes updates backups/restore-tests backups/token.ts boards/account.ts boards/tokens.ts
-      boards/replaced-guests.ts < power
+      boards/replaced-guests.ts < power membership
     < wiring/run-services.ts < boards rebuild update-tasks < outbound < demo < http routes < wiring *`,
   'packages/runbooks/src': `* generated messages channel reader form ways-out < shared < effects < engine < resource
     < storage < backup-job < backup-file < replication < cloud-init ha < guest < hardware < settings < template < new-guest

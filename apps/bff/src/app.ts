@@ -1,6 +1,6 @@
 import type { FastifyInstance } from 'fastify'
 import { createReinstallFollower } from './rebuild/reinstalled/follower.ts'
-import { followNodeAddress } from './changes/runs/execute/follow-address.ts'
+import { followNodeAddress } from './membership/follow-address.ts'
 import { installPlugins } from './http/plugins/install.ts'
 import { installStaticWeb } from './http/plugins/static-web.ts'
 import { installRoutes } from './http/routes/install.ts'

@@ -4,7 +4,7 @@ import { useLocale, useT } from '../messages/index.ts'
 import { UntrustedText, StatusLabel } from '../ui/index.ts'
 import type { StateDisplay } from './guest-state.ts'
 import { nodeStateDisplay } from './node-state.ts'
-import { useGuestState } from './shutdown.ts'
+import { useGuestState } from './shutdown/shutdown.ts'
 import { taskStateDisplay } from './task-state.ts'
 import type { GuestRow, NodeRow, TaskRow } from '@steward/contracts'
 

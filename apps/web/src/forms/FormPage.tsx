@@ -9,8 +9,8 @@ import { Button, ButtonLink, cx, FormBar, Icon, sanitizeInlineName, Loading, Pag
 import { DraftList } from './DraftList.tsx'
 import { FormField } from './fields/FormField.tsx'
 import { rememberChoices } from './fields/remembered-choices.ts'
-import { guestCreatingRunbooks } from './new-guests.ts'
-import { NewGuestsPreview } from './NewGuestsPreview.tsx'
+import { guestCreatingRunbooks } from './new-guests/new-guests.ts'
+import { NewGuestsPreview } from './new-guests/NewGuestsPreview.tsx'
 import { NewJobPreview } from './NewJobPreview.tsx'
 import { StepList } from './StepList.tsx'
 import { isAdvancedField, summarizeCollapsedFields } from './summarize-values.ts'
@@ -20,7 +20,7 @@ import { type ListedStep, useFormSteps } from './use-form-steps.ts'
 import { type FormStart, type RunFormState, useRunForm } from './use-run-form.ts'
 import { planStep, useStepNavigation } from './use-step-navigation.ts'
 import { ValuesSummary } from './ValuesSummary.tsx'
-import { VmSources } from './VmSources.tsx'
+import { VmSources } from './new-guests/VmSources.tsx'
 
 type Props = FormStart & {
   /** The last step: the plan for the entered values. `onStarted` is called once it runs. */

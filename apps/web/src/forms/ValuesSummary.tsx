@@ -3,7 +3,7 @@ import type { FormContext } from '@steward/runbooks/forms'
 import { formatNameList } from '../cluster/index.ts'
 import { useT } from '../messages/index.ts'
 import { translateRunMessage } from '../runs/index.ts'
-import { plannedClonesOf } from './new-guests.ts'
+import { plannedClonesOf } from './new-guests/new-guests.ts'
 import { summarizeStep } from './summarize-values.ts'
 import type { ListedStep } from './use-form-steps.ts'
 

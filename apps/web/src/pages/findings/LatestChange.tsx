@@ -12,9 +12,9 @@ import {
   useFreshVersionsQuery,
   useVersionedObjectLabels,
 } from '../../versions/index.ts'
-import { NetworkApplied } from './NetworkApplied.tsx'
+import { NetworkApplied } from './network-change/NetworkApplied.tsx'
 import { settingsSubjectOf } from './settings-subject.ts'
-import { unreachableNodeOf, useNetworkChange } from './use-network-change.ts'
+import { unreachableNodeOf, useNetworkChange } from './network-change/use-network-change.ts'
 
 const day = 86_400
 

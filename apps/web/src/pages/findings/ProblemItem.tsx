@@ -7,12 +7,12 @@ import { paths } from '../../routes/index.ts'
 import { Badge, Button, ButtonLink, HeadlineClauses, WithHelpStrings, Loading } from '../../ui/index.ts'
 import { FindingFrame } from './FindingFrame.tsx'
 import { MarkSeenButton } from './MarkSeenButton.tsx'
-import { NetworkApplied } from './NetworkApplied.tsx'
+import { NetworkApplied } from './network-change/NetworkApplied.tsx'
 import { ProblemAge } from './ProblemAge.tsx'
 import { ProblemFixButton } from './ProblemFixButton.tsx'
 import { ProblemMenu } from './ProblemMenu.tsx'
 import { useNamedProblem } from './use-guest-names.ts'
-import { unreachableNodeOf } from './use-network-change.ts'
+import { unreachableNodeOf } from './network-change/use-network-change.ts'
 
 const loadDetails = () => import('./details/FindingDetails.tsx')
 const FindingDetails = lazy(async () => ({ default: (await loadDetails()).FindingDetails }))

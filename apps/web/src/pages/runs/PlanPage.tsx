@@ -39,7 +39,9 @@ import { SavePointOffer } from './SavePointOffer.tsx'
 import { useRunOfHistoryEntry } from './started-here.ts'
 import { StartedAlready } from './StartedAlready.tsx'
 
-const ApplicationPlan = lazy(async () => ({ default: (await import('./ApplicationPlan.tsx')).ApplicationPlan }))
+const ApplicationPlan = lazy(async () => ({
+  default: (await import('./applications/ApplicationPlan.tsx')).ApplicationPlan,
+}))
 
 export function PlanPage() {
   return (

@@ -27,8 +27,10 @@ import { RunProgressLine } from './RunProgressLine.tsx'
 
 const RebuildRun = lazy(async () => ({ default: (await import('./rebuild/RebuildRun.tsx')).RebuildRun }))
 const ShutdownRun = lazy(async () => ({ default: (await import('./ShutdownRun.tsx')).ShutdownRun }))
-const AttachmentRun = lazy(async () => ({ default: (await import('./AttachmentRun.tsx')).AttachmentRun }))
-const ApplicationRun = lazy(async () => ({ default: (await import('./ApplicationRun.tsx')).ApplicationRun }))
+const AttachmentRun = lazy(async () => ({ default: (await import('./attachments/AttachmentRun.tsx')).AttachmentRun }))
+const ApplicationRun = lazy(async () => ({
+  default: (await import('./applications/ApplicationRun.tsx')).ApplicationRun,
+}))
 const UpdateOfRun = lazy(() => import('../guest-updates/index.ts').then((module) => ({ default: module.UpdateOfRun })))
 
 /** The polling interval: a fallback in case the live stream is lost. */

@@ -4,7 +4,7 @@ import type { RunStore } from '../../../data/store/tables/runs.ts'
 import type { Cluster } from '../../../clusters/cluster.ts'
 import type { ConnectionService } from '../../../clusters/connections/service.ts'
 import type { SshAccessService } from '../../../channel/service.ts'
-import { confirmWebPage } from '../confirm-web-page.ts'
+import { confirmWebPage } from '../../../health/web-checks/confirm-web-page.ts'
 import { readingsOutdatedBy, readingsRepairedBy } from './outdated-readings.ts'
 import type { Repair } from '../../../health/problems/recent-repairs.ts'
 

@@ -2,7 +2,7 @@ import type { FindingRow } from '@steward/contracts'
 import { SavePointsOnStorage } from '../../../runs/index.ts'
 import { PrecedingChanges } from '../../../versions/index.ts'
 import { settingsSubjectOf } from '../settings-subject.ts'
-import { unreachableNodeOf, useNetworkChange } from '../use-network-change.ts'
+import { unreachableNodeOf, useNetworkChange } from '../network-change/use-network-change.ts'
 
 const lacksSpace = /^storage-(filling|full-soon)$/
 

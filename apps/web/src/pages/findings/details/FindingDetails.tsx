@@ -15,14 +15,14 @@ import { RepairButtons } from '../../../repairs/index.ts'
 import { paths } from '../../../routes/index.ts'
 import { runLabel, useOfferedRunbooks } from '../../../runs/index.ts'
 import { ButtonLink, GuideCard, Notice, StatusListItem, StatusList, UntrustedText } from '../../../ui/index.ts'
-import { BackupLinks } from './BackupLinks.tsx'
+import { BackupLinks } from '../restore/BackupLinks.tsx'
 import { FindingCauses } from './FindingCauses.tsx'
 import { FindingEvidence } from '../evidence/FindingEvidence.tsx'
 import { LogLinks } from './LogLinks.tsx'
 import { ServiceLinks } from './ServiceLinks.tsx'
 import { SubjectLink } from './SubjectLink.tsx'
 import { useWithGuestNames } from '../use-guest-names.ts'
-import { unreachableNodeOf, useNetworkChange } from '../use-network-change.ts'
+import { unreachableNodeOf, useNetworkChange } from '../network-change/use-network-change.ts'
 
 /** The expanded content of a finding: its details, effects, preceding changes, guide and evidence. */
 export function FindingDetails({ row, all }: { row: FindingRow; all: readonly FindingRow[] }) {

@@ -1,11 +1,11 @@
 // @vitest-environment happy-dom
 import { act, screen } from '@testing-library/react'
 import { expect, onTestFinished, test, vi } from 'vitest'
-import { queryClient } from '../../api/index.ts'
-import { ClusterContext } from '../../cluster/index.ts'
-import { loadRunStrings } from '../../messages/index.ts'
-import { renderPage } from '../../testing/render-page.tsx'
-import { applicationQuery } from '../applications/index.ts'
+import { queryClient } from '../../../api/index.ts'
+import { ClusterContext } from '../../../cluster/index.ts'
+import { loadRunStrings } from '../../../messages/index.ts'
+import { renderPage } from '../../../testing/render-page.tsx'
+import { applicationQuery } from '../../applications/index.ts'
 import { ApplicationRun } from './ApplicationRun.tsx'
 
 const fullMinute = 1_800_000_000

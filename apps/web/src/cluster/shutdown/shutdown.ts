@@ -1,10 +1,10 @@
 import { forceStopOfferSec, type GuestRow, type TaskRow } from '@steward/contracts'
 import { guestVerdict } from '@steward/verdicts'
-import { useTimeDerivedValue } from '../api/index.ts'
-import { type T, useT } from '../messages/index.ts'
-import { useFindingsBySubject } from './findings-by-subject.ts'
-import { guestStateDisplay, type StateDisplay } from './guest-state.ts'
-import { useTasks } from './use-rows.ts'
+import { useTimeDerivedValue } from '../../api/index.ts'
+import { type T, useT } from '../../messages/index.ts'
+import { useFindingsBySubject } from '../findings-by-subject.ts'
+import { guestStateDisplay, type StateDisplay } from '../guest-state.ts'
+import { useTasks } from '../use-rows.ts'
 
 const waits = /^(qm|vz)(shutdown|reboot)$/
 

@@ -1,10 +1,10 @@
 import { Link } from '@tanstack/react-router'
-import { useClusterId } from '../../cluster/index.ts'
-import { formatClock } from '../../format/index.ts'
-import { useT } from '../../messages/index.ts'
-import { paths } from '../../routes/index.ts'
-import { runLabel } from '../../runs/index.ts'
-import { sanitizeInlineName, Notice } from '../../ui/index.ts'
+import { useClusterId } from '../../../cluster/index.ts'
+import { formatClock } from '../../../format/index.ts'
+import { useT } from '../../../messages/index.ts'
+import { paths } from '../../../routes/index.ts'
+import { runLabel } from '../../../runs/index.ts'
+import { sanitizeInlineName, Notice } from '../../../ui/index.ts'
 import { useNetworkChange } from './use-network-change.ts'
 
 /** A network change that has cut a node off is in no version, because the node can no longer be read. */

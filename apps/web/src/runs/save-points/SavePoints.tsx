@@ -1,16 +1,25 @@
 import type { SavedGuest, SavePointRow } from '@steward/contracts'
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
-import { api, toApiError, useNow, useSession } from '../api/index.ts'
-import { ErrorNotice, useClusterId } from '../cluster/index.ts'
-import { formatDateTime } from '../format/index.ts'
-import { useLocale, useT } from '../messages/index.ts'
-import { paths } from '../routes/index.ts'
-import { Button, ButtonLink, Entries, Entry, UntrustedText, WithRunStrings, Section, StatusLabel } from '../ui/index.ts'
-import { toPlanSearch } from './run-request.ts'
-import { isRunFinished } from './run-states.ts'
-import { startOrConfirm } from './start-or-confirm.ts'
-import { useOfferedRunbooks, useRuns } from './use-runs.ts'
+import { api, toApiError, useNow, useSession } from '../../api/index.ts'
+import { ErrorNotice, useClusterId } from '../../cluster/index.ts'
+import { formatDateTime } from '../../format/index.ts'
+import { useLocale, useT } from '../../messages/index.ts'
+import { paths } from '../../routes/index.ts'
+import {
+  Button,
+  ButtonLink,
+  Entries,
+  Entry,
+  UntrustedText,
+  WithRunStrings,
+  Section,
+  StatusLabel,
+} from '../../ui/index.ts'
+import { toPlanSearch } from '../run-request.ts'
+import { isRunFinished } from '../run-states.ts'
+import { startOrConfirm } from '../start-or-confirm.ts'
+import { useOfferedRunbooks, useRuns } from '../use-runs.ts'
 
 /** The cluster's save points, refetched when one is created, used or removed. */
 function useSavePoints() {

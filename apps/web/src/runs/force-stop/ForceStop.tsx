@@ -1,10 +1,10 @@
-import { useNow, useSession } from '../api/index.ts'
-import { useClusterId, useOverdueShutdown } from '../cluster/index.ts'
-import { formatDuration } from '../format/index.ts'
-import { useLocale, useT } from '../messages/index.ts'
-import { Button, WithRunStrings, StatusLabel } from '../ui/index.ts'
-import { confirmRun } from './run-host-state.ts'
-import { useOfferedRunbooks } from './use-runs.ts'
+import { useNow, useSession } from '../../api/index.ts'
+import { useClusterId, useOverdueShutdown } from '../../cluster/index.ts'
+import { formatDuration } from '../../format/index.ts'
+import { useLocale, useT } from '../../messages/index.ts'
+import { Button, WithRunStrings, StatusLabel } from '../../ui/index.ts'
+import { confirmRun } from '../run-host-state.ts'
+import { useOfferedRunbooks } from '../use-runs.ts'
 
 /** Offers to force a stop on the page of a hanging shutdown task. Hidden while the guest may still shut down. */
 export function ForceStop({ guest }: { guest: string }) {

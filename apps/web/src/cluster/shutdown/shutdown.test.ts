@@ -1,7 +1,7 @@
 import type { TaskRow } from '@steward/contracts'
 import { guestRow } from '@steward/contracts/testing'
 import { expect, test } from 'vitest'
-import { loadStartupStrings } from '../messages/index.ts'
+import { loadStartupStrings } from '../../messages/index.ts'
 import { pendingShutdownTaskOf, stateDuringShutdown } from './shutdown.ts'
 
 const t = await loadStartupStrings('en')

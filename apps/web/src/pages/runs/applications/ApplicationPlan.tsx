@@ -1,13 +1,13 @@
 import { type ApplicationPlan as Summary, propertiesOf, type RunPlan } from '@steward/contracts'
 import { useRouter } from '@tanstack/react-router'
 import type { ReactNode } from 'react'
-import { useClusterId } from '../../cluster/index.ts'
-import { useT } from '../../messages/index.ts'
-import { paths, useUrlSearch } from '../../routes/index.ts'
-import { Checks, isPassed, PlanNotes, type PlanView, type RunRequest, StartBar } from '../../runs/index.ts'
-import { Button, ButtonLink, Notice, PageHead, sanitizeInlineName } from '../../ui/index.ts'
-import { ApplicationPlanColumns, OnFailureChoice, planLeadOf, scheduleLink } from '../applications/index.ts'
-import { RunCrumbs } from './RunCrumbs.tsx'
+import { useClusterId } from '../../../cluster/index.ts'
+import { useT } from '../../../messages/index.ts'
+import { paths, useUrlSearch } from '../../../routes/index.ts'
+import { Checks, isPassed, PlanNotes, type PlanView, type RunRequest, StartBar } from '../../../runs/index.ts'
+import { Button, ButtonLink, Notice, PageHead, sanitizeInlineName } from '../../../ui/index.ts'
+import { ApplicationPlanColumns, OnFailureChoice, planLeadOf, scheduleLink } from '../../applications/index.ts'
+import { RunCrumbs } from '../RunCrumbs.tsx'
 
 type Props = { view: PlanView; plan: RunPlan; summary: Summary; runRequest: RunRequest; details: ReactNode }
 

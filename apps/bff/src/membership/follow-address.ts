@@ -1,7 +1,7 @@
 import { findRunbook, outputLookupFor, type RunRecord } from '@steward/runbooks'
-import type { ClusterRegistry } from '../../../clusters/registry.ts'
-import type { ConnectionService } from '../../../clusters/connections/service.ts'
-import type { SshAccessService } from '../../../channel/service.ts'
+import type { ClusterRegistry } from '../clusters/registry.ts'
+import type { ConnectionService } from '../clusters/connections/service.ts'
+import type { SshAccessService } from '../channel/service.ts'
 
 type Deps = {
   registry: Pick<ClusterRegistry, 'find'>

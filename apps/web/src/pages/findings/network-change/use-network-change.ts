@@ -1,6 +1,6 @@
 import type { FindingRow } from '@steward/contracts'
-import { useNow } from '../../api/index.ts'
-import { useRuns } from '../../runs/index.ts'
+import { useNow } from '../../../api/index.ts'
+import { useRuns } from '../../../runs/index.ts'
 
 const unreachableRules = new Set([
   'node-offline',

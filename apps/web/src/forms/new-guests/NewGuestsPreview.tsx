@@ -1,13 +1,13 @@
 import type { NodeRow } from '@steward/contracts'
 import type { FormContext, RunForm } from '@steward/runbooks/forms'
 import { useId } from 'react'
-import { formatSize } from '../format/index.ts'
-import { useT } from '../messages/index.ts'
-import { Checks } from '../runs/index.ts'
-import { cx, sanitizeInlineName, UntrustedText } from '../ui/index.ts'
-import { LiveChecks } from './LiveChecks.tsx'
+import { formatSize } from '../../format/index.ts'
+import { useT } from '../../messages/index.ts'
+import { Checks } from '../../runs/index.ts'
+import { cx, sanitizeInlineName, UntrustedText } from '../../ui/index.ts'
+import { LiveChecks } from '../LiveChecks.tsx'
 import { type NewGuest, newGuestsOf, plannedClonesOf } from './new-guests.ts'
-import { useLivePlan } from './use-live-plan.ts'
+import { useLivePlan } from '../use-live-plan.ts'
 
 const maxShown = 5
 

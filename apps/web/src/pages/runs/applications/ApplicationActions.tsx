@@ -9,7 +9,7 @@ import { paths } from '../../../routes/index.ts'
 import { startIfHarmless, toPlanSearch, translateRunMessage, useOfferedRunbooks } from '../../../runs/index.ts'
 import { Button, buttonClass, ButtonLink, CopyButton, Icon, Menu } from '../../../ui/index.ts'
 import { reportOf, scheduleLink, type UpdateStory, type Verdict, versionsOf } from '../../applications/index.ts'
-import { linkToNextRun } from './next-runs.ts'
+import { linkToNextRun } from '../result/next-runs.ts'
 
 /** The ways back from an update: the `whole` guest, or the `images` alone. */
 export function useWaysBack(run: RunReply, application?: ApplicationDetails, record?: ApplicationUpdateRecord) {

@@ -1,9 +1,9 @@
 import type { FormContext } from '@steward/runbooks/forms'
-import { useClusterId } from '../cluster/index.ts'
-import { useT } from '../messages/index.ts'
-import { paths } from '../routes/index.ts'
-import { translateRunMessage, useOfferedRunbooks } from '../runs/index.ts'
-import { ButtonLink } from '../ui/index.ts'
+import { useClusterId } from '../../cluster/index.ts'
+import { useT } from '../../messages/index.ts'
+import { paths } from '../../routes/index.ts'
+import { translateRunMessage, useOfferedRunbooks } from '../../runs/index.ts'
+import { ButtonLink } from '../../ui/index.ts'
 
 /** The sources of a new VM that need no installer. They are another runbook's, whose form gets the typed name. */
 export function VmSources({ about: { typed } }: { about: FormContext }) {
