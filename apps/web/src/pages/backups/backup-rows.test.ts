@@ -136,7 +136,8 @@ test('an edit sends only what was changed', () => {
   expect(toEditInput('nas', before, { ...before, retention: 'own', selection: 'all' })).toEqual({
     id: 'nas',
     allExcept: [],
-    keep: { 'keep-last': 3 },
+    retention: 'own',
+    'keep-last': 3,
   })
 })
 

@@ -39,7 +39,7 @@ test('a reset after a hanging card ends when its offloading is turned off', () =
     })
   expect(turnedOffAt(now - 9000)[0]?.explanation?.repairs).toMatchObject([
     { input: { node: 'alder', card: 'eno1' } },
-    { path: 'quorum' },
+    { path: 'cluster/quorum' },
   ])
   expect(turnedOffAt(now)).toEqual([])
 })
