@@ -12,6 +12,7 @@ import { resourceCatalog } from './generate/resource-catalog.ts'
 import { inlineCode, generatedPage, markdownTable } from './generate/markdown.ts'
 import { pveWrites } from './generate/pve-writes.ts'
 import { releaseNotesPage } from './generate/release-notes-page.ts'
+import { ruleTraitsModule } from './generate/rule-traits.ts'
 import { rulesPage } from './generate/rules-page.ts'
 import { runbookInputs } from './generate/runbook-inputs.ts'
 import { textPlaces } from './generate/text-places.ts'
@@ -120,6 +121,7 @@ function ruleIndex(): string {
   ].join('\n')
 }
 put(join(root, 'packages/diagnostics/src/rules/index.ts'), ruleIndex())
+put(join(root, 'packages/contracts/src/generated/rule-traits.ts'), await ruleTraitsModule())
 put(join(root, 'packages/contracts/src/generated/runbooks.ts'), runbookInputs())
 put(join(root, 'packages/contracts/src/generated/resources.ts'), resourceCatalog())
 put(join(root, 'packages/contracts/src/generated/text-places.ts'), textPlaces())

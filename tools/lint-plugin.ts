@@ -1,4 +1,5 @@
 import { everyRule } from './lint-every.ts'
+import { featureIdsRule } from './lint-feature-ids.ts'
 import { layersRule } from './lint-layers.ts'
 import { nodeStateRule } from './lint-node-state.ts'
 import { storageStateRule } from './lint-storage-state.ts'
@@ -9,6 +10,7 @@ export default {
   meta: { name: 'steward' },
   rules: {
     every: everyRule,
+    'feature-ids': featureIdsRule,
     layers: layersRule,
     'node-state': nodeStateRule,
     'storage-state': storageStateRule,

@@ -1,22 +1,19 @@
 import { propertiesOf, traitsOf } from '@steward/contracts'
-import { changesMembership, nodesJoinedByRun, type RunRecord } from '@steward/runbooks'
-import type { SshAccessService } from './channel/service.ts'
+import { changesMembership, nodesJoinedByRun, type RunRecord, hasRunEnded } from '@steward/runbooks'
 import type { Runs } from './wiring/run-services.ts'
 import { followNodeAddress } from './membership/follow-address.ts'
 import { refreshAfterRun } from './changes/runs/execute/refresh-after.ts'
 import type { ClusterRegistry } from './clusters/registry.ts'
-import type { ConnectionService } from './clusters/connections/service.ts'
 import type { SettingsVersionRecorder, VersionedObjectSelector } from './history/versions/recorder.ts'
 import { settingsChangedByRun } from './history/versions/related.ts'
 import type { Log } from './runtime/log.ts'
 import type { Cluster } from './clusters/cluster.ts'
+import { runFollowers, type FollowerDeps } from './run-followers.ts'
 
-type Deps = {
+type Deps = FollowerDeps & {
   log: Log
   runs: Runs
   registry: ClusterRegistry
-  connections: ConnectionService
-  channel: SshAccessService
   versionKeeper: SettingsVersionRecorder
 }
 
@@ -25,6 +22,13 @@ export function followRuns({ log, runs, registry, connections, channel, versionK
   const takeIn = async (run: RunRecord) => {
     for (const joined of nodesJoinedByRun(run)) await connections.takeIn(run.cluster, joined, run)
     await followNodeAddress(run, { registry, channel, connections })
+  }
+  async function follow(run: RunRecord, cluster: Cluster) {
+    const { onSettled, onStopped } = runFollowers[run.runbook] ?? {}
+    if (onSettled) await onSettled(run, cluster, { channel, connections })
+    if (!hasRunEnded(run) && run.state !== 'needs-attention') return
+    if (onStopped) await onStopped(run, cluster, { channel, connections })
+    await refreshAfterRun(run, cluster, runs.store)
   }
   const progressOf = new WeakMap<RunRecord, string>()
   function readSettings(run: RunRecord, isBefore = false) {
@@ -54,7 +58,7 @@ export function followRuns({ log, runs, registry, connections, channel, versionK
     const cluster = registry.find(run.cluster)
     if (changesMembership(run)) cluster?.wake()
     if (cluster)
-      refreshAfterRun(run, cluster, { store: runs.store, channel, connections }).catch((error: unknown) => {
+      follow(run, cluster).catch((error: unknown) => {
         log.warn({ err: error, run: run.id }, 'the state after a change could not be applied')
       })
     takeIn(run).catch((error: unknown) => {

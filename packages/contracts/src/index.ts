@@ -22,7 +22,7 @@ export * from './upgrade.ts'
 export * from './text-file.ts'
 export * from './versions.ts'
 export type * from './replies/index.ts'
-export { uncheckedRequest, type InputOf, type RunbookId, type RunRequest } from './run-request.ts'
+export { uncheckedRequest, type ByRunbook, type InputOf, type RunbookId, type RunRequest } from './run-request.ts'
 export { updateTimeline } from './guest-update-timeline.ts'
 export { isUrgentProblem, problemRankOf } from './problem-rank.ts'
 export { keptDescription, keptNotes } from './expiring.ts'
@@ -30,7 +30,15 @@ export type { PlannedGuest } from './planned-guest.ts'
 export { forecastUsage } from './space.ts'
 export * from './resource-kinds.ts'
 export { propertiesOf, textPropertiesOf } from './properties.ts'
-export { consultedRunbooks, traitsOf, type ConsultedRunbookId, type RunbookTraits } from './runbook-traits.ts'
+export type { RuleTraits } from './rule-trait-types.ts'
+export { ruleTraitsOf } from './rule-traits.ts'
+export {
+  consultedRunbooks,
+  runbookIds,
+  traitsOf,
+  type ConsultedRunbookId,
+  type RunbookTraits,
+} from './runbook-traits.ts'
 export { isOwnHolder } from './own-accounts.ts'
 export * from './ssh-setup.ts'
 export type { AttachmentOptionsRequest } from './attachments.ts'

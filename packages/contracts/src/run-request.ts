@@ -3,6 +3,9 @@ import type { RunbookInputs } from './generated/runbooks.ts'
 export type RunbookId = keyof RunbookInputs
 export type InputOf<Id extends RunbookId> = RunbookInputs[Id]
 
+/** A table in which features register what they add to general code. */
+export type ByRunbook<Entry> = { readonly [Id in RunbookId]?: Entry }
+
 /** A runbook with an input that matches it. */
 export type RunRequest = { [Id in RunbookId]: { runbook: Id; input: InputOf<Id> } }[RunbookId]
 

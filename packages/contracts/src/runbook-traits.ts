@@ -3,6 +3,8 @@ import type { RunbookId } from './run-request.ts'
 export type RunbookTraits = {
   /** The navigation item of its form, plan and result. */
   section: 'guests' | 'templates' | 'nodes' | 'storage' | 'cluster' | 'backups' | 'updates' | 'notifications'
+  /** The navigation item of its result, if that is found elsewhere. */
+  resultSection?: RunbookTraits['section']
   /** The tab of its guest, node or cluster that shows what it changes. */
   tab?: 'disks' | 'network' | 'firewall' | 'users' | 'ha' | 'power' | 'options'
   /** The kind of its result, if pages or the server treat that differently. */
@@ -24,8 +26,16 @@ export type RunbookTraits = {
     | 'disk-space'
     /** A share, directory or device, with its test. */
     | 'attachment'
-  /** What it destroys is in a backup of the guest, unlike a detached disk or a snapshot. */
-  backupSaves?: true
+  /** What becomes of all data of its guest. A backup saves that, unlike a detached disk or a snapshot. */
+  guestData?: 'removed' | 'reverted'
+  /** It affects whole nodes, the cluster or many guests, so its plan offers to try it on a copy. */
+  isWide?: true
+  /** It changes how the members reach each other, which an offline node misses. */
+  editsCorosync?: true
+  /** It ends with an API token's secret, which only its actor can fetch, and only for an hour. */
+  makesToken?: true
+  /** It removes the permission with the input's `id`. As a clean-up, it ends a share. */
+  endsAccess?: true
   /** Steward looks its finished runs up, so the limit on the history does not remove them. */
   isConsulted?: true
 }
@@ -33,14 +43,14 @@ export type RunbookTraits = {
 /** Kept apart from the runbooks, which the first page does not load. A runbook without a row does not compile. */
 const traits = {
   'access-put-back': { section: 'cluster', result: 'former-values' },
-  'api-token-create': { section: 'cluster', tab: 'users', result: 'sign-in' },
+  'api-token-create': { section: 'cluster', tab: 'users', result: 'sign-in', makesToken: true },
   'api-token-edit': { section: 'cluster', tab: 'users' },
-  'api-token-regenerate': { section: 'cluster', tab: 'users', result: 'sign-in' },
+  'api-token-regenerate': { section: 'cluster', tab: 'users', result: 'sign-in', makesToken: true },
   'api-token-remove': { section: 'cluster', tab: 'users' },
   'application-keep': { section: 'updates', result: 'application' },
   'application-recheck': { section: 'updates', result: 'application' },
   'application-restart': { section: 'guests' },
-  'application-rollback': { section: 'updates', result: 'application', backupSaves: true },
+  'application-rollback': { section: 'updates', result: 'application', guestData: 'reverted' },
   'application-update': { section: 'updates', result: 'application' },
   'backup-delete': { section: 'backups' },
   'backup-job-add-guest': { section: 'backups' },
@@ -56,19 +66,19 @@ const traits = {
   'backup-restore': { section: 'backups', isConsulted: true },
   'backup-tmpdir': { section: 'backups' },
   'certificate-renew': { section: 'nodes' },
-  'cluster-create': { section: 'cluster' },
-  'cluster-expected': { section: 'cluster' },
-  'cluster-join': { section: 'cluster', isConsulted: true },
-  'cluster-shutdown': { section: 'cluster', tab: 'power' },
-  'cluster-update': { section: 'updates' },
+  'cluster-create': { section: 'cluster', isWide: true },
+  'cluster-expected': { section: 'cluster', isWide: true },
+  'cluster-join': { section: 'cluster', isConsulted: true, isWide: true, editsCorosync: true },
+  'cluster-shutdown': { section: 'cluster', tab: 'power', isWide: true },
+  'cluster-update': { section: 'updates', isWide: true },
   'cluster-wake': { section: 'cluster' },
   'container-clone-keys': { section: 'guests' },
   'container-create': { section: 'guests' },
   'container-fsck': { section: 'guests' },
   'container-hand-over': { section: 'guests' },
   'container-unprivileged': { section: 'guests' },
-  'corosync-edit': { section: 'cluster' },
-  'corosync-repair': { section: 'cluster' },
+  'corosync-edit': { section: 'cluster', isWide: true, editsCorosync: true },
+  'corosync-repair': { section: 'cluster', isWide: true },
   'datacenter-options': { section: 'cluster', tab: 'options' },
   'disk-import': { section: 'guests' },
   'disk-make-bootable': { section: 'nodes', tab: 'disks' },
@@ -104,7 +114,7 @@ const traits = {
   'guest-cd': { section: 'guests' },
   'guest-clear-lock': { section: 'guests' },
   'guest-clone': { section: 'guests' },
-  'guest-clones': { section: 'templates' },
+  'guest-clones': { section: 'templates', resultSection: 'guests' },
   'guest-cloudinit': { section: 'guests' },
   'guest-cloudinit-custom': { section: 'guests' },
   'guest-cloudinit-move': { section: 'guests' },
@@ -112,7 +122,7 @@ const traits = {
   'guest-config': { section: 'guests', result: 'guest-setting' },
   'guest-container-device': { section: 'guests', result: 'guest-setting' },
   'guest-cpu-limit': { section: 'guests', result: 'guest-setting' },
-  'guest-delete': { section: 'guests', backupSaves: true },
+  'guest-delete': { section: 'guests', guestData: 'removed' },
   'guest-device-add': { section: 'guests' },
   'guest-device-remove': { section: 'guests' },
   'guest-discard': { section: 'guests' },
@@ -143,9 +153,9 @@ const traits = {
   'guest-repair-network': { section: 'guests' },
   'guest-repair-start': { section: 'guests' },
   'guest-rescue': { section: 'guests' },
-  'guest-restore': { section: 'guests', backupSaves: true, isConsulted: true },
+  'guest-restore': { section: 'guests', guestData: 'reverted', isConsulted: true },
   'guest-restore-elsewhere': { section: 'guests', result: 'recovered-guest' },
-  'guest-rollback': { section: 'guests', backupSaves: true },
+  'guest-rollback': { section: 'guests', guestData: 'reverted' },
   'guest-secure-boot-certificates': { section: 'guests' },
   'guest-share': { section: 'guests', tab: 'users', result: 'sign-in' },
   'guest-snapshot': { section: 'guests' },
@@ -177,7 +187,7 @@ const traits = {
   'ha-rule-remove': { section: 'cluster', tab: 'ha' },
   'jobs-resume': { section: 'backups' },
   'journal-access': { section: 'cluster' },
-  many: { section: 'guests', result: 'each-guest' },
+  many: { section: 'guests', result: 'each-guest', isWide: true },
   'network-apply': { section: 'nodes', tab: 'network' },
   'network-bond': { section: 'nodes', tab: 'network' },
   'network-bridge': { section: 'nodes', tab: 'network' },
@@ -191,38 +201,38 @@ const traits = {
   'network-vlan': { section: 'nodes', tab: 'network' },
   'node-address': { section: 'nodes' },
   'node-dns': { section: 'nodes' },
-  'node-empty': { section: 'nodes' },
+  'node-empty': { section: 'nodes', isWide: true },
   'node-end-task': { section: 'nodes' },
   'node-folder-remove': { section: 'nodes' },
   'node-free-repositories': { section: 'nodes' },
   'node-hosts': { section: 'nodes' },
   'node-maintenance': { section: 'nodes' },
   'node-notes': { section: 'nodes' },
-  'node-power': { section: 'nodes' },
+  'node-power': { section: 'nodes', isWide: true },
   'node-rebuild': { section: 'nodes', isConsulted: true },
   'node-refill': { section: 'nodes' },
-  'node-remove': { section: 'nodes' },
-  'node-retire': { section: 'nodes' },
+  'node-remove': { section: 'nodes', isWide: true, editsCorosync: true },
+  'node-retire': { section: 'nodes', isWide: true },
   'node-start-delay': { section: 'nodes' },
   'node-start-elsewhere': { section: 'nodes', result: 'recovered-guest' },
   'node-start-service': { section: 'nodes' },
   'node-time-sync': { section: 'nodes' },
   'node-time-zone': { section: 'nodes' },
-  'node-update': { section: 'updates' },
+  'node-update': { section: 'updates', isWide: true },
   'node-wake': { section: 'nodes' },
-  'nodes-and-guests-update': { section: 'updates' },
+  'nodes-and-guests-update': { section: 'updates', isWide: true },
   'packages-refresh': { section: 'updates' },
   'permission-create': { section: 'cluster', tab: 'users' },
   'permission-edit': { section: 'cluster', tab: 'users' },
-  'permission-remove': { section: 'cluster', tab: 'users' },
+  'permission-remove': { section: 'cluster', tab: 'users', endsAccess: true },
   'pool-create': { section: 'cluster' },
   'pool-edit': { section: 'cluster' },
   'pool-members': { section: 'cluster' },
   'pool-remove': { section: 'cluster' },
   'prepared-change': { section: 'guests' },
   'pve-notifications': { section: 'notifications', isConsulted: true },
-  'qdevice-remove': { section: 'cluster' },
-  'qdevice-setup': { section: 'cluster' },
+  'qdevice-remove': { section: 'cluster', isWide: true, editsCorosync: true },
+  'qdevice-setup': { section: 'cluster', isWide: true, editsCorosync: true },
   'reading-access': { section: 'cluster' },
   'replication-create': { section: 'backups' },
   'replication-edit': { section: 'backups' },
@@ -272,4 +282,6 @@ export type ConsultedRunbookId = {
   [Id in RunbookId]: (typeof traits)[Id] extends { isConsulted: true } ? Id : never
 }[RunbookId]
 
-export const consultedRunbooks: readonly string[] = Object.keys(traits).filter((id) => traitsOf(id).isConsulted)
+export const runbookIds: readonly RunbookId[] = Object.keys(traits).filter((id): id is RunbookId => id in traits)
+
+export const consultedRunbooks: readonly string[] = runbookIds.filter((id) => traitsOf(id).isConsulted)

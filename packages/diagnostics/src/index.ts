@@ -18,6 +18,7 @@ export { forecastDaysUntilFull } from './helpers/growth.ts'
 export { isServiceDown, stoppedServiceSeverity } from './helpers/node-services.ts'
 export { findIgnoredShutdown } from './helpers/ignored-shutdown.ts'
 export { canKindCause, causingChanges, type SettingGroup } from './engine/setting-causes.ts'
+export { findRule } from './find-rule.ts'
 export { rules } from './rules/index.ts'
 export { forecastShutdown, type ShutdownForecast } from './stuck/forecast.ts'
 export type {

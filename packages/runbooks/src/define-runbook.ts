@@ -1,6 +1,5 @@
 import {
   propertiesOf,
-  type ApplicationPlan,
   type ComparisonRow,
   type InputOf,
   type RunbookId,
@@ -12,6 +11,7 @@ import {
   type StepState,
   type TranslatableMessage,
   type ChangeTopic,
+  type RunPlan,
 } from '@steward/contracts'
 import type * as z from 'zod'
 import type { Effect } from './effect.ts'
@@ -21,6 +21,7 @@ import type { Message, RunMessageKey } from './say.ts'
 import type { Step } from './step.ts'
 import type { Json, OutputLookup, Output } from './text.ts'
 import type { BlockGroup, BlockKey } from './ways-out/table.ts'
+import type { ServerTraits } from './server-traits.ts'
 
 /** A privilege on a path that a run needs. If it is missing, the plan shows the command that grants it. */
 export type Permission = {
@@ -61,12 +62,12 @@ export type Runbook<Input = unknown, Readings extends Json = Json, Id = RunbookI
   subject(input: Input): RunSubject
 }
 
-type Members<Input, Readings, Id> = Definition<Input, Id> &
+type Members<Input, Readings, Id> = Definition<Input, Readings, Id> &
   Planning<Input, Readings> &
   Execution<Input, Readings> &
   FollowUps<Input, Readings>
 
-type Definition<Input, Id> = {
+type Definition<Input, Readings, Id> = {
   /** Kebab case. Stored with runs and used in URLs, so it never changes. `pnpm generate` adds it to `RunbookId`. */
   id: Id
   input: z.ZodType<Input>
@@ -78,6 +79,10 @@ type Definition<Input, Id> = {
     steps?: readonly { title: RunMessageKey; fields: readonly (keyof Input & string)[] }[]
     /** Initial values for a guest that is modelled on an existing one. */
     like?: (source: SourceGuest) => Readonly<Record<string, FieldValue>>
+    /** What its suggestions need besides the cluster state: the replication jobs, or the storages with such files. */
+    needs?: 'replicas' | 'iso' | 'vztmpl'
+    /** Its keys and mirror are not preselected in later forms. */
+    forgetsChoices?: true
   }
   /** What the run is about, and locks. By default the guest of the input's `vmid`, or else the node of its `node`. */
   subject?: (input: Input) => RunSubject
@@ -85,6 +90,7 @@ type Definition<Input, Id> = {
   changes?: readonly ChangeTopic[]
   /** Runs on the same subject that this one ends, because it fixes what they are waiting for. */
   replaces?: readonly RunbookId[]
+  traits?: ServerTraits<Input, Readings>
 }
 
 type Planning<Input, Readings> = {
@@ -105,8 +111,8 @@ type Planning<Input, Readings> = {
   impact(input: Input, readings: Readings): RunImpact
   /** What is true before and after the run, in words. Also called for a blocked plan. */
   compare?(input: Input, readings: Readings): ComparisonRow[]
-  /** For the page of an application's update. Also called for a blocked plan. */
-  application?(input: Input, readings: Readings): ApplicationPlan | null
+  /** The data for a plan that has a page of its own. Also called for a blocked plan. */
+  summary?(input: Input, readings: Readings): Pick<RunPlan, 'application' | 'shutdown'>
   /** Decides who is offered the runbook, and which permissions its plans need. */
   permissions: readonly PermissionRule<Input, Readings>[]
   /** The text that the user must type to start the run. */
@@ -122,8 +128,6 @@ type Execution<Input, Readings> = {
   locks?(input: Input, readings: Readings): readonly RunLock[]
   /** Not even its subject, because no other run can conflict with it. */
   locksNothing?: true
-  /** Not running would do more harm than anything that a check can find, so blocks only warn. */
-  cannotWait?(readings: Readings): boolean
   /** Acts refer to results of earlier steps with `output(step, name)`; a step's functions get them from `known`. */
   steps(input: Input, readings: Readings, known: OutputLookup): Step[]
   /** Child runs, for a runbook that has no steps of its own. */
@@ -144,7 +148,7 @@ type FollowUps<Input, Readings> = {
   /** Runs to suggest after a failure. */
   alternatives?(input: Input, readings: Readings, remarks: ReadonlySet<string>): readonly NextRun[]
   /** For a batch whose order or limits matter: the run that does the child runs that are `left`. */
-  remainder?(input: Input, left: readonly ChildRun[], isVmidTaken: (vmid: number) => boolean): DeferredRunRequest
+  remainder?(input: Input, left: readonly ChildRun[], state: BatchState): DeferredRunRequest
   /** A run that restores the former state where no undo can. Suggested as soon as something was written. */
   revertRun?(input: Input, readings: Readings): NextRun | null
   /** A run that Steward schedules for `at` (Unix seconds) to remove what this one has created. */
@@ -152,6 +156,9 @@ type FollowUps<Input, Readings> = {
   /** For a clean-up runbook: true if nothing is left to remove. */
   isNeedless?(input: Input, readings: Readings): boolean
 }
+
+/** `others`: the child runs that are not left, because they have changed something. */
+type BatchState = { others: readonly ChildRun[]; isVmidTaken: (vmid: number) => boolean }
 
 type EndedRun = {
   state: RunState

@@ -148,7 +148,6 @@ export {
   type StepRecord,
 } from './engine/record.ts'
 export {
-  describeShutdown,
   isPowerCutShutdown,
   guestsOfShutdown,
   nodesOfShutdown,
@@ -156,7 +155,7 @@ export {
 } from './node/cluster-shutdown/summary.ts'
 export { describeRecovery } from './rebuild/recovery-plan.ts'
 export { describeRebuild, lostDisksAfter } from './rebuild/summary.ts'
-export { changesMembership, findRunbook, runbooks } from './registry.ts'
+export { changesMembership, findRunbook, runbooks, serverTraitsOf } from './registry.ts'
 export {
   resolveInputRefs,
   outputOrValue,
@@ -197,7 +196,7 @@ export { toEdits } from './resource/operations.ts'
 export { leftoverStateOf } from './engine/target-state.ts'
 export { describeFailedReturn } from './save-point/failed-return.ts'
 export { checkOutages, outagesOf } from './effects/batch-outages.ts'
-export { CloneKeysInput, containerKeysOf } from './guest/ssh-keys/clone-keys.ts'
+export { containerKeysOf } from './guest/ssh-keys/clone-keys.ts'
 export { addKeysCommand, appendKeysScript, inContainers } from './guest/ssh-keys/commands.ts'
 export type { PowerCut } from './reader/safety.ts'
 export { rulesStatedBy } from './effects/forecast/new-problems.ts'

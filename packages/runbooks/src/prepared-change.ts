@@ -1,4 +1,4 @@
-import { uncheckedRequest } from '@steward/contracts'
+import { uncheckedRequest, traitsOf } from '@steward/contracts'
 import { isHaDisarmed } from '@steward/verdicts'
 import * as z from 'zod'
 import { block, defineRunbook, listChecks, noImpact, warn, type ChildRun, type Runbook } from './define-runbook.ts'
@@ -40,7 +40,9 @@ const MainFields = z.object({
   command: z.string().default(''),
 })
 
-async function read({ first, runbook, input }: Input, pve: PveReader): Promise<Readings> {
+const stopsNode = (input: unknown): boolean => ['reboot', 'shutdown'].includes(MainFields.parse(input).command)
+
+async function read({ first, input }: Input, pve: PveReader): Promise<Readings> {
   const { vmid, node, name, target } = MainFields.parse(input)
   const guest = first === 'disarm-ha' ? null : await pve.guest.find(vmid)
   const snapshots = guest && first.endsWith('-snapshots') ? await pve.guest.snapshots(guest) : []
@@ -49,7 +51,7 @@ async function read({ first, runbook, input }: Input, pve: PveReader): Promise<R
   const ofOthers = guest && exists ? await readNewerForeignSnapshots(guest, name, pve) : null
   const moveBack = guest && first === 'leave-ha-rule' ? await readMoveBack(guest, target, pve) : null
   const [onNode, ha] =
-    first === 'disarm-ha' && runbook === 'node-power' ? await Promise.all([pve.node.guests(node), pve.safety.ha()]) : []
+    first === 'disarm-ha' && stopsNode(input) ? await Promise.all([pve.node.guests(node), pve.safety.ha()]) : []
   return {
     guest,
     hasHaGuests: Boolean(
@@ -82,7 +84,7 @@ function partsOf(request: Input, readings: Readings): Parts {
         before: guest?.status === 'running' ? [{ runbook: 'guest-power', input: { vmid, action: 'shutdown' } }] : [],
         assumes: { stopped: vmid },
         // The guest also starts again if the change has failed.
-        afterwards: request.runbook !== 'guest-delete' && {
+        afterwards: traitsOf(request.runbook).guestData !== 'removed' && {
           runbook: 'guest-power',
           input: { vmid, action: 'start' },
           after: ['0'],
@@ -104,7 +106,7 @@ function partsOf(request: Input, readings: Readings): Parts {
       return {
         // A node only shuts down the HA guests that HA ignores (pve-manager: PVE/API2/Nodes.pm, stopall).
         before: isHaArmed
-          ? [{ runbook: 'ha-disarm', input: { mode: request.runbook === 'node-power' ? 'ignore' : 'freeze' } }]
+          ? [{ runbook: 'ha-disarm', input: { mode: stopsNode(request.input) ? 'ignore' : 'freeze' } }]
           : [],
         assumes: { isHaDisarmed: true },
         afterwards: !armsLater(request) && { runbook: 'ha-arm', input: {}, after: ['main'] },

@@ -1,4 +1,4 @@
-import { adHocBatch } from './ad-hoc-batch.ts'
+import { defineAdHocBatch } from './ad-hoc-batch.ts'
 import { membershipLock } from './cluster/create.ts'
 import * as catalogue from './catalogue.ts'
 import type { Runbook } from './define-runbook.ts'
@@ -15,6 +15,7 @@ import { guestSystemDrive } from './settings/system-drive.ts'
 import { withReboot } from './settings/with-reboot.ts'
 import type { Json } from './text.ts'
 import { definePreparedChange } from './prepared-change.ts'
+import type { ServerTraits } from './server-traits.ts'
 
 const mayNeedReboot = [
   guestConfig,
@@ -35,8 +36,15 @@ export const runbooks: readonly Runbook[] = [
   definePreparedChange(requireRunbook),
 ].toSorted((a, b) => (a.id < b.id ? -1 : 1))
 
+export const adHocBatch: Runbook = defineAdHocBatch(serverTraitsOf)
+
 const byId = new Map<string, Runbook>([...runbooks, adHocBatch].map((book) => [book.id, book]))
 export const findRunbook = (id: string): Runbook | null => byId.get(id) ?? null
+
+/** A stored run may name a runbook that no longer exists. */
+export function serverTraitsOf(id: string): ServerTraits {
+  return findRunbook(id)?.traits ?? {}
+}
 
 function requireRunbook(id: string): Runbook {
   const book = findRunbook(id)
@@ -47,5 +55,5 @@ function requireRunbook(id: string): Runbook {
 /** Whether a run changes votes or members. These are rarely polled, so they are read again after such a run. */
 export function changesMembership({ runbook, input }: { runbook: string; input: Json }): boolean {
   const { kind, id } = findRunbook(runbook)?.subject(input) ?? {}
-  return runbook === 'node-rebuild' || (kind === membershipLock.kind && id === membershipLock.id)
+  return serverTraitsOf(runbook).changesMembership ?? (kind === membershipLock.kind && id === membershipLock.id)
 }

@@ -1,4 +1,4 @@
-import type { Incident, IncidentGuest, IncidentProblem } from '@steward/contracts'
+import { type Incident, type IncidentGuest, type IncidentProblem, ruleTraitsOf } from '@steward/contracts'
 
 export const hasIncidentEnded = ({ state }: Pick<Incident, 'state'>): boolean =>
   state === 'resolved' || state === 'closed'
@@ -60,5 +60,5 @@ export function incidentLineOf(
 ): GuestOutcome['outcome'] | 'still-off' | 'stopping' {
   if (outcome !== 'down') return outcome
   if (state !== 'active') return 'still-off'
-  return problems.some(({ rule, endedAt }) => rule === 'ups-shutdown-running' && endedAt === null) ? 'stopping' : 'down'
+  return problems.some(({ rule, endedAt }) => ruleTraitsOf(rule).stopsGuests && endedAt === null) ? 'stopping' : 'down'
 }

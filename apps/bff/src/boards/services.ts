@@ -1,4 +1,3 @@
-import type { FindingRow } from '@steward/contracts'
 import type { Runs } from '../wiring/run-services.ts'
 import type { HouseholdBoardStore } from '../data/store/tables/boards.ts'
 import type { SettingsAuditor } from '../data/store/tables/settings-auditor.ts'
@@ -18,6 +17,7 @@ import { createBoardService } from './service.ts'
 import { createTileActionService } from './tile-actions.ts'
 import type { BoardTokens } from './tokens.ts'
 import { guestsDownIn } from '../health/incidents/affected-guests.ts'
+import { isFailingApplication } from '../updates/applications/problems.ts'
 
 type Deps = {
   clock: Clock
@@ -37,9 +37,6 @@ type Deps = {
 
 /** For the diagnosis of a report. The node of a slow guest often answers slowly too. */
 const limitMs = 60_000
-
-const isFailingApplication = ({ rule, state, severity, params }: FindingRow): boolean =>
-  state === 'open' && 'application' in params && (rule === 'application-failing' || severity === 'critical')
 
 /** Creates the services for household boards: their content, and the actions on their tiles. */
 export function createBoardServices(deps: Deps) {

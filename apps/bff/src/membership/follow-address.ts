@@ -2,6 +2,8 @@ import { findRunbook, outputLookupFor, type RunRecord } from '@steward/runbooks'
 import type { ClusterRegistry } from '../clusters/registry.ts'
 import type { ConnectionService } from '../clusters/connections/service.ts'
 import type { SshAccessService } from '../channel/service.ts'
+import { readingsOutdatedBy } from '../changes/runs/execute/outdated-readings.ts'
+import type { Cluster } from '../clusters/cluster.ts'
 
 type Deps = {
   registry: Pick<ClusterRegistry, 'find'>
@@ -20,4 +22,10 @@ export async function followNodeAddress(run: RunRecord, { registry, channel, con
   if (!node || !from || !to) return
   await channel.moveHost(cluster, node, { from, to }, run)
   await connections.moveHost(run.cluster, { from, to }, run)
+}
+
+/** Without the added address, corosync.conf would look wrong while corosync restarts. */
+export async function readAddedAddress(run: RunRecord, cluster: Cluster): Promise<void> {
+  if (run.steps.findLast(({ state }) => state === 'done')?.id === 'reach')
+    await cluster.clusterView(run.user)?.poller.readNow(readingsOutdatedBy([run]))
 }

@@ -1,4 +1,4 @@
-import type { EffectKind, PlannedAction, PlannedEffect, RunPlan } from '@steward/contracts'
+import { type EffectKind, type PlannedAction, type PlannedEffect, type RunPlan, traitsOf } from '@steward/contracts'
 import { isDiskKey, parseDisk } from '@steward/pve-format'
 
 // The plan of a batch has the steps and effects of all its child runs, and their worst impact.
@@ -36,7 +36,7 @@ export function detachedDisks({ steps }: RunPlan): { vmid: string; disk: string 
 
 /** The guests that lose a network card, and its MAC address, only because a document leaves it out. */
 export function guestsLosingCards({ runbook, steps }: RunPlan): string[] {
-  if (runbook !== 'guest-wanted' && runbook !== 'guests-wanted') return []
+  if (traitsOf(runbook).result !== 'document') return []
   return steps.flatMap(({ act, change }) =>
     change.some(({ what, to }) => /^net\d+$/.test(what) && to === null) ? (configuredGuest(act) ?? []) : [],
   )

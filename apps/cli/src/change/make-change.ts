@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto'
-import { propertiesOf, type RunbookId, type RunCheck, type RunPlan } from '@steward/contracts'
+import { propertiesOf, type RunCheck, type RunPlan, traitsOf } from '@steward/contracts'
 import { confirmHint, confirmPlan, nameToConfirm, type ConfirmFlags } from './confirm.ts'
 import { CommandError, NoResponse, type Outcome } from './exit-status.ts'
 import { followRun } from './follow.ts'
@@ -33,7 +33,8 @@ export async function makeChange(
   terminal.print(t('started', { id, url: `${url}/c/${cluster}/runs/${id}` }))
   const outcome = await followRun(id, session)
   if (outcome === 'done' && leavesOutRuns(plan)) throw new CommandError('failed', t('left-out'))
-  if (outcome === 'done' && makesToken.has(plan.runbook)) {
+  // Only the token that has started the run gets the secret, so no page can show it.
+  if (outcome === 'done' && traitsOf(plan.runbook).makesToken) {
     const { secret } = await api<{ secret: string | null }>(`/runs/${id}/secret`, {})
     if (secret === null) throw new CommandError('failed', t('secret-lost'))
     terminal.print(t('new-secret', { secret }))
@@ -41,14 +42,12 @@ export async function makeChange(
   return outcome
 }
 
-/** Only the token that has started such a run gets the secret, so no page can show it. */
-const makesToken: ReadonlySet<RunbookId> = new Set(['api-token-create', 'api-token-regenerate'])
-
 /** A batch lists the blocks of its child runs among their warnings. The plan of each guest tells them apart. */
 async function withBlocksOfGuests(plan: RunPlan, { api }: Session): Promise<RunPlan> {
-  if (!plan.blocked || plan.runbook !== 'guests-wanted') return plan
+  const { guests } = propertiesOf(plan.input)
+  if (!plan.blocked || traitsOf(plan.runbook).result !== 'document' || guests === undefined) return plan
   const blocks = new Map<string, RunCheck>()
-  for (const [vmid, guest] of Object.entries(propertiesOf(propertiesOf(plan.input).guests))) {
+  for (const [vmid, guest] of Object.entries(propertiesOf(guests))) {
     if (!plan.checks.some(({ id }) => id.startsWith(`${vmid}/`))) continue
     const { checks } = await api<RunPlan>('/runs/plan', {
       runbook: 'guest-wanted',

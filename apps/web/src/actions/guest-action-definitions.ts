@@ -6,6 +6,7 @@ import { type GuestTab, paths } from '../routes/index.ts'
 import { bulkPlanSearch, toPlanSearch, type FormRequest } from '../runs/index.ts'
 import { cleanText, type IconName } from '../ui/index.ts'
 import type { Action, ActionContext, ActionGroup, ActionTarget } from './action.ts'
+import { isStuckShutdown } from '../cluster/index.ts'
 
 type Of<Result> = (guest: GuestRow, context: ActionContext) => Result
 type OfMany = (vmids: readonly number[], context: ActionContext) => ActionTarget
@@ -43,10 +44,12 @@ const isListening = (guest: GuestRow) =>
 const isVm = ({ kind }: GuestRow) => kind === 'qemu'
 const wasRunning = ({ unknown, rawState }: GuestRow) => unknown !== null && rawState === 'running'
 const hangs: Of<boolean> = (guest, { isShutdownOverdue, findingsOf }) =>
-  mayBeOn(guest) && (isShutdownOverdue(guest.id) || findingsOf(guest).some(({ rule }) => rule === 'shutdown-stuck'))
-const hasStaleLock: Of<boolean> = (guest, { findingsOf, offered }) =>
-  offered.has('guest-clear-lock') &&
-  findingsOf(guest).some(({ repairs }) => repairs?.[0]?.runbook === 'guest-clear-lock')
+  mayBeOn(guest) && (isShutdownOverdue(guest.id) || findingsOf(guest).some(isStuckShutdown))
+const isRepairedBy =
+  (runbook: RunbookId): Of<boolean> =>
+  (guest, { findingsOf, offered }) =>
+    offered.has(runbook) && findingsOf(guest).some(({ repairs }) => repairs?.[0]?.runbook === runbook)
+const hasStaleLock = isRepairedBy('guest-clear-lock')
 const usualUnlessHanging: Of<Action['head']> = (guest, context) => (hangs(guest, context) ? undefined : 'usual')
 
 const many =

@@ -63,7 +63,13 @@ export {
 } from './PveQueryBoundary.tsx'
 export { prefetchClusterLists } from './prefetch.ts'
 export { SlowCallsPausedNotice } from './SlowCallsPausedNotice.tsx'
-export { isShutdownTaskOverdue, pendingShutdownTaskOf, useGuestState, useOverdueShutdown } from './shutdown/shutdown.ts'
+export {
+  isShutdownTaskOverdue,
+  isStuckShutdown,
+  pendingShutdownTaskOf,
+  useGuestState,
+  useOverdueShutdown,
+} from './shutdown/shutdown.ts'
 export { SignInLink } from './SignInLink.tsx'
 export { GuestStateText, NodeStateText, TaskStateText, Uptime } from './StateTexts.tsx'
 export { groupStoragesByName, type DistinctStorage, mergeSharedStorages } from './storages.ts'

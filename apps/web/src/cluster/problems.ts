@@ -1,4 +1,4 @@
-import { problemRankOf, type FindingRow } from '@steward/contracts'
+import { problemRankOf, type FindingRow, ruleTraitsOf } from '@steward/contracts'
 import { withCause } from '@steward/messages'
 import { localeOf, type T } from '../messages/index.ts'
 import { sanitizeInlineName } from '../ui/index.ts'
@@ -19,8 +19,6 @@ export type Problem = {
   rows: readonly FindingRow[]
 }
 
-/** Each of these guests needs its own Force stop. */
-const neverGrouped = new Set(['shutdown-stuck', 'guest-frozen'])
 /**
  * How many objects with the same finding it takes to group them into one row. A grouped row has no fix button, so more
  * severe problems stay separate longer.
@@ -45,19 +43,17 @@ export function problemsOf(rows: readonly FindingRow[], now: number): Problem[] 
   return [...groups.values()].flatMap((members) => {
     const [first] = members
     const isGroup =
-      first && !neverGrouped.has(first.rule) && subjectNamesOf(members).length >= groupedFrom[first.severity]
+      first && !ruleTraitsOf(first.rule).isNeverGrouped && subjectNamesOf(members).length >= groupedFrom[first.severity]
     return isGroup ? [toProblem(first, members)] : members.map((row) => toProblem(row, [row]))
   })
 }
 
-/** Rules whose problems cause many others, or that a user is waiting on. They must not be lost among old problems. */
-const urgent = ['quorum-lost', 'quorum-split', 'node-offline', 'node-hangs', 'shutdown-stuck', 'guest-frozen']
 const rankOf = (problem: Problem): number => problemRankOf(problem.rows[0] ?? problem)
 
 /** By impact and severity, then urgent ones, then those that cause most others. What is over comes last. */
 export function worstCauseFirst(problems: readonly Problem[], all: readonly FindingRow[]): Problem[] {
   const effects = Map.groupBy(all, ({ under, resolvedAt }) => (resolvedAt === null ? under : null))
-  const urgency = ({ rule }: Problem) => (urgent.includes(rule) ? urgent.indexOf(rule) : urgent.length)
+  const urgency = ({ rule }: Problem) => ruleTraitsOf(rule).urgency ?? Number.MAX_SAFE_INTEGER
   const caused = ({ id }: Problem) => effects.get(id)?.length ?? 0
   const past = ({ rows }: Problem) => Number(rows[0]?.eventAt !== undefined)
   return problems.toSorted(

@@ -9,9 +9,6 @@ import { Button, ButtonLink, cx, FormBar, Icon, sanitizeInlineName, Loading, Pag
 import { DraftList } from './DraftList.tsx'
 import { FormField } from './fields/FormField.tsx'
 import { rememberChoices } from './fields/remembered-choices.ts'
-import { guestCreatingRunbooks } from './new-guests/new-guests.ts'
-import { NewGuestsPreview } from './new-guests/NewGuestsPreview.tsx'
-import { NewJobPreview } from './NewJobPreview.tsx'
 import { StepList } from './StepList.tsx'
 import { isAdvancedField, summarizeCollapsedFields } from './summarize-values.ts'
 import { storeSubmittedForm } from './unsaved.ts'
@@ -20,7 +17,7 @@ import { type ListedStep, useFormSteps } from './use-form-steps.ts'
 import { type FormStart, type RunFormState, useRunForm } from './use-run-form.ts'
 import { planStep, useStepNavigation } from './use-step-navigation.ts'
 import { ValuesSummary } from './ValuesSummary.tsx'
-import { VmSources } from './new-guests/VmSources.tsx'
+import { formParts } from './form-parts.ts'
 
 type Props = FormStart & {
   /** The last step: the plan for the entered values. `onStarted` is called once it runs. */
@@ -83,9 +80,8 @@ export function FormPage({ Plan, onOpen, lead, ...start }: Props) {
   const { problems } = parseForm(form, about)
   const whole = isLast ? problems[''] : undefined
   const mayFinish = !isLast && Object.keys(problems).length === 0
-  const hasResult = guestCreatingRunbooks.has(form.runbook)
+  const { Lead, Preview } = formParts[form.runbook] ?? {}
   const isReadyMade = about.typed['from'] === 'system' && about.typed['to'] === 'new'
-  const isJob = form.runbook === 'backup-job-create'
   const name = sanitizeInlineName(about.guest?.name ?? vmid ?? '', 63)
   return (
     <>
@@ -114,10 +110,9 @@ export function FormPage({ Plan, onOpen, lead, ...start }: Props) {
         className={cx(
           'grid grid-cols-1 gap-x-11 border-t-2 border-ink pt-6.5 max-md:pt-4',
           isWizard && 'md:grid-cols-[12.5rem_minmax(0,1fr)]',
-          hasResult && 'xl:grid-cols-[12.5rem_minmax(0,1fr)_22rem]',
-          isJob && 'md:grid-cols-2',
+          Preview && (isWizard ? 'xl:grid-cols-[12.5rem_minmax(0,1fr)_22rem]' : 'md:grid-cols-2'),
           // At the page's end the buttons rest where they stick, so that a growing preview does not move them mid-press.
-          (hasResult || isJob) && '-mb-6 max-lg:-mb-8.5',
+          Preview && '-mb-6 max-lg:-mb-8.5',
         )}
         noValidate
         onSubmit={(event) => {
@@ -143,12 +138,11 @@ export function FormPage({ Plan, onOpen, lead, ...start }: Props) {
           >
             {translateRunMessage(t, { key: step.title })}
           </h2>
-          {way.at === 0 && form.runbook === 'vm-create' && <VmSources about={about} />}
+          {way.at === 0 && Lead && <Lead about={about} />}
           <Fields fields={fields} state={state} showsAll={showsAll} onShowAll={setShowsAll} />
         </section>
         <LaterDefaults steps={steps.list} state={state} />
-        {hasResult && <NewGuestsPreview form={form} about={about} isPaused={isTypingText} />}
-        {isJob && <NewJobPreview form={form} about={about} />}
+        {Preview && <Preview form={form} about={about} isPaused={isTypingText} />}
         <div className={cx('mt-7 *:mb-3', isWizard && 'md:col-start-2')}>{failed}</div>
         <FormBar indented={isWizard}>
           {before !== undefined && <Button onClick={() => way.go(before)}>{t('run:askBack')}</Button>}

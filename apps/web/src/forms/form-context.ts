@@ -38,12 +38,12 @@ export function useFormClusterData(
   const { privateHosts, user } = useSession()?.session ?? {}
   const jobs = useQuery({
     ...pveQuery(useClusterId(), 'replicationJobs', {}),
-    enabled: form.runbook === 'replication-create',
+    enabled: form.needs === 'replicas',
   })
   const replicas = jobs.data?.data
   const remembered = useRememberedChoices(form)
   const { locale } = useLocale()
-  const withFiles = useStoragesWithFiles(form.runbook, storages)
+  const withFiles = useStoragesWithFiles(form, storages)
   return useMemo(
     () => ({
       t,

@@ -1,21 +1,17 @@
-import type { RunbookId, StorageRow } from '@steward/contracts'
+import type { RunForm } from '@steward/runbooks/forms'
+import type { StorageRow } from '@steward/contracts'
 import { useQueries } from '@tanstack/react-query'
 import { isStorageActive } from '@steward/verdicts'
 import { pveQuery } from '../api/index.ts'
 import { useClusterId } from '../cluster/index.ts'
 
-const contentOf: Partial<Record<RunbookId, string>> = {
-  'vm-create': 'iso',
-  'guest-cd': 'iso',
-  'container-create': 'vztmpl',
-}
 /** Each storage costs a call. */
 const maxListed = 12
 
 /** The storage rows with ISO images or container templates, so that a form does not suggest an empty one. */
-export function useStoragesWithFiles(runbook: RunbookId, storages: readonly StorageRow[]): string[] {
+export function useStoragesWithFiles({ needs }: RunForm, storages: readonly StorageRow[]): string[] {
   const cluster = useClusterId()
-  const content = contentOf[runbook] ?? ''
+  const content = needs === 'iso' || needs === 'vztmpl' ? needs : ''
   const usable = storages.filter((row) => isStorageActive(row) && row.content.includes(content))
   const groups = [...Map.groupBy(usable, ({ shared, storage, id }) => (shared ? storage : id)).values()]
   return useQueries({

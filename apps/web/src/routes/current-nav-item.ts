@@ -46,8 +46,8 @@ export function currentNavItem({
   const isForm = place === 'runs' && (detail === 'ask' || detail === 'new')
   if (hasOwnGuests) return !isForm && (place === 'activity' || place === 'runs') ? place : 'mine'
   if (isTemplate || (place === 'guests' && detail === 'templates')) return 'templates'
-  // Clones are made under Templates, and found under Guests.
-  if (place === 'runs' && !isForm && runbook === 'guest-clones') return 'guests'
-  if (isForm || (place === 'runs' && runbook !== '')) return traitsOf(runbook).section
+  const { section, resultSection = section } = traitsOf(runbook)
+  if (isForm) return section
+  if (place === 'runs' && runbook !== '') return resultSection
   return bySegment.get(place) ?? null
 }

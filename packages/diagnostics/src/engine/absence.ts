@@ -62,11 +62,9 @@ function absenceInOutage(rule: AnyRule, subject: FindingRow['subject'], { nodes,
   }
   if (subject.kind !== 'cluster' || (rule.area !== 'quorum' && rule.area !== 'ha') || isMissingInput(quorum))
     return null
-  const { state, votes } = quorum.value
+  const { state } = quorum.value
   if (state === 'unknown') return 'unchecked'
-  // A split also ends when HA resets the smaller side.
-  const hasLostSide = rule.id === 'quorum-split' && votes.some(({ present }) => present === false)
-  return state === 'lost' || state === 'split' || hasLostSide ? 'obsolete' : null
+  return state === 'lost' || state === 'split' ? 'obsolete' : null
 }
 
 /** For a problem about a stopped guest. PVE also reports a container as running for a moment while its start fails. */

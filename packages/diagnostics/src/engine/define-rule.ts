@@ -1,5 +1,12 @@
 import type { RepairBuilder } from '@steward/causes/repairs'
-import type { EffectKind, Explanation, FindingArea, GuestWithoutMetrics, RunbookId } from '@steward/contracts'
+import type {
+  EffectKind,
+  Explanation,
+  FindingArea,
+  GuestWithoutMetrics,
+  RuleTraits,
+  RunbookId,
+} from '@steward/contracts'
 import type { RuleInput, InputName, RuleInputs } from './rule-input.ts'
 import type { SettingGroup } from './setting-causes.ts'
 
@@ -81,6 +88,18 @@ export type RuleEffects = {
   optOut?: { from: 'all' | 'dependents'; reason: string }
 }
 
+/** How a rule departs from the usual notifications. */
+export type RuleNotification = {
+  /** A parameter whose change is news, although the problem has stayed open. */
+  againOn?: string
+  /** It is news when it takes the lead of an incident anew, because it cannot wait for an ordinary update. */
+  againOnReturn?: true
+  /** `silent`: it reports single events, whose end fixes nothing. `device-removed`: it only ends with its device. */
+  end?: 'silent' | 'device-removed'
+  /** For a guest, the link leads to the first page among its repairs. */
+  opensRepair?: true
+}
+
 export type Rule<
   N extends InputName = InputName,
   S extends ThresholdDefinitions = ThresholdDefinitions,
@@ -90,6 +109,7 @@ export type Rule<
   id: string
   area: FindingArea
   severity: Severity
+  traits?: RuleTraits
   effects?: RuleEffects
   /** Whether the rule checks templates, for a fault that every clone inherits. They appear to it as stopped guests. */
   templates?: 'too' | 'only'
@@ -138,6 +158,18 @@ export type Rule<
    * something has stopped answering. `explains`: it says why the boot at `params.bootedAt` happened.
    */
   incident?: 'begins' | 'explains'
+  /** It compares several readings, although none of its inputs says so. */
+  needsSeveralReadings?: true
+  /** The problem stands for an intended interruption. It is shown instead of what it explains, and is no alarm. */
+  intended?: 'shutdown' | 'restart'
+  /**
+   * What a user who sees its subject may not see. `guest-names`: its `names` and `movable`. `cause`: its explanation,
+   * which Steward's token may have found in any guest or journal.
+   */
+  reveals?: 'guest-names' | 'cause'
+  notification?: RuleNotification
+  /** The ID under which an earlier release has stored the problem, so that it stays ignored. */
+  formerId?(params: MessageParams): string
   /** For a rule that cannot see its problem in every state of the subject. `absence.ts` has the defaults. */
   whenAbsent?(about: {
     subject: ProblemSubject

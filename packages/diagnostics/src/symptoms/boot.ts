@@ -53,6 +53,7 @@ import {
   type Outcome,
 } from './result.ts'
 import { mib, nameOf, text } from './text.ts'
+import { isFailedStartOf } from '../rules/power/guest-start-failed.ts'
 
 /** How far a VM has come, from what it has read: nothing, a partition table, a boot loader, or a kernel. */
 type Stage = 'nothing' | 'partitions' | 'loader' | 'kernel'
@@ -94,9 +95,7 @@ export function hasBooted(facts: SymptomFacts): boolean | undefined {
 
 /** A start that has failed would fail again, and its problem has the repairs. */
 function stoppedCause({ guest, problems }: SymptomFacts): Cause {
-  const failure = problems?.find(
-    ({ rule, params }) => rule === 'guest-start-failed' && String(params['guest']) === String(guest.vmid),
-  )
+  const failure = problems?.find((problem) => isFailedStartOf(problem, guest.vmid))
   if (!failure)
     return cause(
       'guest-stopped',

@@ -22,7 +22,7 @@ type Book<Input, Own extends Record<string, Json>> = Runbook<Input, Readings<Own
 
 type Definition<Input, Own extends Record<string, Json>> = Pick<
   Book<Input, Own>,
-  'id' | 'input' | 'form' | 'subject' | 'title' | 'compare' | 'cleanUp' | 'isNeedless' | 'permissions'
+  'id' | 'input' | 'form' | 'traits' | 'subject' | 'title' | 'compare' | 'cleanUp' | 'isNeedless' | 'permissions'
 > & {
   /** The changes of users, roles and permissions, in order. Grants come first, so that nobody is without any in between. */
   propose(input: Input, config: AccessConfig, pve: PveReader): Promise<Own & Proposal>

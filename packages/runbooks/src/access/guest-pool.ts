@@ -28,6 +28,7 @@ type Readings = GuestReadings & {
 export const guestPool = defineRunbook<z.infer<typeof Input>, Readings>({
   id: 'guest-pool',
   input: Input,
+  traits: { isConfirmOptional: true },
   form: { title: 'setting.pool-form' },
   async read({ vmid, pool = null }, pve) {
     const readings = await readGuest(vmid, pve)

@@ -11,6 +11,7 @@ const needed = ['Sys.Audit', 'VM.Audit', 'Datastore.Audit']
 export const readingAccess = defineAccessRunbook<object>({
   id: 'reading-access',
   input: z.object({}).describe('Let Steward’s reading token see all nodes, guests and storages'),
+  traits: { grantsReading: true },
   subject: () => ({ kind: 'cluster', id: 'acl /' }),
   title: () => say('access.reading-title'),
   async propose(_, config, pve) {

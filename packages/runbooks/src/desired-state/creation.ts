@@ -27,6 +27,7 @@ import type { DesiredGuestRequest } from './schema.ts'
 import { readDesiredState, settingsChecks, settingsSteps, type DesiredStateReadings } from './settings.ts'
 import { receiptPermission } from '../channel/receipt.ts'
 import { containerKeysStep } from '../guest/ssh-keys/container-step.ts'
+import { isKeysRun } from '../guest/clone/remaining-clones.ts'
 
 /** The part of a clone's input that a document can set, as plain JSON. */
 type StoredClone = Pick<CloneInput, 'vmid' | 'newid' | 'name' | 'lines' | 'start' | 'wait'> & {
@@ -106,7 +107,7 @@ async function planClone(
     vmid: await readVmid(vmid, { ...pve, cluster }),
     checks: guestClones.checks({ ...request, ...(bytes && { gib: bytes / 1024 ** 3 }) }, readings),
     effects: guestClones.effects?.(request, readings) ?? [],
-    ...(runs.some(({ runbook }) => runbook === 'container-clone-keys') && {
+    ...(runs.some(isKeysRun) && {
       inside: { keys: clone?.keys ?? [], renewsHostKeys: !clone?.keepHostKeys },
     }),
   }

@@ -70,7 +70,7 @@ async function readAndCheck(
   // SSH access is checked after the readings, one of which may have found that the node presents another host key.
   const wayOf = (await readWays?.()) ?? alwaysManual
   const own = planFromReadings(book, input, readings, { wayOf })
-  if (own.blocked || book.cannotWait?.(readings)) return own
+  if (own.blocked || book.traits?.emergency?.isNow(readings)) return own
   const ofRun = book.effects?.(input, readings) ?? []
   const steps = await withAllEffects(book.steps(input, readings, outputLookupFor({ steps: [] })), ofRun, pve)
   const safety = await checkEffects([...steps.flatMap(({ effects = [] }) => effects), ...ofRun], pve, {
@@ -137,7 +137,7 @@ export function planFromReadings(
   { wayOf = alwaysManual, siblings = [], isBlocked = false }: Making = {},
 ): BuiltPlan {
   const given = book.checks(input, readings)
-  const checks = book.cannotWait?.(readings) ? given.map(withoutBlock) : given
+  const checks = book.traits?.emergency?.isNow(readings) ? given.map(withoutBlock) : given
   const settled = book.resolveInput?.(input, readings) ?? input
   const blocked = isBlocked || checks.some((check) => check.level === 'block')
   const steps = blocked ? [] : book.steps(input, readings, outputLookupFor({ steps: [] }))
@@ -149,7 +149,6 @@ export function planFromReadings(
   const lasting = blocked || !isDated(readings) ? planned : toSteps(comparableSteps(book, input, readings))
   const impact = book.impact(input, readings)
   const comparison = book.compare?.(input, readings) ?? []
-  const application = book.application?.(input, readings)
   const saves = blocked ? [] : [...(book.savePointGuests?.(input, readings) ?? [])]
   const plan: BuiltPlan = {
     runbook: book.id,
@@ -159,7 +158,7 @@ export function planFromReadings(
     steps: planned,
     impact,
     ...(comparison.length > 0 && { comparison }),
-    ...(application && { application }),
+    ...book.summary?.(input, readings),
     confirm: book.confirm?.(input, readings) ?? riskyConfirm(steps),
     declares: book.declaration?.(input, readings) ?? null,
     ...(rollback && { rollback: rollback.says }),

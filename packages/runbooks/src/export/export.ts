@@ -1,4 +1,4 @@
-import type { ExportForm } from '@steward/contracts'
+import type { ExportForm, RunbookId, TranslatableMessage } from '@steward/contracts'
 import { say } from '../say.ts'
 import { toAnsible } from './ansible.ts'
 import { withChosenVmid } from './chosen-vmid.ts'
@@ -32,12 +32,18 @@ const isOfThisMoment = ({ act }: ExportablePlan['steps'][number]): boolean =>
 const erasesDisk = ({ act }: ExportablePlan['steps'][number]): boolean =>
   act.kind === 'pve' && typeof act.path === 'string' && /^\/nodes\/[^/]+\/disks\//.test(act.path)
 
+/** The runbooks that only Steward can run, with the reason. */
+const unexportable: ReadonlyMap<string, TranslatableMessage> = new Map<RunbookId, TranslatableMessage>([
+  ['cluster-shutdown', say('cluster-shutdown.no-export')],
+])
+
 /**
  * Exports a plan to a script or a tool's format. The notes list what the format cannot express; the text is null if it
  * can express nothing.
  */
 export function exportPlan(form: ExportForm, plan: ExportablePlan): ExportResult {
-  if (plan.runbook === 'cluster-shutdown') return { text: null, notes: [say('cluster-shutdown.no-export')] }
+  const reason = unexportable.get(plan.runbook)
+  if (reason) return { text: null, notes: [reason] }
   return plan.steps.some(erasesDisk)
     ? { text: null, notes: [say('disks.no-export')] }
     : forms[form]({

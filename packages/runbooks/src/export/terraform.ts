@@ -1,3 +1,4 @@
+import type { RunbookId } from '@steward/contracts'
 import * as z from 'zod'
 import { say } from '../say.ts'
 import {
@@ -116,13 +117,23 @@ function partOfResource(plan: ExportInput): ExportResult {
   return { text: `${lines.join('\n')}\n`, notes: [say('export.terraform-part')] }
 }
 
-function attributesOf({ runbook, input, steps, configs }: ExportInput): ProviderArguments | null {
-  if (runbook === 'guest-power') {
-    const { action } = Power.parse(input)
-    if (action === 'start' || action === 'resume') return { started: true }
-    return action === 'shutdown' || action === 'stop' ? { started: false } : null
-  }
-  if (runbook !== 'guest-config') return null
+type Translation = (plan: ExportInput) => ProviderArguments | null
+
+/** The runbooks that change what the provider can express for an existing VM. */
+const translations: ReadonlyMap<string, Translation> = new Map<RunbookId, Translation>([
+  ['guest-config', configAttributesOf],
+  ['guest-power', powerAttributesOf],
+])
+
+const attributesOf: Translation = (plan) => translations.get(plan.runbook)?.(plan) ?? null
+
+function powerAttributesOf({ input }: ExportInput): ProviderArguments | null {
+  const { action } = Power.parse(input)
+  if (action === 'start' || action === 'resume') return { started: true }
+  return action === 'shutdown' || action === 'stop' ? { started: false } : null
+}
+
+function configAttributesOf({ steps, configs }: ExportInput): ProviderArguments | null {
   const act = steps
     .map((step) => step.act)
     .find((call) => isPveAct(call) && formatPlannedText(call.path, () => '').endsWith('/config'))

@@ -21,7 +21,7 @@ export type FormField = Field & {
 }
 
 /** The form of a runbook: the fields of its schema, in the steps that the runbook defines. */
-export type RunForm = {
+export type RunForm = Pick<NonNullable<Runbook['form']>, 'needs' | 'forgetsChoices'> & {
   runbook: Runbook['id']
   title: RunMessageKey
   steps: readonly { title: RunMessageKey; fields: readonly FormField[] }[]
@@ -38,8 +38,8 @@ export function formOf({ id, form, input }: Pick<Runbook, 'form' | 'input'> & { 
     return { title, fields: names.flatMap((name) => all.filter((field) => field.name === name)) }
   })
   return {
+    ...form,
     runbook: id,
-    title: form.title,
     like: form.like,
     schema: input,
     steps: steps ?? [{ title: 'form.values', fields: all }],

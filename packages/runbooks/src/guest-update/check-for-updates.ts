@@ -30,6 +30,7 @@ export const subjectOfList = (
 export const guestUpdateCheck = defineRunbook<z.infer<typeof Input>, Readings>({
   id: 'guest-update-check',
   input: Input,
+  traits: { hasStepPerGuest: true },
   subject: (input) => subjectOfList('guest-update-check', input),
   async read({ vmids }, pve) {
     const judged = await checkEachGuest(vmids, pve, async (vmid) => {

@@ -19,6 +19,7 @@ import { relocated, type PackageUpdate } from './update-context.ts'
 export const guestUpdate = defineRunbook<UpdateInput, UpdateReadings>({
   id: 'guest-update',
   input: UpdateInput,
+  traits: { keepsSignIn: true },
   read: readForUpdate,
   stored: { ...upgradeWithDefaults<UpdateReadings>(2, { canResume: false }), beforeStart: { canResume: true } },
   title: ({ vmid }, { guest }) => say('guest-update.title', guestTitleParams(vmid, guest)),

@@ -51,6 +51,7 @@ type Readings = LockReadings &
 export const guestDelete = defineRunbook<z.infer<typeof Input>, Readings>({
   id: 'guest-delete',
   input: Input,
+  traits: { batchTitle: ({ length: count }) => say('many.title-delete', { count }) },
   async read({ vmid, halfMade, replacedBy }, pve) {
     const readings = await readLock(vmid, pve)
     const { guest } = readings

@@ -56,7 +56,7 @@ export const guestCd = defineConfigRunbook({
   id: 'guest-cd',
   privilege: 'VM.Config.CDROM',
   input: Input,
-  form: { title: 'hardware.cd' },
+  form: { title: 'hardware.cd', needs: 'iso' },
   change({ drive: named, media, file: volid = '', boot }, { now: { values: config }, next }) {
     // A pending CD drive can take the image, but a pending disk must keep its slot.
     const isUsable = (slot: string) => !parseDisks(next).some(({ key, role }) => key === slot && role !== 'cdrom')

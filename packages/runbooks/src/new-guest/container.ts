@@ -151,7 +151,9 @@ const templateOf = ({ node, source, listed, file }: Input): FileLocation => ({
 export const containerCreate = defineRunbook<Input, Readings>({
   id: 'container-create',
   input: Input,
+  traits: { installsFrom: 'vztmpl' },
   form: {
+    needs: 'vztmpl',
     title: 'new.ct',
     steps: [
       { title: 'new.ct-template', fields: ['name', 'node', 'from', 'source', 'listed', 'file'] },

@@ -196,7 +196,9 @@ const files = ['iso', 'drivers'] as const
 export const vmCreate = defineRunbook<Input, Readings>({
   id: 'vm-create',
   input: Input,
+  traits: { installsFrom: 'iso' },
   form: {
+    needs: 'iso',
     title: 'new.vm',
     steps: [
       { title: 'new.step-system', fields: ['name', 'system', 'node', 'from', 'source', 'url', 'checksum', ...files] },

@@ -72,6 +72,7 @@ function stepsOf(input: RebuildInput, { work, rejoin, saved }: Readings, known: 
 export const nodeRebuild = defineRunbook<RebuildInput, Readings>({
   id: 'node-rebuild',
   input: RebuildInput,
+  traits: { isPrivate: true, changesMembership: true },
   changes: [
     'storage',
     'job',

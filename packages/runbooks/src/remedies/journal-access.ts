@@ -31,6 +31,7 @@ const userOf = (token: string): string => token.replace(/!.*/, '')
 /** Lets the cluster's reading token read the journals of the nodes. */
 export const journalAccess = defineRunbook<z.infer<typeof Input>, Readings>({
   id: 'journal-access',
+  traits: { grantsReading: true },
   changes: ['permissions'],
   input: Input,
   subject: () => ({ kind: 'cluster', id: 'acl /' }),

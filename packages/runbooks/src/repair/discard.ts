@@ -48,6 +48,7 @@ const configFileOf = ({ node, kind, vmid }: GuestLocation): string =>
 export const guestDiscard = defineRunbook<Input, Readings>({
   id: 'guest-discard',
   input: Input,
+  traits: { abandonsGuest: true },
   async read({ vmid, by }, pve) {
     const guest = await pve.guest.configured(vmid)
     const [life, quorate, leaves] = await Promise.all([

@@ -46,7 +46,7 @@ export const replicationCreate = defineOperation(replicationResource, 'create', 
     }),
     ...jobFields,
   }),
-  form: { title: 'replication.create-form' },
+  form: { title: 'replication.create-form', needs: 'replicas' },
   subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
   async chooseId({ vmid }, pve) {
     const taken = (await pve.get('/cluster/replication')).map(({ id }) => id)

@@ -10,7 +10,7 @@ import type { StoredSettings } from '@steward/pve-format'
 import type * as z from 'zod'
 import { block, defineRunbook, listChecks, type Permission, type Runbook, type NextRun } from '../define-runbook.ts'
 import type { PveReader } from '../pve-reader.ts'
-import { say, type RunMessageKey } from '../say.ts'
+import { say } from '../say.ts'
 import { quorateCheck } from '../shared/quorum.ts'
 import { listNames } from '../shared/list-names.ts'
 import type { Step } from '../step.ts'
@@ -32,7 +32,7 @@ export type EntryReadings = {
 type Operation<Input, Known, Own, Readings = Known & NoInfer<Own>> = {
   id?: string
   input: z.ZodType<Input>
-  form?: { title: RunMessageKey }
+  form?: Pick<NonNullable<Runbook['form']>, 'title' | 'needs'>
   /** `Runbook.stored`. `added` returns what readings of an earlier version lack; `entry` is null by default. */
   stored?: { version: number; added?(old: never): object }
   subject?(input: Input): RunSubject

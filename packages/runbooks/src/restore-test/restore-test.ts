@@ -29,6 +29,7 @@ const restoreTestLock = { kind: 'bulk', id: 'restore-test' } as const satisfies 
 export const restoreTest = defineRunbook<TestInput, TestReadings>({
   id: 'restore-test',
   input: Input,
+  traits: { adaptsToState: true, oneAtATime: 'cluster' },
   form: { title: 'restore-test.form' },
   subject: () => restoreTestLock,
   read: readForTest,

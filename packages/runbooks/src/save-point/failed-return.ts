@@ -1,4 +1,4 @@
-import type { TranslatableMessage } from '@steward/contracts'
+import { type TranslatableMessage, traitsOf } from '@steward/contracts'
 import * as z from 'zod'
 import type { RunRecord } from '../engine/record.ts'
 import { say } from '../say.ts'
@@ -21,7 +21,9 @@ export function describeFailedReturn(
 ): TranslatableMessage | null {
   if (runbook !== 'save-point-return') return null
   const done = children.flatMap((child) => (child.state === 'succeeded' && Child.safeParse(child).data) || [])
-  const back = new Set(done.flatMap((child) => (child.runbook === 'guest-rollback' ? child.input.vmid : [])))
+  const back = new Set(
+    done.flatMap((child) => (traitsOf(child.runbook).guestData === 'reverted' ? child.input.vmid : [])),
+  )
   const removals = done.filter(({ input }) => !back.has(input.vmid))
   if (removals.length === 0) return null
   const labels = removals.flatMap(({ input, facts }) =>

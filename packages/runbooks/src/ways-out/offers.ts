@@ -1,5 +1,5 @@
 /** Ways out that several checks share. */
-import { propertiesOf, type InputOf } from '@steward/contracts'
+import { propertiesOf, type InputOf, traitsOf } from '@steward/contracts'
 import { say } from '../say.ts'
 import { either, field, form, page, plan, steps, type Blocked, type Offer } from './builders.ts'
 import { creationLocks } from './creation-locks.ts'
@@ -136,7 +136,7 @@ export const endLock: Offer = (blocked) => {
 
 /** For a guest that ignores its shutdown. */
 export const stopAndRemove = plan('way.stop-and-remove', 'guest-delete', ({ runbook, input, vmid }) =>
-  runbook === 'guest-delete' && vmid !== null ? { ...input, vmid, stop: true } : null,
+  traitsOf(runbook).guestData === 'removed' && vmid !== null ? { ...input, vmid, stop: true } : null,
 )
 
 /** A user who shuts down a node that the others cannot do without is usually about to shut down all of them. */

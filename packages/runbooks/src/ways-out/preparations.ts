@@ -1,4 +1,4 @@
-import type { RunbookId } from '@steward/contracts'
+import { type RunbookId, traitsOf } from '@steward/contracts'
 
 export const preparations = [
   'shutdown',
@@ -37,4 +37,4 @@ export const canPrepare = (first: Preparation, runbook: string): boolean => prep
 
 /** After an interrupted rollback, the guest's disks may be from different moments. */
 export const mayFollowUnlock = (runbook: string, lock: unknown): boolean =>
-  lock !== 'rollback' || runbook === 'guest-rollback' || runbook === 'guest-delete'
+  lock !== 'rollback' || traitsOf(runbook).guestData !== undefined

@@ -1,4 +1,4 @@
-import { propertiesOf, type ScheduleAction } from '@steward/contracts'
+import { propertiesOf, type ScheduleAction, traitsOf } from '@steward/contracts'
 import type { RunRecord, AccessDependent } from '@steward/runbooks'
 import type { Schedule } from '../../data/store/tables/schedules.ts'
 import type { Cluster } from '../../clusters/cluster.ts'
@@ -33,7 +33,7 @@ function toDependent(
   cluster: Cluster,
   showsNames: boolean,
 ): AccessDependent {
-  const removal = runbook === 'permission-remove' && { removes: String(propertiesOf(input).id) }
+  const removal = traitsOf(runbook).endsAccess && { removes: String(propertiesOf(input).id) }
   if (!recurring) return { kind: 'change', id: String(id), holder, ...removal, params: { name: `R-${run}` } }
   const { action } = recurring.definition
   const [en, zh] = actionNames[action.kind]

@@ -1,5 +1,5 @@
 import type { GuestRow, RunReply, TaskRow } from '@steward/contracts'
-import { say, type Json, type NextRun, type RunRecord } from '@steward/runbooks'
+import { say, type Json, type NextRun, type RunRecord, serverTraitsOf } from '@steward/runbooks'
 import { reachOf } from '@steward/verdicts'
 import type { StoredRun } from '../../data/store/tables/stored-run.ts'
 import type { Viewer } from '../../users/access/actor.ts'
@@ -68,7 +68,7 @@ export function locateInterruptedGuests(
  * configuration was moved by hand, and the disks there may be half-written.
  */
 function mayLackData({ vmid, node }: GuestRow, { runbook, input, problem, steps }: RunRecord): boolean {
-  if (runbook === 'guest-discard') return guestsIn(input).some((guest) => guest.vmid === vmid)
+  if (serverTraitsOf(runbook).abandonsGuest) return guestsIn(input).some((guest) => guest.vmid === vmid)
   return steps.some(({ proven, intent }) => {
     if (proven || intent?.act.kind !== 'pve' || problem?.key !== 'engine.node-offline') return false
     const { path, parameters, node: source } = intent.act

@@ -1,5 +1,5 @@
 import type { TicketAuth } from '@steward/pve-client'
-import { findRunbook, initialStatus, transition, type RunRecord } from '@steward/runbooks'
+import { findRunbook, initialStatus, transition, type RunRecord, serverTraitsOf } from '@steward/runbooks'
 import type { RunStore } from '../../data/store/tables/runs.ts'
 import type { StoredRun } from '../../data/store/tables/stored-run.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
@@ -22,11 +22,8 @@ export type StarterDeps = {
 type From = { key: string; parent: number | null; continues?: number; root?: TicketAuth | undefined; reserved?: number }
 
 const keptSignInMs = 12 * 3600_000
-/** These must finish while their user is away, so the sign-in is kept across a restart of Steward. */
 const keepsSignIn = (made: PreparedPlan): boolean =>
-  (made.children ?? [made]).some(({ plan }) =>
-    ['guest-update', 'application-update', 'application-rollback', 'cluster-shutdown'].includes(plan.runbook),
-  )
+  (made.children ?? [made]).some(({ plan }) => serverTraitsOf(plan.runbook).keepsSignIn)
 
 /** Stores a plan as a run, ends the runs that it replaces, and starts it. */
 export function createRunStarter({ clock, store, executor, roots, sessions }: StarterDeps) {

@@ -1,5 +1,11 @@
 import type { InternalRuleInput } from '@steward/diagnostics'
-import { guestsOfShutdown, nodesOfShutdown, shutdownProgressOf, type RunRecord } from '@steward/runbooks'
+import {
+  guestsOfShutdown,
+  nodesOfShutdown,
+  shutdownProgressOf,
+  type RunRecord,
+  serverTraitsOf,
+} from '@steward/runbooks'
 import { ownerOf } from '../../users/access/actor.ts'
 
 type StoppingNodes = InternalRuleInput['stoppingNodes']
@@ -12,6 +18,8 @@ const stoppingIn = ({ id, state, steps }: RunRecord): StoppingNodes['value'] =>
     if (node === null || path !== `/nodes/${node}/status`) return []
     return [{ run: id, node, reboots: parameters['command'] === 'reboot', since: intent.at }]
   })
+
+const stopsCluster = ({ runbook }: RunRecord) => serverTraitsOf(runbook).stopsCluster
 
 /** Long enough for all nodes to boot, and for their user to sign in. */
 const heldUpSec = 900
@@ -29,7 +37,7 @@ function shutDownBy(run: RunRecord, now: number): StoppingNodes['value'] {
 }
 
 function incompleteOf(runs: readonly RunRecord[]): StoppingNodes['incomplete'] {
-  const run = runs.findLast(({ runbook, state }) => runbook === 'cluster-shutdown' && state === 'needs-attention')
+  const run = runs.findLast((other) => stopsCluster(other) && other.state === 'needs-attention')
   if (!run) return undefined
   return {
     guests: guestsOfShutdown(run),
@@ -45,9 +53,7 @@ export function createStoppingNodes(
   const last = new Map<string, StoppingNodes>()
   return (cluster) => {
     const runs = active().filter((run) => run.cluster === cluster)
-    const value = runs.flatMap((run) =>
-      run.runbook === 'cluster-shutdown' ? shutDownBy(run, nowSec()) : stoppingIn(run),
-    )
+    const value = runs.flatMap((run) => (stopsCluster(run) ? shutDownBy(run, nowSec()) : stoppingIn(run)))
     const before = last.get(cluster)
     const incomplete = incompleteOf(runs)
     if (before && JSON.stringify([before.value, before.incomplete]) === JSON.stringify([value, incomplete]))
@@ -55,7 +61,7 @@ export function createStoppingNodes(
     const shutdowns = [
       ...(before?.shutdowns ?? []).filter(({ node }) => !value.some((entry) => entry.node === node)),
       ...runs
-        .filter(({ runbook }) => runbook !== 'cluster-shutdown')
+        .filter((run) => !stopsCluster(run))
         .flatMap((run) =>
           stoppingIn(run).flatMap(({ reboots, ...entry }) => (reboots ? [] : { ...entry, user: ownerOf(run) })),
         ),

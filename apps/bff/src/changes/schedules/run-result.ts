@@ -1,5 +1,19 @@
-import { propertiesOf, type ScheduleResult, type TranslatableMessage } from '@steward/contracts'
-import { findRunbook, isUnsupported, isUpdateFailure, outcomeOfTest, say, type RunRecord } from '@steward/runbooks'
+import {
+  propertiesOf,
+  type ScheduleResult,
+  type TranslatableMessage,
+  traitsOf,
+  type ByRunbook,
+} from '@steward/contracts'
+import {
+  findRunbook,
+  isUnsupported,
+  isUpdateFailure,
+  outcomeOfTest,
+  say,
+  type RunRecord,
+  serverTraitsOf,
+} from '@steward/runbooks'
 import { inEnglish } from '../runs/english-messages.ts'
 import { joinNames } from './guests.ts'
 
@@ -16,14 +30,14 @@ const vmidOf = ({ input }: { input: unknown }): number => Number(propertiesOf(in
 
 /** A batch may update several applications of one guest. */
 const targetOf = (run: { runbook: string; input: unknown }): string =>
-  `${vmidOf(run)} ${run.runbook === 'application-update' ? String(propertiesOf(run.input).name) : ''}`
+  `${vmidOf(run)} ${traitsOf(run.runbook).result === 'application' ? String(propertiesOf(run.input).name) : ''}`
 
 const isNotDue = (problem: TranslatableMessage): boolean =>
   isUnsupported(problem) || ['guest-update.is-updating', 'guest-update.not-running', 'power.gone'].includes(problem.key)
 
 /** The guests for which the run has not done its work. A failed update is a problem of its guest instead. */
 function failuresOf({ run, children, log }: EndedRun): Failure[] {
-  if (run.runbook === 'guest-update-check')
+  if (serverTraitsOf(run.runbook).hasStepPerGuest)
     return run.steps.flatMap(({ id, problem }) =>
       problem && !isNotDue(problem) ? { vmid: Number(id), words: inEnglish(problem) } : [],
     )
@@ -38,11 +52,14 @@ function failuresOf({ run, children, log }: EndedRun): Failure[] {
   })
 }
 
+/** The runbooks whose result is that of a test. */
+const tests: ByRunbook<typeof outcomeOfTest> = { 'restore-test': outcomeOfTest }
+
 function outcomeOf(
   { run, children }: EndedRun,
   omitted: ScheduleResult['says'],
 ): Pick<ScheduleResult, 'state' | 'says'> {
-  const test = run.runbook === 'restore-test' ? outcomeOfTest(run) : null
+  const test = tests[run.runbook]?.(run)
   if (run.state === 'cancelled') return { state: 'skipped', says: run.problem }
   if (run.state === 'succeeded') return { state: omitted ? 'failed' : 'succeeded', says: omitted ?? test?.says ?? null }
   // The copy was restored, and rightly not started.

@@ -17,10 +17,8 @@ import { newInputCache, ruleInputsOf } from './rule-inputs.ts'
 export type RootCause = { cause: DetectedProblem; folded: DetectedProblem[] }
 export type OneOffDiagnosis = { roots: RootCause[]; outcomes: RuleOutcome[] }
 
-/** Rules that need several readings although none of their inputs says so. */
-const overTime = new Set(['node-statistics-stalled'])
 const needsMemory = (rule: AnyRule | undefined) =>
-  rule !== undefined && (rule.needs.includes('observed') || overTime.has(rule.id))
+  rule !== undefined && (rule.needs.includes('observed') || rule.needsSeveralReadings === true)
 
 const byId = new Map(rules.map((rule) => [rule.id, rule]))
 const worstFirst = (a: DetectedProblem, b: DetectedProblem) =>

@@ -1,12 +1,19 @@
 import type { FindingRow } from '@steward/contracts'
-import { type DetectedProblem, isAboutUps, isPersistentProblem, rules, subjectKey } from '@steward/diagnostics'
+import {
+  type DetectedProblem,
+  isAboutUps,
+  isPersistentProblem,
+  rules,
+  subjectKey,
+  findRule,
+} from '@steward/diagnostics'
 
 /** Whether a finding stands for a node's orderly shutdown. */
-export const isOrderlyShutdown = ({ rule }: Pick<FindingRow, 'rule'>): boolean => rule === 'node-stopped-by-change'
+export const isOrderlyShutdown = ({ rule }: Pick<FindingRow, 'rule'>): boolean =>
+  findRule(rule)?.intended === 'shutdown'
 
 /** Whether a finding stands for an intended interruption, which is no reason for an alarm. */
-export const isIntended = (finding: Pick<FindingRow, 'rule'>): boolean =>
-  isOrderlyShutdown(finding) || finding.rule === 'corosync-restarting'
+export const isIntended = ({ rule }: Pick<FindingRow, 'rule'>): boolean => findRule(rule)?.intended !== undefined
 
 /** Switching everything off changes no settings, and nothing in Steward itself. */
 const independentOfPower = new Set(

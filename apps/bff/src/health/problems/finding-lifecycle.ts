@@ -9,6 +9,7 @@ import {
   rules,
   subjectKey,
   defaultConfirmSec,
+  findRule,
 } from '@steward/diagnostics'
 import { maskGuestSecrets } from '@steward/pve-format'
 import { withoutProblemsCausedByRuns } from './expected-problems.ts'
@@ -82,7 +83,7 @@ export function advanceFindings(before: FindingsState, step: FindingsUpdate): Fi
   )
   for (const finding of found.values()) {
     const ranked = outageCauses.has(finding.id) ? { ...finding, impact: 'outage' as const } : finding
-    const held = before.rows.get(finding.id) ?? ignoredJobFailure(finding, before.rows)
+    const held = before.rows.get(finding.id) ?? ignoredPredecessor(finding, before.rows)
     if (held) continued.add(held.id)
     rows.set(finding.id, seen(ranked, held, step))
   }
@@ -101,12 +102,12 @@ export function advanceFindings(before: FindingsState, step: FindingsUpdate): Fi
   return { rows, absences }
 }
 
-/** Up to 0.7, a failed job was one problem of its node. Only its task's log says which guests it was about. */
-function ignoredJobFailure(
+/** The ignored problem that an earlier release has stored for the same evidence. */
+function ignoredPredecessor(
   { rule, params, evidence }: DetectedProblem,
   rows: FindingsState['rows'],
 ): FindingRow | undefined {
-  const former = rule === 'backup-failed' ? rows.get(`${rule}:node/${params['node']}/job/vzdump`) : undefined
+  const former = rows.get(findRule(rule)?.formerId?.(params) ?? '')
   const isIgnored = former && (former.onPurpose ?? former.snooze) !== null
   return isIgnored && former.evidence[0]?.what === evidence[0]?.what ? former : undefined
 }

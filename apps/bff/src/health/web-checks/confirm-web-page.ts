@@ -9,7 +9,7 @@ const Input = z.object({ vmid: z.number(), url: z.string().nullable() })
 
 /** Marks a guest's web page link as confirmed, once the run that wrote it to the guest's notes has succeeded. */
 export async function confirmWebPage(run: RunRecord, cluster: Cluster): Promise<void> {
-  if (run.runbook !== 'guest-web-page' || run.state !== 'succeeded') return
+  if (run.state !== 'succeeded') return
   const { vmid, url } = Input.parse(run.input)
   const id = String(vmid)
   const permissions = cluster.userAccess.get(run.user)?.permissions ?? {}

@@ -1,3 +1,4 @@
+import { findRule } from '@steward/diagnostics'
 import type { FindingRow, FindingSeverity, Incident, TargetSettings } from '@steward/contracts'
 import type { Locale } from '@steward/messages'
 import type { DueNotifications } from './due-notifications.ts'
@@ -31,11 +32,10 @@ export type ClusterLink = { id: string; name: string; origin: string | null }
 const maxLines = 12
 const maxDetailed = 5
 
-/** A report leads to its guest's diagnosis, which shows the load and measures it again after the repair. */
 function pathOf({ id, rule, subject, repairs = [] }: FindingRow): string {
-  const isReport = rule === 'board-tile-reported' && subject.kind === 'guest'
-  const diagnosis = isReport ? repairs.find((repair) => repair.kind === 'page') : undefined
-  return diagnosis?.path ?? `findings?id=${encodeURIComponent(id)}`
+  const opensRepair = findRule(rule)?.notification?.opensRepair && subject.kind === 'guest'
+  const page = opensRepair ? repairs.find((repair) => repair.kind === 'page') : undefined
+  return page?.path ?? `findings?id=${encodeURIComponent(id)}`
 }
 
 /** The page of a problem, or the list of all. */
@@ -53,9 +53,8 @@ export async function composeNotification(
   const { say, titleOf, lineOf, detailOf, remedyLinesOf, timeOf } = await createPhrases(choices, place.now)
   const timeLinesOf = ({ eventAt }: FindingRow) =>
     eventAt === undefined ? [] : [say('notification:happened', { time: timeOf(eventAt) })]
-  // A locked device cannot be unlocked: its problem only ends when it is removed.
   const resolvedTitleOf = (row: Pick<FindingRow, 'rule' | 'params'>) =>
-    row.rule === 'board-device-locked'
+    findRule(row.rule)?.notification?.end === 'device-removed'
       ? say('notification:deviceRemoved', row.params)
       : say('notification:resolved', { title: titleOf(row) })
   const cluster = say('notification:cluster', { name: place.name })

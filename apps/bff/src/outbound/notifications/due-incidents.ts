@@ -1,3 +1,4 @@
+import { findRule } from '@steward/diagnostics'
 import { isUrgentProblem, problemRankOf, type FindingRow, type IncidentProblem } from '@steward/contracts'
 import { causeOfIncident, hasIncidentEnded, isAwaited } from '@steward/verdicts'
 import type { NotifiedIncident, NotifiedProblem } from '../../data/store/tables/notifications.ts'
@@ -118,11 +119,10 @@ function judgeActive(
   const isWorse = weight[lead.severity] < weight[before.severity] || (part.failures.length > failures && !isGathering)
   const isReminder =
     choices.repeatHours !== null && lead.severity === 'critical' && now - before.at >= choices.repeatHours * 3600
-  // Each rollback loses data, also while the problem of the one before is open.
-  const isAnotherUpdate = lead.rule === 'guest-update-failed' && lead.params['run'] !== before.params['run']
-  // The power has failed again before the incident could end, and the countdown cannot wait.
-  const isAnotherPowerCut = lead.rule === 'ups-on-battery' && before.rule !== lead.rule && lead.since > before.at
-  if (isWorse || isReminder || isAnotherUpdate || isAnotherPowerCut) return { event: 'changed', isExtra: true }
+  const { againOn, againOnReturn } = findRule(lead.rule)?.notification ?? {}
+  const isAnother = againOn !== undefined && lead.params[againOn] !== before.params[againOn]
+  const hasReturned = againOnReturn && before.rule !== lead.rule && lead.since > before.at
+  if (isWorse || isReminder || isAnother || hasReturned) return { event: 'changed', isExtra: true }
   // HA resets the node before an ordinary update would be sent.
   const isResetDue =
     lead.params['context'] === 'ha' && before.params['context'] !== 'ha' && objectOf(lead) === 'cluster'

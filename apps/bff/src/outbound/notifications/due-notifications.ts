@@ -10,7 +10,7 @@ import {
 } from '@steward/contracts'
 import { zonedTime } from '../../runtime/clock.ts'
 import type { NotifiedProblem } from '../../data/store/tables/notifications.ts'
-import { isAboutUps } from '@steward/diagnostics'
+import { isAboutUps, findRule } from '@steward/diagnostics'
 import { expectedAbsenceSec } from '@steward/verdicts'
 import { memoizeByObject } from '@steward/verdicts/memoize'
 import { isIntended } from '../../health/problems/expected-problems.ts'
@@ -28,8 +28,11 @@ export type DueNotifications = {
 }
 
 const weight = { critical: 0, warning: 1, notice: 2 } as const
-/** These rules report single events: their end does not mean that the cause was fixed. */
-const happened = new Set(['pve-message-received', 'planned-change-stopped'])
+const endsSilently = (rule: string): boolean => findRule(rule)?.notification?.end === 'silent'
+function isAnother({ rule, params }: FindingRow, before: NotifiedProblem): boolean {
+  const key = findRule(rule)?.notification?.againOn
+  return key !== undefined && params[key] !== before.params[key]
+}
 /** How long a problem must stay away to be notified as resolved. One that has flapped before must stay away longer. */
 const calmSecOf = ({ flaps }: FindingRow) => (flaps === 0 ? 60 : flapWindowSec)
 /** A critical problem that returns for this long is a new outage, even if the end of the last one was not sent yet. */
@@ -69,7 +72,7 @@ export function findDueNotifications(question: DueQuery): DueNotifications {
       if (!row || incidentOf(row)) return true
       // It has probably ended, and been announced, in the time that the restore has lost.
       if (at < restoredAt && (row.resolvedAt ?? 0) < restoredAt + firstChecksSec) return true
-      return happened.has(rule) || row.unseenSince !== null || isSilenced(row, now)
+      return endsSilently(rule) || row.unseenSince !== null || isSilenced(row, now)
     }),
   )
   const open = [...rows.values()].filter(({ state }) => state === 'open')
@@ -166,8 +169,7 @@ export function deliveryStatusResolver({
     weight[row.severity] < weight[before.severity] ||
     (row.severity === 'critical' && row.flaps > 0 && row.since > before.at && now - row.since >= newOutageSec) ||
     (row.eventAt !== undefined && row.flaps === 0 && row.since > before.at) ||
-    // Each rollback loses data, also while the problem of the one before is open.
-    (row.rule === 'guest-update-failed' && row.params['run'] !== before.params['run']) ||
+    isAnother(row, before) ||
     (choices.repeatHours !== null && row.severity === 'critical' && now - before.at >= choices.repeatHours * 3600)
   return (row) => {
     const before = told.get(row.id)

@@ -1,3 +1,4 @@
+import { findRule } from '@steward/diagnostics'
 import type { FindingRow } from '@steward/contracts'
 
 // The cause of a household's report is found with Steward's token. It may come from any guest, agent or journal, so only
@@ -5,10 +6,10 @@ import type { FindingRow } from '@steward/contracts'
 
 type Problem = Pick<FindingRow, 'params'> & { rule?: string }
 
-export const isTileReport = ({ rule }: Problem): boolean => rule === 'board-tile-reported'
+export const hasHiddenCause = ({ rule = '' }: Problem): boolean => findRule(rule)?.reveals === 'cause'
 
 export const withoutPastReportCause = <Past extends Problem>(problem: Past): Past =>
-  isTileReport(problem)
+  hasHiddenCause(problem)
     ? {
         ...problem,
         params: Object.fromEntries(Object.entries(problem.params).filter(([key]) => !key.startsWith('because'))),
@@ -16,7 +17,7 @@ export const withoutPastReportCause = <Past extends Problem>(problem: Past): Pas
     : problem
 
 export function withoutReportCause(row: FindingRow): FindingRow {
-  if (!isTileReport(row)) return row
+  if (!hasHiddenCause(row)) return row
   const { explanation: _, repairs = [], ...rest } = withoutPastReportCause(row)
   // The pages are the rule's own, and the same for every cause.
   return { ...rest, evidence: [], repairs: repairs.filter(({ kind }) => kind === 'page') }

@@ -1,3 +1,4 @@
+import { findRule } from '@steward/diagnostics'
 import { createHash } from 'node:crypto'
 import type {
   ClusterStatus,
@@ -11,7 +12,7 @@ import type {
 } from '@steward/contracts'
 import { reachOf } from '@steward/verdicts'
 import { withoutForbiddenEvidence } from './log-evidence.ts'
-import { isTileReport, withoutPastReportCause, withoutReportCause } from './report-causes.ts'
+import { hasHiddenCause, withoutPastReportCause, withoutReportCause } from './report-causes.ts'
 
 /** `/access/permissions`: path → privilege → propagate (0 or 1). The key's presence is the grant. */
 export type PermissionMap = Record<string, Record<string, number>>
@@ -94,7 +95,7 @@ export function accessFilterOf(user: string, permissions: PermissionMap, denied:
       tasks: (row) => (audit || ownsTask(user, row) ? row : null),
       // The names of tiles and devices are only for users who see all guests, as the boards are.
       findings: (row) =>
-        !isTileReport(row) && seesSubject(permissions, denied, row) ? withoutSecrets(withoutGuestNames(row)) : null,
+        !hasHiddenCause(row) && seesSubject(permissions, denied, row) ? withoutSecrets(withoutGuestNames(row)) : null,
     },
     cluster: (whole) => {
       const clusterStatus = withoutErrorMessages(whole)
@@ -214,11 +215,10 @@ export const packagePrivileges: readonly string[] = [
   'VM.Console',
 ]
 
-const namesGuests = new Set(['node-offline', 'quorum-lost', 'quorum-split', 'ha-reset-node'])
-
 /** A user who may see a node or the quorum need not be allowed to see all guests that depend on it. */
 function withoutGuestNames(row: FindingRow): FindingRow {
-  if (namesGuests.has(row.rule)) return { ...row, params: { ...row.params, names: '…', movable: '…' } }
+  if (findRule(row.rule)?.reveals === 'guest-names')
+    return { ...row, params: { ...row.params, names: '…', movable: '…' } }
   if (!('busiest' in row.params)) return row
   const { busiest: _id, busiestName: _name, context: _context, ...params } = row.params
   const repairs = (row.repairs ?? []).filter((repair) => repair.kind !== 'page' || !repair.path.startsWith('guests/'))

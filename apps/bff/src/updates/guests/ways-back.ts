@@ -1,4 +1,4 @@
-import { propertiesOf, textPropertiesOf } from '@steward/contracts'
+import { propertiesOf, textPropertiesOf, traitsOf } from '@steward/contracts'
 import { mayHaveInstalled, snapshotNameOf, type NextRun, type RunRecord, type UpdateReport } from '@steward/runbooks'
 import type { Viewer } from '../../users/access/actor.ts'
 import type { UpdateRecords } from './records.ts'
@@ -14,9 +14,7 @@ export function mayGoBack(report: UpdateReport, vmid: number, { clusterView }: V
 }
 
 const goesBack = ({ runbook, input }: NextRun): boolean =>
-  runbook === 'guest-rollback' ||
-  runbook === 'guest-restore' ||
-  (runbook === 'application-rollback' && propertiesOf(input)['imagesOnly'] !== true)
+  traitsOf(runbook).guestData === 'reverted' && propertiesOf(input)['imagesOnly'] !== true
 
 /** Whether what an update has offered at its end no longer fits the guest. */
 export function isOfferOutdated(

@@ -1,5 +1,5 @@
 import type { PveAuth } from '@steward/pve-client'
-import type { Permission, RunActor, RunRecord } from '@steward/runbooks'
+import { type Permission, type RunActor, type RunRecord, serverTraitsOf } from '@steward/runbooks'
 import { locksOf } from '../../data/store/tables/run-locks.ts'
 import type { RunScope, StoredRun } from '../../data/store/tables/stored-run.ts'
 import { AppError } from '../../runtime/app-error.ts'
@@ -128,8 +128,7 @@ export const canSeeRun = (viewer: Viewer, run: StoredRun): boolean => canSeeScop
 /** Runs are visible to the user who started them, to administrators who see all guests, and to users who may see their subject. */
 export function canSeeScope(viewer: Viewer, run: RunScope): boolean {
   if (isOwnerOrAdmin(viewer, run)) return true
-  // Its steps show the node's saved settings.
-  if (run.runbook === 'node-rebuild') return false
+  if (serverTraitsOf(run.runbook).isPrivate) return false
   const { kind, id } = run.subject
   const isShared = viewer.clusterView.poller === viewer.cluster.sharedPoller()
   const seesAll = isShared && viewer.clusterView.view.access.seesAll

@@ -1,4 +1,4 @@
-import { forceStopOfferSec, type GuestRow, type TaskRow } from '@steward/contracts'
+import { forceStopOfferSec, type GuestRow, type TaskRow, type FindingRow } from '@steward/contracts'
 import { guestVerdict } from '@steward/verdicts'
 import { useTimeDerivedValue } from '../../api/index.ts'
 import { type T, useT } from '../../messages/index.ts'
@@ -14,6 +14,9 @@ export const pendingShutdownTaskOf = (tasks: readonly TaskRow[], id: string): Ta
     ({ subject, state, type, unconfirmed }) =>
       subject === id && state === 'running' && !unconfirmed && waits.test(type),
   )
+
+/** The problem of a shutdown that hangs. Its guest's state and buttons show it. */
+export const isStuckShutdown = ({ rule }: Pick<FindingRow, 'rule'>): boolean => rule === 'shutdown-stuck'
 
 /** Whether a shutdown has taken longer than most guests need. */
 export const isShutdownTaskOverdue = (task: TaskRow | undefined, now: number): boolean =>
@@ -31,9 +34,7 @@ type TimedState = StateDisplay & { since: number | null }
 export function useGuestState(guest: GuestRow): TimedState {
   const t = useT()
   const task = pendingShutdownTaskOf(useTasks().rows, guest.id)
-  const isStuck = useFindingsBySubject()
-    .guest(guest)
-    .some(({ rule }) => rule === 'shutdown-stuck')
+  const isStuck = useFindingsBySubject().guest(guest).some(isStuckShutdown)
   return stateDuringShutdown(guest, { task, isStuck }, t)
 }
 

@@ -21,9 +21,7 @@ export async function changeChoices(
 /** Saves the keys and the mirror of a form whose change has started. Keys that came with a guest may be anybody's. */
 export function rememberChoices(cluster: string, form: RunForm, about: FormContext): void {
   const { keys, mirror, mirrorUrl } = parseForm(form, about).input
-  if (!fieldsOf(form).some(({ kind }) => kind === 'keys')) return
-  // A further key for existing guests may be a friend's, and must not be preselected for new ones.
-  if (form.runbook === 'guests-ssh-key') return
+  if (form.forgetsChoices || !fieldsOf(form).some(({ kind }) => kind === 'keys')) return
   const inherited = decodeSshKeys(about.config?.['sshkeys'])
   const isOwn = (key: string) => !inherited.includes(key) || about.remembered?.keys.some(({ line }) => line === key)
   changeChoices(cluster, {

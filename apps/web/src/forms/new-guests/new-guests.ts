@@ -2,15 +2,6 @@ import { propertiesOf, textPropertiesOf, type RunPlan, type RunbookId } from '@s
 import { offsetAddress } from '@steward/pve-format'
 import { type FormContext, cloneName, nextCloneNumber } from '@steward/runbooks/forms'
 
-/** The wizards that create guests, and so show a preview while they are filled in. */
-export const guestCreatingRunbooks: ReadonlySet<string> = new Set([
-  'guest-clones',
-  'vm-create',
-  'container-create',
-  'template-create',
-  'disk-import',
-])
-
 export type NewGuest = { name: string; node: string | null; address: string | null; memory: number | null }
 
 const maxCount = 50

@@ -1,3 +1,4 @@
+import { traitsOf, type RunRow } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
 import { useClusterId } from '../../cluster/index.ts'
 import { formatDateTime } from '../../format/index.ts'
@@ -6,9 +7,8 @@ import { paths } from '../../routes/index.ts'
 import { isRunFinished, translateRunMessage, useRuns } from '../../runs/index.ts'
 import { sanitizeInlineName, StatusListItem, StatusList, WithRunStrings, Section } from '../../ui/index.ts'
 
-/** The runbooks whose changes an offline node misses: where its guests are, and how the members reach each other. */
-const moved = new Set(['guest-start-elsewhere', 'node-start-elsewhere', 'guest-restore-elsewhere'])
-const membership = new Set(['corosync-edit', 'cluster-join', 'node-remove', 'qdevice-setup', 'qdevice-remove'])
+const movesGuests = ({ runbook }: Pick<RunRow, 'runbook'>) => traitsOf(runbook).result === 'recovered-guest'
+const editsCorosync = ({ runbook }: Pick<RunRow, 'runbook'>) => traitsOf(runbook).editsCorosync
 
 type Props = { node: string; since: number; isRemoved: boolean }
 
@@ -20,7 +20,7 @@ export function ChangesWhileOffline({ node, since, isRemoved }: Props) {
       isRunFinished(run) &&
       run.state === 'succeeded' &&
       run.startedAt >= since &&
-      (moved.has(run.runbook) || membership.has(run.runbook)),
+      (movesGuests(run) || editsCorosync(run)),
   )
   if (runs.length === 0) return null
   return (
@@ -51,12 +51,8 @@ function Changes({ node, runs, isRemoved }: Changed) {
       </StatusList>
       <div className="grid gap-2 pt-3 text-sm text-ink-2">
         {isRemoved && <p>{t('node:meanwhileRemoved', { node: name })}</p>}
-        {!isRemoved && runs.some(({ runbook }) => moved.has(runbook)) && (
-          <p>{t('node:meanwhileMoved', { node: name })}</p>
-        )}
-        {!isRemoved && runs.some(({ runbook }) => membership.has(runbook)) && (
-          <p>{t('node:meanwhileCorosync', { node: name })}</p>
-        )}
+        {!isRemoved && runs.some(movesGuests) && <p>{t('node:meanwhileMoved', { node: name })}</p>}
+        {!isRemoved && runs.some(editsCorosync) && <p>{t('node:meanwhileCorosync', { node: name })}</p>}
       </div>
     </Section>
   )

@@ -1,4 +1,4 @@
-import type { FindingRow, ObjectVersion } from '@steward/contracts'
+import { type FindingRow, type ObjectVersion, ruleTraitsOf } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { useMemo } from 'react'
 import { pveQuery, useSession } from '../../api/index.ts'
@@ -8,7 +8,7 @@ import { formatClock, formatDay, formatPercent } from '../../format/index.ts'
 import { useLocale, useT } from '../../messages/index.ts'
 import { sanitizeInlineName } from '../../ui/index.ts'
 import { changeTimeOf } from '../../versions/index.ts'
-import { chartMetricByRule } from './chart-metrics.ts'
+import { chartMetricOf } from './chart-metrics.ts'
 
 type Props = { row: FindingRow; clusterData: ClusterData; changes: readonly ObjectVersion[] }
 
@@ -20,7 +20,7 @@ function useReadings({ row: { subject, params, rule }, clusterData }: Props) {
   const node = guest?.node ?? String(params['node'] ?? id)
   const mayAsk =
     isSignedIn &&
-    rule in chartMetricByRule &&
+    chartMetricOf(rule) !== undefined &&
     clusterData.nodes.some((candidate) => candidate.name === node && !isOnUnreachableNode(candidate))
   const day = { timeframe: 'day', cf: 'AVERAGE' }
   const when = (kind: string) => ({ enabled: mayAsk && subject.kind === kind, staleTime: 600_000 })
@@ -49,9 +49,10 @@ export function CauseChart(props: Props) {
   const { row, changes } = props
   const t = useT()
   const { locale } = useLocale()
-  const measure = chartMetricByRule[row.rule]
+  const measure = chartMetricOf(row.rule)
   const { readings, isAvailable } = useReadings(props)
-  const current = row.rule === 'storage-filling' ? Number(row.params['percent']) / 100 : null
+  const { percent } = row.params
+  const current = ruleTraitsOf(row.rule).metric === 'storage' && percent !== undefined ? Number(percent) / 100 : null
   const table = useMemo(() => {
     const { times, values } = toChartTable(readings ?? [], [measure?.key ?? '', ...(measure?.of ? [measure.of] : [])])
     const [used = [], total] = values

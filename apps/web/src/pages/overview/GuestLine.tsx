@@ -2,7 +2,13 @@ import type { GuestRow } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
 import { GuestRowActions } from '../../actions/index.ts'
 import { GuestAddress, GuestWebLink } from '../../addresses/index.ts'
-import { useClusterId, useGuestState, useOverdueShutdown, useFindingsBySubject } from '../../cluster/index.ts'
+import {
+  useClusterId,
+  useGuestState,
+  useOverdueShutdown,
+  useFindingsBySubject,
+  isStuckShutdown,
+} from '../../cluster/index.ts'
 import { paths } from '../../routes/index.ts'
 import { cx, StatusIcon, UntrustedText, toneTextClasses } from '../../ui/index.ts'
 import { FindingMark } from '../findings/index.ts'
@@ -36,10 +42,7 @@ export function GuestLine({ guest }: { guest: GuestRow }) {
         )}
       </span>
       <span className="-me-1.5 flex min-w-6.5 flex-none max-sm:ms-2">
-        <GuestRowActions
-          guest={guest}
-          menuOnly={!isOverdue && !findings.some(({ rule }) => rule === 'shutdown-stuck')}
-        />
+        <GuestRowActions guest={guest} menuOnly={!isOverdue && !findings.some(isStuckShutdown)} />
       </span>
     </>
   )

@@ -1,3 +1,4 @@
+import { ruleTraitsOf } from '@steward/contracts'
 import { isRehearsing } from '@steward/verdicts'
 import { Link } from '@tanstack/react-router'
 import { lazy, Suspense, useMemo } from 'react'
@@ -17,7 +18,7 @@ import { useT, withPageStrings } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { ActiveRuns, useShutdownUnderWay } from '../../runs/index.ts'
 import { cx, SpiritLevel, Loading, PageHead } from '../../ui/index.ts'
-import { chartMetricByRule } from './chart-metrics.ts'
+import { chartMetricOf } from './chart-metrics.ts'
 import { ConnectionProblem } from './ConnectionProblem.tsx'
 import { headlineOf } from './headline.ts'
 import { needsMap } from './node-layout.ts'
@@ -98,7 +99,9 @@ function Known({
   const { grave, notices } = useMemo(() => openProblems(found ?? [], minute), [found, minute])
   // The last known guests and problems are those of the former installation.
   const isReinstalled = headline.key === 'reinstalled'
-  const others = grave.filter(({ id, rule }) => id !== problem?.id && !(outage && rule === 'ups-on-battery'))
+  const others = grave.filter(
+    ({ id, rule }) => id !== problem?.id && !(outage && ruleTraitsOf(rule).repeats === 'power-cut'),
+  )
   const { unchecked } = cluster.judgement
   const brief = problem !== null || outage !== null || others.length + unchecked.length > 0
   return (
@@ -119,7 +122,7 @@ function Known({
       <Suspense fallback={<Loading rows={6} />}>
         <div hidden={isReinstalled} className={isOld ? 'text-ink-3' : undefined}>
           {problem && (
-            <div className={cx('min-h-24 pt-2 pb-3', problem.rule in chartMetricByRule && 'md:min-h-44')}>
+            <div className={cx('min-h-24 pt-2 pb-3', chartMetricOf(problem.rule) && 'md:min-h-44')}>
               <Cause problem={problem} clusterData={clusterData} />
             </div>
           )}

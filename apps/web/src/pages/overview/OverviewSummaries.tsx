@@ -1,4 +1,10 @@
-import { type BackupTally, type ClusterSummary, type QuorumStatus, tallyBackups } from '@steward/contracts'
+import {
+  type BackupTally,
+  type ClusterSummary,
+  type QuorumStatus,
+  tallyBackups,
+  ruleTraitsOf,
+} from '@steward/contracts'
 import { hasStorageFailed } from '@steward/verdicts'
 import { Link, type LinkOptions } from '@tanstack/react-router'
 import type { ReactNode } from 'react'
@@ -41,6 +47,7 @@ export function OverviewSummaries({ clusterData, now, brief, headline }: Props) 
   const cluster = useClusterId()
   const { summary, hasFailed } = useSummary()
   const { quorum } = clusterData.cluster
+  const { repeats } = ruleTraitsOf(headline ?? '')
   const absent = hasFailed ? unknownSummary(t, unknownReasonLabel('read-failed', t)) : null
   const tally = summary && tallyBackups(clusterData.guests, summary.jobs, now)
   const findings = useFindings().rows
@@ -54,7 +61,7 @@ export function OverviewSummaries({ clusterData, now, brief, headline }: Props) 
         brief ? 'border-t sm:py-3.5' : 'sm:pt-5.5 sm:pb-6',
       )}
     >
-      {clusterData.guests.some(({ template }) => !template) && headline !== 'backup-job-missing' && (
+      {clusterData.guests.some(({ template }) => !template) && repeats !== 'backups' && (
         <Answer
           label={t('overview:backups')}
           link={paths.backups(cluster)}
@@ -80,17 +87,15 @@ export function OverviewSummaries({ clusterData, now, brief, headline }: Props) 
           ofGuest={summary?.guestFillsFirst ?? null}
         />
       )}
-      {clusterData.nodes.filter(({ ghost }) => !ghost).length > 1 &&
-        headline !== 'quorum-lost' &&
-        headline !== 'quorum-split' && (
-          <Answer
-            label={t(quorum.state === 'lost' || quorum.state === 'split' ? 'overview:quorum' : 'overview:loss')}
-            link={paths.cluster(cluster, 'quorum')}
-            text={summarizeNodeLoss(t, quorum, memoryHeadroomOf(clusterData.nodes), quorumTone)}
-          >
-            <Voters quorum={quorum} />
-          </Answer>
-        )}
+      {clusterData.nodes.filter(({ ghost }) => !ghost).length > 1 && repeats !== 'quorum' && (
+        <Answer
+          label={t(quorum.state === 'lost' || quorum.state === 'split' ? 'overview:quorum' : 'overview:loss')}
+          link={paths.cluster(cluster, 'quorum')}
+          text={summarizeNodeLoss(t, quorum, memoryHeadroomOf(clusterData.nodes), quorumTone)}
+        >
+          <Voters quorum={quorum} />
+        </Answer>
+      )}
       {clusterData.cluster.ups && (
         <Answer
           label={t('overview:ups')}

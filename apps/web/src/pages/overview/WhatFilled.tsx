@@ -1,4 +1,4 @@
-import type { FindingRow } from '@steward/contracts'
+import { type FindingRow, ruleTraitsOf } from '@steward/contracts'
 import { lazy, Suspense } from 'react'
 import { useSession } from '../../api/index.ts'
 import { loadPageStrings } from '../../messages/index.ts'
@@ -16,7 +16,7 @@ export function WhatFilled({
   row: FindingRow
 }) {
   const isSignedIn = useSession()?.session?.mode === 'signed-in'
-  if (!isSignedIn || !['storage-filling', 'storage-full-soon'].includes(rule) || node === undefined) return null
+  if (!isSignedIn || ruleTraitsOf(rule).metric !== 'storage' || node === undefined) return null
   return (
     <WithLazyStrings load={loadPageStrings} fallback={null}>
       <WithRunStrings fallback={null}>

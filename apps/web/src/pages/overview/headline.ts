@@ -1,4 +1,4 @@
-import type { ClusterStatus, FindingRow } from '@steward/contracts'
+import { type ClusterStatus, type FindingRow, ruleTraitsOf } from '@steward/contracts'
 import { openProblems, type Problem } from '../../cluster/index.ts'
 
 type Texts = 'endpoint' | 'cluster' | 'time'
@@ -57,9 +57,6 @@ const say = (key: Headline['key'], worst: Headline['worst'], params: HeadlinePar
   problem: null,
 })
 
-/** Starts, backups and migrations trigger these rules briefly, so they only make the headline once confirmed. */
-const peaks = new Set(['node-cpu-high', 'node-iowait-high', 'ha-service-stuck', 'ha-request-unfulfilled'])
-
 type Known = { findings: readonly FindingRow[] | null; now: number; isStale: boolean }
 
 /**
@@ -90,7 +87,7 @@ export function headlineOf(cluster: ClusterStatus, { findings, now, isStale }: K
   // HA or a node may be about to start them, so no rule has a problem yet.
   const awaited = (cluster.incidents ?? []).reduce((sum, incident) => sum + incident.awaited, 0)
   if (awaited > 0) return say('incident', 'warn', { count: awaited })
-  const [unconfirmed, ...others] = pending.filter(({ rule }) => !peaks.has(rule))
+  const [unconfirmed, ...others] = pending.filter(({ rule }) => !ruleTraitsOf(rule).isOftenBrief)
   if (unconfirmed) return { ...say('one', 'unknown', { count: others.length }), problem: unconfirmed }
   if (!judgement.complete) return say('so-far', 'unknown')
   if (judgement.unchecked.length > 0) return say('partly', 'unknown', { count: judgement.unchecked.length })
@@ -98,15 +95,13 @@ export function headlineOf(cluster: ClusterStatus, { findings, now, isStale }: K
   return say('well', 'fine')
 }
 
-const idleHaRules = new Set(['ha-disarmed', 'ha-master-missing'])
-
 /** Whether HA will restart its guests of this problem's node. It does nothing without quorum, or while disarmed. */
 export const willHaRecover = (
   { rule, params }: FindingRow,
   quorum: ClusterStatus['quorum']['state'],
   all: readonly FindingRow[],
 ): boolean =>
-  rule === 'node-offline' &&
+  ruleTraitsOf(rule).node === 'offline' &&
   params['context'] !== 'back' &&
   quorum === 'quorate' &&
-  !all.some((other) => other.resolvedAt === null && idleHaRules.has(other.rule))
+  !all.some((other) => other.resolvedAt === null && ruleTraitsOf(other.rule).stopsHa)

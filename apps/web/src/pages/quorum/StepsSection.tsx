@@ -1,4 +1,4 @@
-import type { QuorumStatus, QuorumStep } from '@steward/contracts'
+import { type QuorumStatus, type QuorumStep, ruleTraitsOf } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
 import type { ReactNode } from 'react'
 import { useClusterId, useFindings } from '../../cluster/index.ts'
@@ -109,7 +109,8 @@ function Titled({ place, title, why, children }: { place: Place; title: string; 
 function Return({ step, total }: { step: QuorumStep; total: number | string }) {
   const { t, locale } = useLocale()
   const lost = useFindings().rows.find(
-    ({ rule, subject, resolvedAt }) => rule === 'node-offline' && subject.id === step.node && resolvedAt === null,
+    ({ rule, subject, resolvedAt }) =>
+      ruleTraitsOf(rule).node === 'offline' && subject.id === step.node && resolvedAt === null,
   )
   const cluster = useClusterId()
   const enough = step.quorate === null ? 'unknown' : step.quorate ? 'enough' : 'short'

@@ -1,4 +1,4 @@
-import type { CancelOutcome, RunReply } from '@steward/contracts'
+import { type CancelOutcome, type RunReply, traitsOf } from '@steward/contracts'
 import { parseUpid } from '@steward/pve-format'
 import { api, invalidate, useNow, useSession, useSubmit } from '../../api/index.ts'
 import { FormError, useClusterId } from '../../cluster/index.ts'
@@ -7,6 +7,7 @@ import { useLocale, useT, type T } from '../../messages/index.ts'
 import { hasChangedNothing, translateRunMessage } from '../../runs/index.ts'
 import { Button, Notice, Section } from '../../ui/index.ts'
 import { UndoConflicts } from './UndoConflicts.tsx'
+import { runParts } from './parts/run-parts.tsx'
 
 type What =
   | 'confirm'
@@ -42,7 +43,8 @@ export function RunHeaderActions({ run, cancelNote }: { run: RunReply; cancelNot
   const cancels = run.cancelling && (works || run.state === 'paused')
   if (!run.may.cancel && !cancels) return null
   if (run.undoing && run.pausedFor !== 'person') return null
-  const keepLabel = run.runbook === 'permission-remove' ? 'run:permissionKeep' : 'run:savePointKeep'
+  const keepLabel = traitsOf(run.runbook).endsAccess ? 'run:permissionKeep' : 'run:savePointKeep'
+  const ownNote = runParts[run.runbook]?.cancelNote?.(t)
   const leads = t(run.children ? 'run:leadCancellingMany' : 'run:leadCancelling')
   return (
     <div className="flex flex-wrap content-start gap-2 sm:justify-end">
@@ -67,7 +69,7 @@ export function RunHeaderActions({ run, cancelNote }: { run: RunReply; cancelNot
       {run.cancels && !cancels && (
         <p className="w-full text-xs whitespace-pre-line text-ink-3">
           {(!isAhead && cancelNote) || whatCancels(run.cancels, run, t)}
-          {(run.runbook === 'guest-update' || run.runbook === 'application-update') && `\n${t('run:cancelUpdate')}`}
+          {ownNote && `\n${ownNote}`}
         </p>
       )}
       {run.children && !isAhead && !cancels && <p className="w-full text-xs text-ink-3">{leads}</p>}

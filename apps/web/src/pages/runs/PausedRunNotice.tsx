@@ -5,12 +5,13 @@ import { currentAppPath, apiQuery, useIsClusterAdmin, useNow, useSession, openSi
 import { useCluster, useClusterId } from '../../cluster/index.ts'
 import { useLocale, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { translateRunMessage, TestTokenSetUp } from '../../runs/index.ts'
+import { translateRunMessage } from '../../runs/index.ts'
 import { ButtonLink, UntrustedText, Section, StatusLabel } from '../../ui/index.ts'
 import { ManualStep, useManualStep } from '../manual-step/index.ts'
 import { RollbackCountdown } from './RollbackCountdown.tsx'
 import { RootSignInForm } from './RootSignInForm.tsx'
 import { describeFreeze } from './run-headline.ts'
+import { runParts } from './parts/run-parts.tsx'
 
 /** The reason why a run is paused, and what this user can do about it. */
 export function PausedRunNotice({ run }: { run: RunReply }) {
@@ -115,9 +116,10 @@ function SignIn({ run }: { run: RunReply }) {
 
 function LostToken({ run }: { run: RunReply }) {
   const t = useT()
+  const { TokenSetUp } = runParts[run.runbook] ?? {}
   return (
     <Section label={t('run:state-paused')} heavy>
-      {run.runbook === 'restore-test' ? <TestTokenSetUp /> : <p>{t('run:lostTokenWhy')}</p>}
+      {TokenSetUp ? <TokenSetUp /> : <p>{t('run:lostTokenWhy')}</p>}
     </Section>
   )
 }

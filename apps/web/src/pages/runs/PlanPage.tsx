@@ -1,6 +1,6 @@
-import { traitsOf, propertiesOf, type RunPlan } from '@steward/contracts'
+import { traitsOf, type RunPlan } from '@steward/contracts'
 import { Link, useRouter, useSearch } from '@tanstack/react-router'
-import { lazy, type ReactNode, Suspense, useMemo } from 'react'
+import { type ReactNode, Suspense, useMemo } from 'react'
 import { useClusterId } from '../../cluster/index.ts'
 import { useLocale, useT } from '../../messages/index.ts'
 import { paths, useUrlSearch } from '../../routes/index.ts'
@@ -21,7 +21,6 @@ import {
 } from '../../runs/index.ts'
 import {
   Button,
-  CheckField,
   HeadlineClauses,
   Loading,
   Notice,
@@ -38,10 +37,7 @@ import { RunCrumbs } from './RunCrumbs.tsx'
 import { SavePointOffer } from './SavePointOffer.tsx'
 import { useRunOfHistoryEntry } from './started-here.ts'
 import { StartedAlready } from './StartedAlready.tsx'
-
-const ApplicationPlan = lazy(async () => ({
-  default: (await import('./applications/ApplicationPlan.tsx')).ApplicationPlan,
-}))
+import { planParts } from './parts/plan-parts.tsx'
 
 export function PlanPage() {
   return (
@@ -100,16 +96,9 @@ export function PlanLoader({ runRequest, onStarted, onBack, renderSummary }: Pla
     void router.navigate(paths.run(cluster, id))
   })
   const { plan, error } = view
-  if (plan?.application && !plan.blocked)
-    return (
-      <Suspense fallback={<Loading rows={5} />}>
-        <ApplicationPlan
-          {...{ view, plan, runRequest }}
-          summary={plan.application}
-          details={<Details view={view} plan={plan} runRequest={runRequest} />}
-        />
-      </Suspense>
-    )
+  const details = plan && <Details view={view} plan={plan} runRequest={runRequest} />
+  const own = plan && planParts[plan.runbook]?.page?.({ view, plan, runRequest, details })
+  if (own) return <Suspense fallback={<Loading rows={5} />}>{own}</Suspense>
   if (plan)
     return <Shown view={view} plan={plan} runRequest={runRequest} onBack={onBack} summary={renderSummary?.(plan)} />
   return (
@@ -142,6 +131,7 @@ function Shown({ view, plan, runRequest, onBack, summary }: Props) {
       {t('run:planAgain')}
     </Button>
   )
+  const { Choice, startsAtOnce } = planParts[plan.runbook] ?? {}
   const place = { plan, isPage: true, onEdit: onBack }
   const reason = headlineCheckOf(plan)
   const [headline = title, ...explanation] = reason
@@ -173,19 +163,14 @@ function Shown({ view, plan, runRequest, onBack, summary }: Props) {
           plan={{ ...plan, checks: plan.checks.filter((check) => check !== reason) }}
           showsValues={showsValues}
         />
-        {plan.impact.data === 'lost' && plan.subject.kind === 'guest' && traitsOf(plan.runbook).backupSaves && (
+        {plan.impact.data === 'lost' && plan.subject.kind === 'guest' && traitsOf(plan.runbook).guestData && (
           <BackupFirst vmid={plan.subject.id} />
         )}
         {plan.saves && <SavePointOffer vmids={plan.saves} title={title} onSaved={view.again} />}
         {plan.runbook === 'many' && <PerNode />}
-        {big.has(plan.runbook) && <TryOnCopy />}
-        {plan.runbook === 'guest-rollback' && <StartAfter runRequest={runRequest} />}
-        <StartBar
-          plan={plan}
-          view={view}
-          hasDetails
-          mayWait={plan.runbook !== 'save-point' && plan.runbook !== 'prepared-change' && !endsWithSignInDetails(plan)}
-        >
+        {traitsOf(plan.runbook).isWide && <TryOnCopy />}
+        {Choice && <Choice runRequest={runRequest} />}
+        <StartBar plan={plan} view={view} hasDetails mayWait={!startsAtOnce && !endsWithSignInDetails(plan)}>
           {onBack && <Button onClick={onBack}>{t('run:editValues')}</Button>}
           {again}
         </StartBar>
@@ -228,26 +213,6 @@ function headlineCheckOf({ checks }: RunPlan) {
   return isPlain && others.length === 0 && !needsTestToken([first]) ? first : null
 }
 
-/** Runs that affect whole nodes, the cluster or many guests at once. */
-const big = new Set([
-  'many',
-  'node-power',
-  'node-update',
-  'node-empty',
-  'node-remove',
-  'node-retire',
-  'cluster-update',
-  'nodes-and-guests-update',
-  'cluster-shutdown',
-  'cluster-create',
-  'cluster-join',
-  'cluster-expected',
-  'corosync-edit',
-  'corosync-repair',
-  'qdevice-setup',
-  'qdevice-remove',
-])
-
 const leadOf = ({ blocked, checks, missing }: NonNullable<PlanView['plan']>) => {
   if (!blocked) return 'run:planLead'
   const failed = checks.some(({ level }) => level === 'block')
@@ -264,24 +229,6 @@ function BackupFirst({ vmid }: { vmid: string }) {
         {t('run:backupFirst')}
       </Link>
     </p>
-  )
-}
-
-/**
- * The option to start the guest afterwards. It is stored in the URL and changes the plan. Hidden if the snapshot
- * includes the memory.
- */
-function StartAfter({ runRequest }: { runRequest: RunRequest }) {
-  const t = useT()
-  const { change } = useUrlSearch()
-  const input = propertiesOf(runRequest.input)
-  if (typeof input['start'] !== 'boolean') return null
-  return (
-    <CheckField
-      label={t('run:startAfter')}
-      checked={input['start']}
-      onChange={({ target }) => change({ input: JSON.stringify({ ...input, start: target.checked }) })}
-    />
   )
 }
 

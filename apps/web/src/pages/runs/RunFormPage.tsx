@@ -1,5 +1,5 @@
 import { useSearch } from '@tanstack/react-router'
-import { lazy, Suspense } from 'react'
+import { Suspense } from 'react'
 import { ClusterFrame, useGuests } from '../../cluster/index.ts'
 import { RunForm } from '../../forms/index.ts'
 import { useUrlSearch } from '../../routes/index.ts'
@@ -8,8 +8,7 @@ import { PlanLoader } from './PlanPage.tsx'
 import { RunCrumbs } from './RunCrumbs.tsx'
 import { useRunOfHistoryEntry } from './started-here.ts'
 import { StartedAlready } from './StartedAlready.tsx'
-
-const YamlForm = lazy(async () => ({ default: (await import('./YamlForm.tsx')).YamlForm }))
+import { formPages } from './parts/form-pages.ts'
 
 /** The form of a runbook. It changes nothing by itself: its last step is the plan. */
 export function RunFormPage() {
@@ -17,6 +16,7 @@ export function RunFormPage() {
   const guests = useGuests()
   const { run: started } = useRunOfHistoryEntry()
   const { change } = useUrlSearch()
+  const OwnForm = formPages.get(runbook)
   if (started !== null)
     return (
       <WithRunStrings fallback={<Loading rows={4} />}>
@@ -29,9 +29,9 @@ export function RunFormPage() {
         <RunCrumbs {...(vmid !== undefined && !vmid.includes(',') && { subject: { kind: 'guest', id: vmid } })} />
       )}
       <ClusterFrame source={guests}>
-        {runbook === 'guests-wanted' ? (
+        {OwnForm ? (
           <Suspense fallback={<Loading rows={8} />}>
-            <YamlForm key={vmid} vmids={vmid?.split(',') ?? []} />
+            <OwnForm key={vmid} vmids={vmid?.split(',') ?? []} />
           </Suspense>
         ) : (
           <RunForm key={`${runbook} ${vmid} ${from} ${given}`} runbook={runbook} vmid={vmid} Plan={PlanLoader} />

@@ -1,11 +1,11 @@
-import { type RunReply, traitsOf } from '@steward/contracts'
+import type { RunReply } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { useParams } from '@tanstack/react-router'
-import { lazy, Suspense } from 'react'
+import { Suspense } from 'react'
 import { apiQuery, toApiError } from '../../api/index.ts'
 import { ErrorNotice, useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
-import { ForceStop, hasSignInDetails, isRunFinished } from '../../runs/index.ts'
+import { hasSignInDetails, isRunFinished } from '../../runs/index.ts'
 import { Loading, PageHead, WithRuleStrings, WithRunStrings } from '../../ui/index.ts'
 import { RunDecisionPanel, RunHeaderActions } from './Decisions.tsx'
 import { PausedRunNotice } from './PausedRunNotice.tsx'
@@ -24,29 +24,13 @@ import { RunDetails } from './RunDetails.tsx'
 import { RunGuests } from './RunGuests.tsx'
 import { RunHead } from './RunHead.tsx'
 import { RunProgressLine } from './RunProgressLine.tsx'
-
-const RebuildRun = lazy(async () => ({ default: (await import('./rebuild/RebuildRun.tsx')).RebuildRun }))
-const ShutdownRun = lazy(async () => ({ default: (await import('./ShutdownRun.tsx')).ShutdownRun }))
-const AttachmentRun = lazy(async () => ({ default: (await import('./attachments/AttachmentRun.tsx')).AttachmentRun }))
-const ApplicationRun = lazy(async () => ({
-  default: (await import('./applications/ApplicationRun.tsx')).ApplicationRun,
-}))
-const UpdateOfRun = lazy(() => import('../guest-updates/index.ts').then((module) => ({ default: module.UpdateOfRun })))
+import { runPages } from './parts/run-pages.tsx'
+import { runParts } from './parts/run-parts.tsx'
 
 /** The polling interval: a fallback in case the live stream is lost. */
 const askAgainMs = 10_000
 
 const isSignedOut = (error: Error | null) => error !== null && toApiError(error).code === 'signed-out'
-
-/** An undo, and whatever stops it, matters more than the test before it. */
-const showsTest = ({ state, steps, changedSince }: RunReply): boolean =>
-  ['succeeded', 'needs-attention', 'given-up', 'failed'].includes(state) &&
-  changedSince.length === 0 &&
-  steps.every((step) => !step.state.startsWith('undo'))
-
-/** Any other end needs the cause of the failure, not the state of the application. */
-const showsApplication = ({ runbook, state }: RunReply): boolean =>
-  traitsOf(runbook).result === 'application' && ['succeeded', 'partly', 'undone'].includes(state)
 
 export function RunPage() {
   const { run: id = '' } = useParams({ strict: false })
@@ -67,26 +51,12 @@ function OneRun({ id }: { id: string }) {
   })
   // Without a sign-in, or after Steward's data was rolled back, the last state would be shown forever.
   const isGone = query.error !== null && toApiError(query.error).code === 'run-unknown'
-  if (query.data && !isSignedOut(query.error) && !isGone)
-    return query.data.rebuild ? (
-      <Suspense fallback={<Loading rows={6} />}>
-        <RebuildRun run={query.data} rebuild={query.data.rebuild} />
-      </Suspense>
-    ) : query.data.shutdown ? (
-      <Suspense fallback={<Loading rows={6} />}>
-        <ShutdownRun run={query.data} summary={query.data.shutdown} />
-      </Suspense>
-    ) : query.data.result.attachment && showsTest(query.data) ? (
-      <Suspense fallback={<Loading rows={6} />}>
-        <AttachmentRun run={query.data} test={query.data.result.attachment} />
-      </Suspense>
-    ) : showsApplication(query.data) ? (
-      <Suspense fallback={<Loading rows={6} />}>
-        <ApplicationRun run={query.data} fallback={<Shown run={query.data} />} />
-      </Suspense>
-    ) : (
-      <Shown run={query.data} />
-    )
+  const run = query.data
+  if (run && !isSignedOut(query.error) && !isGone) {
+    const general = <Shown run={run} />
+    const own = runPages.map((pageOf) => pageOf(run, general)).find(Boolean)
+    return own ? <Suspense fallback={<Loading rows={6} />}>{own}</Suspense> : general
+  }
   return (
     <>
       <RunCrumbs />
@@ -102,7 +72,7 @@ function OneRun({ id }: { id: string }) {
 
 /** Removing the download is never the goal of creating a guest. */
 const isTidyingUp = ({ runbook }: NextRun, run: RunReply) =>
-  runbook === 'storage-file-delete' || run.runbook === 'container-unprivileged'
+  runParts[runbook]?.isTidyingUp ?? runParts[run.runbook]?.replacesGuest
 
 function Shown({ run }: { run: RunReply }) {
   useReturnToDiagnosis(run)
@@ -117,11 +87,8 @@ function Shown({ run }: { run: RunReply }) {
       ? next.find((offer) => !isComplete || run.result.created.length === 0 || !isTidyingUp(offer, run))
       : undefined
   const others = next.filter((offer) => offer !== inHead)
-  const update = run.runbook === 'guest-update' && (
-    <Suspense>
-      <UpdateOfRun vmid={run.subject.id} run={run.id} />
-    </Suspense>
-  )
+  const { whileActive, report } = runParts[run.runbook] ?? {}
+  const ownReport = report && <Suspense>{report(run)}</Suspense>
   // A line would show steps that never come.
   const hasBranches = run.steps.some(({ conditional }) => conditional)
   return (
@@ -137,7 +104,7 @@ function Shown({ run }: { run: RunReply }) {
       <BackToBlocked run={run} />
       <PausedRunNotice run={run} />
       {isActive && run.children === null && run.steps.length > 1 && !hasBranches && <RunProgressLine run={run} />}
-      {run.runbook === 'guest-power' && !isFinished && <ForceStop guest={run.subject.id} />}
+      {!isFinished && whileActive?.(run)}
       {run.guests && <RunGuests guests={run.guests} />}
       {!isFinished && <RunDecisionPanel run={run} />}
       <div className="border-t-2 border-ink pt-2 empty:hidden">
@@ -146,13 +113,13 @@ function Shown({ run }: { run: RunReply }) {
         {isComplete && (
           <WithRuleStrings rows={2}>
             <SuccessDetails run={run} guests={guests} next={others}>
-              {update}
+              {ownReport}
             </SuccessDetails>
           </WithRuleStrings>
         )}
         {!isComplete && !isActive && <FailureDetails run={run} guests={guests} next={others} />}
       </div>
-      {!isComplete && update}
+      {!isComplete && ownReport}
       {!isComplete && <RunDetails run={run} />}
       {isFinished && <ResultFooter run={run} guests={guests} />}
     </>

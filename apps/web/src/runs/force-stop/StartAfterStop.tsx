@@ -4,8 +4,8 @@ import type { RunRequest } from '../run-request.ts'
 
 type Props = { runRequest: RunRequest; onChange: (runRequest: RunRequest) => void }
 
-/** The choice that a dialog shows above its button. */
-export function PlanChoice({ runRequest, onChange }: Props) {
+/** The option to start the guest again once it has been forced off. */
+export function StartAfterStop({ runRequest, onChange }: Props) {
   const t = useT()
   if (runRequest.runbook !== 'guest-rescue') return null
   const { input } = runRequest

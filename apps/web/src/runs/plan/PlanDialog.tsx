@@ -8,13 +8,13 @@ import { Button, Dialog, Loading, Notice } from '../../ui/index.ts'
 import { toPlanSearch, type RunRequest } from '../run-request.ts'
 import { translateRunMessage } from '../run-strings.ts'
 import { needsFullPlan } from './needs-full-plan.ts'
-import { PlanChoice } from '../force-stop/StartAfterStop.tsx'
 import { PlanSummary } from './PlanSummary.tsx'
 import { scheduleSearchOf } from './schedule-search.ts'
 import { StartBar } from './StartBar.tsx'
 import { usePlan } from './use-plan.ts'
 import { PlanDetails } from './PlanDetails.tsx'
 import { PlanError } from './PlanError.tsx'
+import { dialogChoices } from './dialog-choices.ts'
 
 type Props = { runRequest: RunRequest; title: string; onClose: () => void; onStarted: (id: number) => void }
 
@@ -30,6 +30,7 @@ export function PlanDialog({ runRequest: first, title, onClose, onStarted }: Pro
   const { plan, error } = view
   const fullPlan = paths.planRun(cluster, toPlanSearch(runRequest))
   if (plan && needsFullPlan(plan)) return <Navigate {...fullPlan} />
+  const Choice = dialogChoices[runRequest.runbook]
   const cancel = <Button onClick={onClose}>{t('cancel')}</Button>
   return (
     <Dialog open onClose={onClose} title={plan ? translateRunMessage(t, plan.title) : title}>
@@ -37,7 +38,7 @@ export function PlanDialog({ runRequest: first, title, onClose, onStarted }: Pro
         <>
           {view.isOther && <Notice tone="warn">{t('run:planChanged')}</Notice>}
           <PlanSummary plan={plan} onLeave={onClose} showsValues={!impactSaysAll(plan)} />
-          <PlanChoice runRequest={runRequest} onChange={setRunRequest} />
+          {Choice && <Choice runRequest={runRequest} onChange={setRunRequest} />}
           <StartBar plan={plan} view={view} mayWait={scheduleSearchOf(plan) !== null} stacked hasDetails>
             {cancel}
           </StartBar>

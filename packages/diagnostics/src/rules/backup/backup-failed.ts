@@ -17,6 +17,9 @@ export const backupFailed = defineRule({
   id: 'backup-failed',
   area: 'backup',
   severity: 'warning',
+  // Up to 0.7, a failed job was one problem of its node.
+  formerId: ({ node }) => `backup-failed:node/${node}/job/vzdump`,
+  traits: { logUnit: null },
   causedBy: ['backup-jobs', 'storage-access', 'guest-disks'],
   effects: {
     optOut: { from: 'dependents', reason: 'a backup that broke off says nothing about the other guests of its node' },

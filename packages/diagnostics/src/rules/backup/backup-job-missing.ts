@@ -10,6 +10,7 @@ export const backupJobMissing = defineRule({
   id: 'backup-job-missing',
   area: 'backup',
   severity: 'warning',
+  traits: { repeats: 'backups' },
   impact: 'advice',
   causedBy: ['backup-jobs'],
   effects: { optOut: { from: 'all', reason: 'a plan that can lose data checks the backup of its own guest' } },

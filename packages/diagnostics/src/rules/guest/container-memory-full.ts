@@ -9,6 +9,7 @@ export const containerMemoryFull = defineRule({
   id: 'container-memory-full',
   area: 'guest',
   severity: 'warning',
+  traits: { metric: 'container-memory' },
   causedBy: ['guest-memory'],
   needs: ['guestUsage'],
   settings: { full: { unit: 'percent', home: 95, production: 92, min: 50, max: 100 } },

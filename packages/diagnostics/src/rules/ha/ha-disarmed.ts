@@ -15,6 +15,7 @@ export const haDisarmed = defineRule({
   id: 'ha-disarmed',
   area: 'ha',
   severity: 'warning',
+  traits: { stopsHa: true },
   causedBy: [],
   effects: { warns: ['stops-node'], scope: 'cluster' },
   needs: ['ha'],

@@ -9,6 +9,7 @@ export const haManagerOfNodeDead = defineRule({
   id: 'ha-manager-of-node-dead',
   area: 'ha',
   severity: 'warning',
+  traits: { logUnit: 'pve-ha-lrm' },
   causedBy: [],
   effects: { warns: ['stops-node'], scope: 'cluster' },
   needs: ['ha', 'nodes'],

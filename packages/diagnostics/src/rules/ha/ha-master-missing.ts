@@ -11,6 +11,7 @@ export const haMasterMissing = defineRule({
   id: 'ha-master-missing',
   area: 'ha',
   severity: 'critical',
+  traits: { stopsHa: true },
   causedBy: [],
   effects: { warns: ['stops-node'], scope: 'cluster' },
   needs: ['ha', 'nodes'],

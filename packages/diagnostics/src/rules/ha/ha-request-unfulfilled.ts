@@ -11,6 +11,7 @@ export const haRequestUnfulfilled = defineRule({
   id: 'ha-request-unfulfilled',
   area: 'ha',
   severity: 'warning',
+  traits: { isOftenBrief: true },
   causedBy: ['ha', 'guest-start', 'storage-access'],
   needs: ['ha', 'guests'],
   confirmSec: 180,

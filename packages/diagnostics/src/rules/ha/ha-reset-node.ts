@@ -11,6 +11,8 @@ export const haResetNode = defineRule({
   id: 'ha-reset-node',
   area: 'ha',
   severity: 'warning',
+  reveals: 'guest-names',
+  traits: { node: 'rebooted' },
   causedBy: ['corosync', 'network', 'firewall'],
   effects: { optOut: { from: 'dependents', reason: 'the reset is over, and its guests need to be started' } },
   needs: ['observed'],

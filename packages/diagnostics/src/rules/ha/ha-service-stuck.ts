@@ -13,6 +13,7 @@ export const haServiceStuck = defineRule({
   id: 'ha-service-stuck',
   area: 'ha',
   severity: 'warning',
+  traits: { isOftenBrief: true },
   causedBy: ['ha', 'guest-start', 'storage-access'],
   needs: ['ha', 'tasks'],
   confirmSec: 600,

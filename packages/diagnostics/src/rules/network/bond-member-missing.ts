@@ -14,6 +14,7 @@ export const bondMemberMissing = defineRule({
   id: 'bond-member-missing',
   area: 'network',
   severity: 'warning',
+  traits: { logUnit: 'kernel' },
   causedBy: ['network'],
   needs: ['nodes', 'nodeNetwork'],
   lasting: false,

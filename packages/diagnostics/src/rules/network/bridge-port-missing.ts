@@ -14,6 +14,7 @@ export const bridgePortMissing = defineRule({
   id: 'bridge-port-missing',
   area: 'network',
   severity: 'warning',
+  traits: { logUnit: 'networking' },
   causedBy: ['network'],
   needs: ['nodes', 'nodeNetwork'],
   fix: 'repair-ports',

@@ -13,6 +13,7 @@ export const interfaceInactive = defineRule({
   id: 'interface-inactive',
   area: 'network',
   severity: 'warning',
+  traits: { logUnit: 'kernel' },
   causedBy: ['network'],
   needs: ['nodes', 'nodeNetwork'],
   lasting: false,

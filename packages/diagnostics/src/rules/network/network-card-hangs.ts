@@ -1,3 +1,4 @@
+import type { FindingRow } from '@steward/contracts'
 import { showJournal } from '@steward/causes/repairs'
 import { defineRule } from '../../engine/define-rule.ts'
 import { journalMatches, journalRule } from '../../helpers/journal.ts'
@@ -23,3 +24,6 @@ export const networkCardHangs = defineRule({
       (event, node) => !isHangRepaired(nodeJournals.read.get(node)?.value, event),
     ),
 })
+
+export const isHangOf = ({ rule, params }: Pick<FindingRow, 'rule' | 'params'>, ports: readonly string[]): boolean =>
+  rule === 'network-card-hangs' && ports.some((port) => Object.values(params).includes(port))

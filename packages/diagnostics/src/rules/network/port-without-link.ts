@@ -14,6 +14,7 @@ export const portWithoutLink = defineRule({
   id: 'port-without-link',
   area: 'network',
   severity: 'warning',
+  traits: { logUnit: 'kernel' },
   causedBy: ['network'],
   needs: ['nodes', 'nodeNetwork', 'nodeLinks', 'guests', 'guestConfigs'],
   wants: ['nodeJournals'],

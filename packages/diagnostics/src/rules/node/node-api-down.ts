@@ -18,6 +18,7 @@ export const nodeApiDown = defineRule({
   id: 'node-api-down',
   area: 'node',
   severity: 'critical',
+  traits: { logUnit: 'pveproxy', node: 'unreachable' },
   causedBy: ['network', 'firewall', 'packages'],
   needs: ['quorum'],
   atOnce: true,

@@ -20,6 +20,7 @@ export const nodeApiSilent = defineRule({
   id: 'node-api-silent',
   area: 'node',
   severity: 'warning',
+  traits: { logUnit: 'pveproxy', node: 'unreachable' },
   causedBy: ['network', 'firewall', 'packages'],
   needs: ['quorum', 'nodes', 'observed'],
   atOnce: true,

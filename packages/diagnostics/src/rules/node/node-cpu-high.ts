@@ -8,6 +8,7 @@ export const nodeCpuHigh = defineRule({
   id: 'node-cpu-high',
   area: 'node',
   severity: 'notice',
+  traits: { isOftenBrief: true, metric: 'cpu', logUnit: null },
   causedBy: ['guest-cpu'],
   effects: { optOut: { from: 'all', reason: 'a busy CPU makes a change slower, but not unsafe' } },
   needs: ['nodeUsage'],

@@ -12,6 +12,7 @@ export const nodeHangs = defineRule({
   id: 'node-hangs',
   area: 'node',
   severity: 'critical',
+  traits: { urgency: 4, logUnit: null, node: 'unreachable' },
   causedBy: ['network', 'firewall', 'packages'],
   needs: ['quorum', 'nodes', 'guests', 'storages'],
   wants: ['installations'],

@@ -11,6 +11,7 @@ export const nodeIowaitHigh = defineRule({
   id: 'node-iowait-high',
   area: 'node',
   severity: 'warning',
+  traits: { isOftenBrief: true, metric: 'iowait', logUnit: null },
   causedBy: [],
   needs: ['nodeUsage'],
   wants: ['tasks', 'guestUsage'],

@@ -9,6 +9,7 @@ export const nodeMemoryHigh = defineRule({
   id: 'node-memory-high',
   area: 'node',
   severity: 'warning',
+  traits: { metric: 'memory', logUnit: null },
   causedBy: ['guest-memory'],
   effects: { warns: ['starts-guest'] },
   needs: ['nodes', 'nodeStatus'],

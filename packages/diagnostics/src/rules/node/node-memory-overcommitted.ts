@@ -17,6 +17,7 @@ export const nodeMemoryOvercommitted = defineRule({
   id: 'node-memory-overcommitted',
   area: 'node',
   severity: 'notice',
+  traits: { metric: 'memory' },
   causedBy: ['guest-memory'],
   effects: { optOut: { from: 'dependents', reason: 'an actual shortage is reported by node-memory-high' } },
   needs: ['nodeUsage', 'guests', 'guestConfigs'],

@@ -23,6 +23,8 @@ export const nodeOffline = defineRule({
   id: 'node-offline',
   area: 'node',
   severity: 'warning',
+  reveals: 'guest-names',
+  traits: { urgency: 3, logUnit: null, isInCorosyncLog: true, node: 'offline' },
   causedBy: ['corosync', 'network', 'firewall'],
   needs: ['nodes', 'guests', 'storages', 'tasks'],
   wants: ['quorum', 'guestConfigs', 'storedDisks', 'networkChange'],

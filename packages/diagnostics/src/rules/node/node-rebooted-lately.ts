@@ -12,6 +12,7 @@ export const nodeRebootedLately = defineRule({
   id: 'node-rebooted-lately',
   area: 'node',
   severity: 'notice',
+  traits: { logUnit: null, node: 'rebooted' },
   causedBy: ['packages'],
   needs: ['nodes', 'tasks'],
   wants: ['nodeJournals'],

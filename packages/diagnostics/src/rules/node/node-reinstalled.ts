@@ -12,6 +12,7 @@ export const nodeReinstalled = defineRule({
   id: 'node-reinstalled',
   area: 'node',
   severity: 'critical',
+  traits: { node: 'unreachable' },
   causedBy: [],
   impact: 'outage',
   effects: { optOut: { from: 'all', reason: 'changes on such a node are how it gets its guests back' } },

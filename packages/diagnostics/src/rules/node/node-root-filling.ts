@@ -12,6 +12,7 @@ export const nodeRootFilling = defineRule({
   id: 'node-root-filling',
   area: 'node',
   severity: 'warning',
+  traits: { metric: 'root' },
   causedBy: [],
   effects: { blocksIfCritical: ['installs-packages'] },
   needs: ['nodeUsage'],

@@ -10,6 +10,7 @@ export const nodeServiceDown = defineRule({
   id: 'node-service-down',
   area: 'node',
   severity: 'warning',
+  traits: { logUnit: null },
   causedBy: ['packages'],
   needs: ['nodes', 'nodeServices'],
   wants: ['tasks'],

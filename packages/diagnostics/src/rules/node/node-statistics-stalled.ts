@@ -21,6 +21,8 @@ export const nodeStatisticsStalled = defineRule({
   id: 'node-statistics-stalled',
   area: 'node',
   severity: 'warning',
+  needsSeveralReadings: true,
+  traits: { logUnit: 'pvestatd' },
   causedBy: [],
   effects: {
     optOut: { from: 'dependents', reason: 'only statistics are missing, and a dead storage is a problem of its own' },

@@ -12,6 +12,7 @@ export const nodeStatisticsUnknown = defineRule({
   id: 'node-statistics-unknown',
   area: 'node',
   severity: 'warning',
+  traits: { logUnit: 'pvestatd' },
   causedBy: [],
   effects: {
     optOut: { from: 'dependents', reason: 'only statistics are missing, and a dead storage is a problem of its own' },

@@ -19,6 +19,7 @@ export const nodeStoppedByChange = defineRule({
   id: 'node-stopped-by-change',
   area: 'node',
   severity: 'warning',
+  intended: 'shutdown',
   causedBy: [],
   needs: ['stoppingNodes', 'nodes', 'guests', 'storages'],
   atOnce: true,

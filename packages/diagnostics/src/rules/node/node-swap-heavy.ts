@@ -9,6 +9,7 @@ export const nodeSwapHeavy = defineRule({
   id: 'node-swap-heavy',
   area: 'node',
   severity: 'warning',
+  traits: { metric: 'memory', logUnit: null },
   causedBy: ['guest-memory'],
   needs: ['nodeUsage'],
   settings: {

@@ -11,6 +11,7 @@ export const pveMessageReceived = defineRule({
   id: 'pve-message-received',
   area: 'node',
   severity: 'warning',
+  notification: { end: 'silent' },
   causedBy: [],
   effects: {
     optOut: { from: 'all', reason: 'it repeats a message about the past, and says nothing about the present state' },

@@ -8,6 +8,7 @@ export const guestFrozen = defineRule({
   id: 'guest-frozen',
   area: 'power',
   severity: 'critical',
+  traits: { urgency: 6, isNeverGrouped: true },
   causedBy: ['guest-start', 'packages'],
   needs: ['guests', 'qemuAnswers'],
   secondReading: true,

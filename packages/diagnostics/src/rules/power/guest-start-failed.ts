@@ -1,3 +1,4 @@
+import type { FindingRow } from '@steward/contracts'
 import { showTaskLog, startGuest } from '@steward/causes/repairs'
 import { whenStarted } from '../../engine/absence.ts'
 import { defineRule } from '../../engine/define-rule.ts'
@@ -33,6 +34,7 @@ export const guestStartFailed = defineRule({
   id: 'guest-start-failed',
   area: 'power',
   severity: 'warning',
+  traits: { backupMayHelp: true },
   causedBy: ['guest-start', 'storage-access', 'network', 'packages'],
   needs: ['tasks', 'guests'],
   wants: knowledgeInputs,
@@ -82,3 +84,6 @@ export const guestStartFailed = defineRule({
       ]
     }),
 })
+
+export const isFailedStartOf = ({ rule, params }: Pick<FindingRow, 'rule' | 'params'>, vmid: number): boolean =>
+  rule === 'guest-start-failed' && String(params['guest']) === String(vmid)

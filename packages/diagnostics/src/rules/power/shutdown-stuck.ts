@@ -16,6 +16,7 @@ export const shutdownStuck = defineRule({
   id: 'shutdown-stuck',
   area: 'power',
   severity: 'warning',
+  traits: { urgency: 5, isNeverGrouped: true },
   causedBy: ['guest-agent'],
   needs: ['tasks', 'guests'],
   settings: {

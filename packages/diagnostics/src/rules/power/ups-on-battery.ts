@@ -9,6 +9,9 @@ export const upsOnBattery = defineRule({
   ...upsRule,
   id: 'ups-on-battery',
   severity: 'critical',
+  // The power may fail again before the incident has ended.
+  notification: { againOnReturn: true },
+  traits: { repeats: 'power-cut' },
   impact: 'outage',
   effects: { warns: ['installs-packages'], scope: 'cluster' },
   fix: 'wait-for-power',

@@ -8,6 +8,7 @@ export const upsShutdownRunning = defineRule({
   ...upsRule,
   id: 'ups-shutdown-running',
   severity: 'critical',
+  traits: { stopsGuests: true },
   impact: 'outage',
   fix: 'wait-for-power',
   repairs: [openChange],

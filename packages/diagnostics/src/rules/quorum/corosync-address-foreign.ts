@@ -13,6 +13,7 @@ export const corosyncAddressForeign = defineRule({
   id: 'corosync-address-foreign',
   area: 'quorum',
   severity: 'critical',
+  traits: { logUnit: 'corosync', node: 'unreachable' },
   causedBy: ['corosync', 'network'],
   needs: ['quorum', 'clusterNodes', 'nodeNetwork'],
   atOnce: true,

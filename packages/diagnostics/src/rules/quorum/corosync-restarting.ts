@@ -10,6 +10,7 @@ export const corosyncRestarting = defineRule({
   id: 'corosync-restarting',
   area: 'quorum',
   severity: 'warning',
+  intended: 'restart',
   causedBy: ['corosync', 'network', 'firewall'],
   effects: { warns: ['stops-node'], scope: 'cluster' },
   needs: ['corosyncRestart', 'nodes', 'guests', 'storages'],

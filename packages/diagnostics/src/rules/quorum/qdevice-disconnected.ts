@@ -10,6 +10,7 @@ export const qdeviceDisconnected = defineRule({
   id: 'qdevice-disconnected',
   area: 'quorum',
   severity: 'warning',
+  traits: { isInCorosyncLog: true },
   causedBy: ['corosync', 'network', 'firewall'],
   effects: { warns: ['stops-node', 'risks-vote'], scope: 'cluster' },
   needs: ['quorum'],

@@ -14,6 +14,8 @@ export const quorumLost = defineRule({
   id: 'quorum-lost',
   area: 'quorum',
   severity: 'critical',
+  reveals: 'guest-names',
+  traits: { urgency: 1, repeats: 'quorum', isInCorosyncLog: true },
   causedBy: ['corosync', 'network', 'firewall'],
   effects: { warns: ['stops-node'], scope: 'cluster' },
   needs: ['quorum'],

@@ -17,6 +17,8 @@ export const quorumSplit = defineRule({
   id: 'quorum-split',
   area: 'quorum',
   severity: 'critical',
+  reveals: 'guest-names',
+  traits: { urgency: 2, repeats: 'quorum', isInCorosyncLog: true },
   causedBy: ['corosync', 'network', 'firewall'],
   effects: { warns: ['stops-node'], scope: 'cluster' },
   needs: ['quorum'],
@@ -28,6 +30,14 @@ export const quorumSplit = defineRule({
   fix: 'heal-split',
   repairs: [repairQuorum],
   alsoRepairedBy: ['cluster-expected', 'corosync-edit', 'corosync-repair', 'node-remove'],
+  whenAbsent({ inputs: { quorum } }) {
+    if (isMissingInput(quorum)) return 'gone'
+    const { state, votes } = quorum.value
+    if (state === 'unknown') return 'unchecked'
+    // A split also ends when HA resets the smaller side.
+    const hasLostSide = votes.some(({ present }) => present === false)
+    return state === 'lost' || state === 'split' || hasLostSide ? 'obsolete' : 'gone'
+  },
   check: ({ quorum, observed, guests, ...inputs }, { passed }) => {
     const { state } = quorum.value
     const views = sortByName(quorum.value.views, (view) => view.node)

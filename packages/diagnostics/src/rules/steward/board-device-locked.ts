@@ -10,6 +10,8 @@ export const boardDeviceLocked = defineRule({
   id: 'board-device-locked',
   area: 'steward',
   severity: 'warning',
+  // A locked device cannot be unlocked.
+  notification: { end: 'device-removed' },
   causedBy: [],
   needs: ['lockedDevices'],
   settings: {},

@@ -15,6 +15,9 @@ export const boardTileReported = defineRule({
   id: 'board-tile-reported',
   area: 'steward',
   severity: 'warning',
+  reveals: 'cause',
+  // The guest's diagnosis shows the load, and measures it again after the repair.
+  notification: { opensRepair: true },
   effects: { optOut: { from: 'all', reason: 'a press without a PIN must not hold back a change' } },
   causedBy: [],
   needs: ['tileReports'],

@@ -9,6 +9,7 @@ export const plannedChangeStopped = defineRule({
   id: 'planned-change-stopped',
   area: 'steward',
   severity: 'warning',
+  notification: { end: 'silent' },
   causedBy: [],
   needs: ['plannedChanges'],
   settings: {},

@@ -8,6 +8,7 @@ export const diskHealthFailed = defineRule({
   id: 'disk-health-failed',
   area: 'storage',
   severity: 'critical',
+  traits: { logUnit: 'smartmontools' },
   causedBy: [],
   effects: { warns: ['stops-node'] },
   needs: ['nodes', 'nodeDisks'],

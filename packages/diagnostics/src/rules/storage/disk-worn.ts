@@ -8,6 +8,7 @@ export const diskWorn = defineRule({
   id: 'disk-worn',
   area: 'storage',
   severity: 'warning',
+  traits: { logUnit: 'smartmontools' },
   causedBy: [],
   effects: { optOut: { from: 'dependents', reason: 'the disk still works, and its failure is a problem of its own' } },
   needs: ['nodes', 'nodeDisks'],

@@ -38,6 +38,7 @@ export const storageFilling = defineRule({
   id: 'storage-filling',
   area: 'storage',
   severity: 'warning',
+  traits: { metric: 'storage' },
   causedBy: ['storage-usage'],
   effects: { warns: ['takes-space'], scope: 'storage' },
   needs: ['storages'],

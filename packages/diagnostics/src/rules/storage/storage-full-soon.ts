@@ -13,6 +13,7 @@ export const storageFullSoon = defineRule({
   id: 'storage-full-soon',
   area: 'storage',
   severity: 'notice',
+  traits: { metric: 'storage' },
   causedBy: ['storage-usage'],
   needs: ['storages', 'observed'],
   settings: { within: { unit: 'days', home: 14, production: 30, min: 1, max: 180 } },

@@ -36,6 +36,7 @@ export const storageUnavailable = defineRule({
   id: 'storage-unavailable',
   area: 'storage',
   severity: 'warning',
+  traits: { logUnit: 'pvestatd' },
   causedBy: ['storage-access', 'network'],
   effects: { warns: ['starts-guest', 'takes-space', 'relies-on-backup', 'deletes-disks'], scope: 'storage' },
   needs: ['storages', 'nodes', 'guests', 'guestConfigs'],

@@ -12,6 +12,7 @@ export const zfsPoolDegraded = defineRule({
   id: 'zfs-pool-degraded',
   area: 'storage',
   severity: 'critical',
+  traits: { logUnit: 'zfs-zed' },
   causedBy: [],
   effects: { warns: ['stops-node'] },
   needs: ['nodes', 'nodeZfs'],

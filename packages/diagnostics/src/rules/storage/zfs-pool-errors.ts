@@ -35,6 +35,7 @@ export const zfsPoolErrors = defineRule({
   id: 'zfs-pool-errors',
   area: 'storage',
   severity: 'warning',
+  traits: { logUnit: 'zfs-zed' },
   causedBy: [],
   effects: { warns: ['stops-node'] },
   needs: ['nodes', 'nodeZfs'],

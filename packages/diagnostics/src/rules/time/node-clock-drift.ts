@@ -11,6 +11,7 @@ export const nodeClockDrift = defineRule({
   id: 'node-clock-drift',
   area: 'time',
   severity: 'warning',
+  traits: { logUnit: 'chrony' },
   causedBy: [],
   needs: ['nodes', 'nodeTime'],
   settings: { apart: { unit: 'seconds', home: 5, production: 5, min: 2, max: 120 } },

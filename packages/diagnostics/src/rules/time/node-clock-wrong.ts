@@ -10,6 +10,7 @@ export const nodeClockWrong = defineRule({
   id: 'node-clock-wrong',
   area: 'time',
   severity: 'warning',
+  traits: { logUnit: 'chrony' },
   causedBy: [],
   effects: { optOut: { from: 'dependents', reason: 'no change to a guest or storage fails because of it' } },
   needs: ['nodes', 'nodeTime'],

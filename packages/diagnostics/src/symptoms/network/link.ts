@@ -27,6 +27,7 @@ import { text } from '../text.ts'
 import { firewallCauses } from './firewall.ts'
 import { settingCauses, type NetworkFacts } from './observations.ts'
 import { segmentName } from './setting-faults.ts'
+import { isHangOf } from '../../rules/network/network-card-hangs.ts'
 
 /** An older report may show what has been repaired since, and miss what has broken. */
 const freshReportSec = 120
@@ -182,9 +183,7 @@ export function checkUplink(facts: NetworkFacts): Outcome {
     return failedOr(causes, notInUse(text('none', '无')))
   }
   const ports = physicalCardsOf(bridge.iface, interfacesOf(facts))
-  const hang = facts.problems?.find(
-    ({ rule, params }) => rule === 'network-card-hangs' && ports.some((port) => Object.values(params).includes(port)),
-  )
+  const hang = facts.problems?.find((problem) => isHangOf(problem, ports))
   const causes: Cause[] = []
   const isFresh = hasFreshReport(facts)
   if (ports.every((port) => isPortMissing(port, interfacesOf(facts))))

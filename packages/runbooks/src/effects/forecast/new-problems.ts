@@ -1,4 +1,4 @@
-import type { PlannedGuest, RunCheck } from '@steward/contracts'
+import type { PlannedGuest, RunCheck, TranslatableMessage } from '@steward/contracts'
 import { parseDisks } from '@steward/pve-format'
 import { inform, warn } from '../../define-runbook.ts'
 import type { PveReader } from '../../pve-reader.ts'
@@ -26,6 +26,11 @@ const equivalents: Readonly<Record<string, readonly RunMessageKey[]>> = {
   'template-agent-off': ['template.agent-none'],
   'vcpus-over-node': ['config.too-many-cores'],
   'vlan-tag-on-unaware-bridge': ['card.not-aware', 'card.no-port', 'card.long-name', 'card.vnet-tag'],
+}
+
+/** A new guest loses nothing by these problems yet, so its plan only says what comes next. */
+const adviceForNewGuests: Readonly<Record<string, TranslatableMessage>> = {
+  'guest-agent-off': say('new.install-agent'),
 }
 
 /** The rules whose problems a plan has announced. */
@@ -58,9 +63,8 @@ export async function newProblemChecks(
   const ofRules = [...new Map(problems.map(({ rule, params }) => [rule, params]))]
     .filter(([rule]) => !isSaid(rule))
     .map(([rule, params]): RunCheck => ({
-      // A new guest loses nothing by having no agent yet.
-      ...(rule === 'guest-agent-off' && guests.every(({ before }) => before === null)
-        ? inform(`new-${rule}`, say('new.install-agent'))
+      ...(adviceForNewGuests[rule] && guests.every(({ before }) => before === null)
+        ? inform(`new-${rule}`, adviceForNewGuests[rule])
         : warn(`new-${rule}`, say('safety.new-problem', { rule }))),
       advisory: true,
       problem: { id: null, rule, params },

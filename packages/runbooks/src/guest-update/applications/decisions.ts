@@ -274,6 +274,7 @@ function userRollbackSteps(input: RollbackInput, readings: Readings): Step[] {
 export const applicationRollback = defineRunbook<RollbackInput, Readings>({
   id: 'application-rollback',
   input: RollbackInput,
+  traits: { keepsSignIn: true },
   read,
   title: ({ name, imagesOnly }) =>
     say(imagesOnly ? 'application.title-old-images' : 'application.title-rollback', { name }),

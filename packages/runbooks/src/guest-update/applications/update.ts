@@ -35,15 +35,16 @@ const callsForRollback = (report: UpdateReport): boolean =>
 export const applicationUpdate = defineRunbook<ApplicationInput, ApplicationReadings>({
   id: 'application-update',
   input: ApplicationInput,
+  traits: { keepsSignIn: true },
   read: readForApplication,
   title: ({ name }) => say('application.title', { name }),
   checks: applicationChecks,
-  application(input, readings) {
+  summary(input, readings) {
     const { guest, project, webPage } = readings
-    if (!guest || !project || project.leftAlone) return null
+    if (!guest || !project || project.leftAlone) return {}
     const { services, coverage, sharedTags } = project
     const recovery = { onFailure: onFailureOf(input, readings), mayRollBack: mayRollBack(readings) }
-    return { guest: guest.name, services, coverage, sharedTags, webPage, ...recovery }
+    return { application: { guest: guest.name, services, coverage, sharedTags, webPage, ...recovery } }
   },
   locks: ({ by }, readings) => updateLocks(by, readings),
   steps(input, readings, known) {

@@ -105,6 +105,11 @@ const unread = {
 /** Makes a backup now. PVE makes one at a time on each node; further ones wait inside PVE. */
 export const guestBackup = defineRunbook<z.infer<typeof Input>, Readings>({
   id: 'guest-backup',
+  traits: {
+    // Backups on one node wait for each other's lock, also across different users (PVE/VZDump.pm getlock).
+    oneAtATime: 'node',
+    batchTitle: ({ length: count }) => say('many.title-backup', { count }),
+  },
   changes: ['backups'],
   input: Input,
   form: { title: 'backup.title' },

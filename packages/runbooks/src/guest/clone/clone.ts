@@ -1,4 +1,4 @@
-import type { GuestKind, TranslatableMessage } from '@steward/contracts'
+import { type GuestKind, type TranslatableMessage, propertiesOf } from '@steward/contracts'
 import { findImage, parseTemplateNotes } from '@steward/images'
 import {
   installsAgentAtBoot,
@@ -88,6 +88,15 @@ export type CloneReadings = GuestReadings & {
 export const guestClone = defineRunbook<CloneInput, CloneReadings>({
   id: 'guest-clone',
   input: Input,
+  traits: {
+    makesClone: true,
+    batchTitle(inputs) {
+      const { name } = propertiesOf(inputs[0])
+      return inputs.length === 1 && typeof name === 'string'
+        ? say('many.title-create', { name })
+        : say('many.title-clone', { count: inputs.length })
+    },
+  },
   subject: ({ newid }) => ({ kind: 'guest', id: String(newid) }),
   locks: ({ vmid }) => [{ kind: 'guest', id: String(vmid), shared: true }],
   async read({ vmid, newid, lines, recheck, keepHostKeys }, pve) {

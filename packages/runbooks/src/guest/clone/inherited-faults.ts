@@ -15,15 +15,6 @@ export const noFixes: CloneFixes = { rules: [], lines: {}, move: null }
 /** Fixed by detaching the agent's file after the first boot. */
 export const localSnippetRule = 'cloud-init-snippet-local'
 
-/** Rules with only one right fix, which cannot keep a system from booting. The plan names all other problems. */
-const safeToFix = new Set([
-  'ballooning-over-memory',
-  'cloud-init-gateway-with-dhcp',
-  'cloud-init-nameserver-comma',
-  'cloud-init-serial-missing',
-  'guest-vga-serial-without-serial',
-])
-
 /** Runs the rules on a clone's configuration, and fixes what the user has the permissions for. */
 export function findCloneFixes(
   { vmid, kind, node, awaitsBoot }: GuestNow & { awaitsBoot: boolean },
@@ -34,7 +25,8 @@ export function findCloneFixes(
   const maySet = (key: string) => pve.may(`/vms/${vmid}`, privilegeForKey(kind, key)?.privilege ?? '')
   for (const { rule } of pve.safety.forecast({ vmid, kind, node, before: null, after: { ...config, template: '0' } })) {
     const move = rule === 'cloud-init-on-ide-with-ovmf' ? findDriveMove(config) : null
-    const lines = safeToFix.has(rule) ? configFixesByRule[rule]?.change({ config, kind }).set : undefined
+    const fix = configFixesByRule[rule]
+    const lines = fix?.isSafe ? fix.change({ config, kind }).set : undefined
     if (move && moveDrivePermissions(vmid, move).every(({ path, privilege }) => pve.may(path, privilege)))
       fixes.move = move
     else if (lines && Object.keys(lines).every(maySet)) Object.assign(fixes.lines, lines)

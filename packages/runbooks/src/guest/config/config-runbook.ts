@@ -24,7 +24,7 @@ export type ChangeWithReadings<Own> = Partial<ConfigChange> & { readings?: Own &
 /** The optional members of `Runbook` replace their defaults. */
 export type ConfigRunbook<Input, Own, Readings extends ConfigReadings = ConfigReadings & NoInfer<Own>> = Pick<
   Runbook<Input, Readings, string>,
-  'id' | 'input' | 'form' | 'changes' | 'stored' | 'next' | 'confirm' | 'automaticRollback'
+  'id' | 'input' | 'form' | 'traits' | 'changes' | 'stored' | 'next' | 'confirm' | 'automaticRollback'
 > &
   Partial<Pick<Runbook<Input, Readings>, 'impact' | 'permissions'>> & {
     /** Decides who is offered the runbook. A plan needs the permissions for the keys that it writes. */

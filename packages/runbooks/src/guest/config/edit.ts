@@ -29,6 +29,7 @@ type Input = z.infer<typeof Input>
 /** Changes options of a guest after showing the difference. */
 export const guestConfig = defineConfigRunbook({
   id: 'guest-config',
+  traits: { batchTitle: ({ length: count }) => say('many.title-config', { count }) },
   privilege: 'VM.Config',
   input: Input,
   form: { title: 'config.title' },

@@ -11,6 +11,8 @@ type Fix = {
   change(given: Given): Partial<ConfigChange>
   /** PVE applies the change while the guest is running. */
   atOnce?: boolean
+  /** It is the only right fix, and cannot keep a system from booting, so clones get it without being asked. */
+  isSafe?: true
 }
 
 const isLinux = ({ config }: Given) => /^l2[46]$/.test(config['ostype'] ?? '')
@@ -35,10 +37,12 @@ const modernCpu = ({ config }: Given): Partial<ConfigChange> => ({
 /** Rules whose problem is fixed by one change of the configuration. */
 export const configFixesByRule: Readonly<Record<string, Fix>> = {
   'cloud-init-serial-missing': {
+    isSafe: true,
     title: 'fix.serial',
     change: ({ config }) => (config['serial0'] === undefined ? { set: { serial0: 'socket' } } : {}),
   },
   'guest-vga-serial-without-serial': {
+    isSafe: true,
     title: 'fix.serial',
     change({ config }) {
       const port = /(?:^|=)(serial[0-3])(?:,|$)/.exec(config['vga'] ?? '')?.[1]
@@ -111,6 +115,7 @@ export const configFixesByRule: Readonly<Record<string, Fix>> = {
     },
   },
   'ballooning-over-memory': {
+    isSafe: true,
     title: 'fix.balloon',
     change({ config }) {
       return { set: { balloon: configuredMemoryMib(config) } }
@@ -132,6 +137,7 @@ export const configFixesByRule: Readonly<Record<string, Fix>> = {
   },
   'cloud-init-upgrade-default': { title: 'fix.upgrade', change: () => ({ set: { ciupgrade: '0' } }) },
   'cloud-init-nameserver-comma': {
+    isSafe: true,
     title: 'fix.nameserver',
     change: ({ config }) => ({
       set: {
@@ -143,6 +149,7 @@ export const configFixesByRule: Readonly<Record<string, Fix>> = {
     }),
   },
   'cloud-init-gateway-with-dhcp': {
+    isSafe: true,
     title: 'fix.gateway',
     change: (given) => ({
       set: Object.fromEntries(

@@ -1,4 +1,4 @@
-import type { RunCheck } from '@steward/contracts'
+import { type RunCheck, textPropertiesOf } from '@steward/contracts'
 import { isVersionAtLeast, getOwnProperty } from '@steward/pve-format'
 import * as z from 'zod'
 import { pveAct } from '../../acts.ts'
@@ -69,6 +69,19 @@ type Readings = GuestReadings & {
 export const guestMigrate = defineRunbook<Input, Readings>({
   id: 'guest-migrate',
   input: Input,
+  traits: {
+    hasReachedGoal({ vmid, target }, guestOf) {
+      const guest = guestOf(String(vmid))
+      return guest?.state === 'running' && guest.node === target && guest.unknown === null && guest.lock === null
+    },
+    batchTitle(inputs) {
+      const [target, ...others] = new Set(inputs.map((input) => textPropertiesOf(input)['target']))
+      return say('many.title-migrate', {
+        count: inputs.length,
+        ...(target !== undefined && others.length === 0 && { target, context: 'to' }),
+      })
+    },
+  },
   form: { title: 'migrate.form' },
   async read({ vmid, target, storage }, pve) {
     const readings = await readGuest(vmid, pve)

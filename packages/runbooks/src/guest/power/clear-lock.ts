@@ -45,6 +45,7 @@ export const lockReadingDefaults = { off: [] } satisfies Partial<LockReadings>
 export const guestClearLock = defineRunbook<z.infer<typeof Input>, LockReadings>({
   id: 'guest-clear-lock',
   input: Input,
+  traits: { batchTitle: ({ length: count }) => say('many.title-unlock', { count }) },
   read: ({ vmid }, pve) => readLock(vmid, pve),
   stored: upgradeWithDefaults(2, lockReadingDefaults),
   title: ({ vmid }, { guest }) => say('lock.title', guestTitleParams(vmid, guest)),

@@ -39,6 +39,7 @@ export const guestForceStop = defineRunbook<z.infer<typeof Input>, Readings>({
   // The former name of "Force stop". Stored runs, URLs and the message keys (`rescue.…`) contain it.
   id: 'guest-rescue',
   input: Input,
+  traits: { batchTitle: ({ length: count }) => say('many.title-rescue', { count }) },
   replaces: ['guest-power', 'guest-agent'],
   read: readForceStop,
   title: ({ vmid }, { guest }) => say('rescue.title', guestTitleParams(vmid, guest)),

@@ -1,3 +1,4 @@
+import { propertiesOf } from '@steward/contracts'
 import * as z from 'zod'
 import { defineRunbook, listChecks, noImpact } from '../../define-runbook.ts'
 import { takesSpace } from '../../effect.ts'
@@ -23,6 +24,13 @@ const Input = z.object({
 export const guestPower = defineRunbook<z.infer<typeof Input>, Readings>({
   id: 'guest-power',
   input: Input,
+  traits: {
+    batchTitle(inputs) {
+      const [only, ...others] = new Set(inputs.map((input) => propertiesOf(input)['action']))
+      const action = (['start', 'shutdown', 'stop', 'reboot'] as const).find((titled) => titled === only)
+      return action && others.length === 0 ? say(`many.title-${action}`, { count: inputs.length }) : null
+    },
+  },
   async read({ vmid, action, awaitPage }, pve) {
     const readings = await readGuest(vmid, pve)
     const asks = action === 'shutdown' || action === 'reboot'

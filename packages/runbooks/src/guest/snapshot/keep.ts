@@ -15,6 +15,7 @@ const Input = z.object({ vmid: Vmid, name: SnapshotName })
 /** Keeps a snapshot of an update, a schedule or a save point from expiring. */
 export const guestSnapshotKeep = defineRunbook<z.infer<typeof Input>, SnapshotReadings>({
   id: 'guest-snapshot-keep',
+  traits: { cancelsCleanUp: true, batchTitle: ({ length: count }) => say('many.title-keep', { count }) },
   changes: ['save-points'],
   input: Input,
   read: ({ vmid }, pve) => readSnapshots(vmid, pve),

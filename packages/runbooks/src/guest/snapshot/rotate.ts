@@ -61,6 +61,7 @@ const snapshotOf = (input: Input) => ({
 export const guestSnapshotRotate = defineRunbook<Input, Readings>({
   id: 'guest-snapshot-rotate',
   input: Input,
+  traits: { batchTitle: ({ length: count }) => say('many.title-snapshot', { count }) },
   async read(input, pve) {
     const readings = await readForSnapshot(snapshotOf(input), pve)
     const due = expiredSnapshots(readings.snapshots, input, pve.now())

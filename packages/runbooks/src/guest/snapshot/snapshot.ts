@@ -128,6 +128,7 @@ export const takeSnapshotChecks = ({ name, memory }: Pick<Take, 'name' | 'memory
 export const guestSnapshot = defineRunbook<Take, Readings>({
   id: 'guest-snapshot',
   input: Take,
+  traits: { batchTitle: ({ length: count }) => say('many.title-snapshot', { count }) },
   form: { title: 'snapshot.form' },
   read: readForSnapshot,
   stored: upgradeWithDefaults(2, snapshotReadingDefaults),

@@ -42,7 +42,8 @@ type Readings = { targets: Target[]; leftOut: { name: string; obstacle: Obstacle
 export const guestsSshKey = defineRunbook<Input, Readings>({
   id: 'guests-ssh-key',
   input: Input,
-  form: { title: 'ssh-key.form' },
+  // A further key for existing guests may be a friend's.
+  form: { title: 'ssh-key.form', forgetsChoices: true },
   subject: ({ vmids }) =>
     vmids.length === 1 ? { kind: 'guest', id: String(vmids[0]) } : { kind: 'bulk', id: `ssh-key-${vmids[0]}` },
   locks: (_, { targets }) => targets.map(({ vmid }) => ({ kind: 'guest', id: String(vmid) })),

@@ -5,6 +5,7 @@ import {
   transition,
   type RunRecord,
   type StopState,
+  serverTraitsOf,
 } from '@steward/runbooks'
 import { descriptionOf, type StoredRun } from '../../../data/store/tables/stored-run.ts'
 import { unixSeconds } from '../../../runtime/clock.ts'
@@ -41,7 +42,7 @@ function verdictOf({ record, children, total }: Ended): { state: StopState; prob
   }
   const left = total - begun
   if (half.length > 0) {
-    const what = half.every(({ runbook }) => runbook === 'guest-clone') ? 'clones' : 'half'
+    const what = half.every(({ runbook }) => serverTraitsOf(runbook).makesClone) ? 'clones' : 'half'
     return { state: 'cancelled', problem: say(`many.cancelled-${what}`, { count: half.length, left }) }
   }
   const failed = begun - done

@@ -1,7 +1,7 @@
 import type { GuestRow } from '@steward/contracts'
 import { guestRow } from '@steward/contracts/testing'
 import { expect, test } from 'vitest'
-import { hasMigrationArrived } from './reached-goal.ts'
+import { hasReachedGoal } from './reached-goal.ts'
 
 const run = {
   runbook: 'guest-migrate',
@@ -17,5 +17,5 @@ test.each<[string, boolean, Partial<GuestRow>]>([
   ['is stopped', false, { state: 'stopped' }],
   ['is still locked', false, { lock: 'migrate' }],
 ])('a broken migration whose guest %s has arrived: %s', (_, expected, values) => {
-  expect(hasMigrationArrived(run, () => guestRow(101, { node: 'beech', ...values }))).toBe(expected)
+  expect(hasReachedGoal(run, () => guestRow(101, { node: 'beech', ...values }))).toBe(expected)
 })

@@ -1,14 +1,11 @@
-import { propertiesOf, type GuestRow } from '@steward/contracts'
-import type { RunRecord } from '@steward/runbooks'
+import type { GuestRow } from '@steward/contracts'
+import { type RunRecord, serverTraitsOf } from '@steward/runbooks'
 
-/** Whether a migration that has lost a node needs no decision any more, because its guest runs on the target. */
-export function hasMigrationArrived(
+/** Whether a run that has lost a node needs no decision any more, such as a migration whose guest has arrived. */
+export function hasReachedGoal(
   { runbook, state, problem, input, undoing }: Pick<RunRecord, 'runbook' | 'state' | 'problem' | 'input' | 'undoing'>,
   guestOf: (vmid: string) => GuestRow | undefined,
 ): boolean {
-  if (runbook !== 'guest-migrate' || state !== 'needs-attention' || problem?.key !== 'engine.node-offline' || undoing)
-    return false
-  const { vmid, target } = propertiesOf(input)
-  const guest = guestOf(String(vmid))
-  return guest?.state === 'running' && guest.node === target && guest.unknown === null && guest.lock === null
+  if (state !== 'needs-attention' || problem?.key !== 'engine.node-offline' || undoing) return false
+  return serverTraitsOf(runbook).hasReachedGoal?.(input, guestOf) ?? false
 }

@@ -1,4 +1,13 @@
-import { findRunbook, hasRunEnded, isActive, RunReplaced, say, transition, type RunRecord } from '@steward/runbooks'
+import {
+  findRunbook,
+  hasRunEnded,
+  isActive,
+  RunReplaced,
+  say,
+  transition,
+  type RunRecord,
+  serverTraitsOf,
+} from '@steward/runbooks'
 import { runsConflict } from '../../../data/store/tables/run-locks.ts'
 import type { StoredPlan, StoredRun } from '../../../data/store/tables/stored-run.ts'
 import { unixSeconds } from '../../../runtime/clock.ts'
@@ -6,7 +15,7 @@ import { rootRunId } from '../batch/root-run.ts'
 import { createCorosyncRestarts } from '../corosync-restart.ts'
 import { createNetworkChanges } from '../network-change.ts'
 import { createStoppingNodes } from '../stopping-nodes.ts'
-import { hasMigrationArrived } from './reached-goal.ts'
+import { hasReachedGoal } from './reached-goal.ts'
 import { createRunDriver, type DrivenRun, type ExecutorDeps } from './run-driver.ts'
 
 /** The active runs of this process. Each continues as far as possible, and again when the reason for its wait has ended. */
@@ -171,7 +180,7 @@ export function createRunExecutor(deps: ExecutorDeps): RunExecutor {
     stoppingNodes: createStoppingNodes(all, () => unixSeconds(clock)),
     interrupts(cluster, guest) {
       for (const { record, plan } of held.values()) {
-        if (record.runbook === 'cluster-shutdown' && record.cluster === cluster && isActive(record)) return true
+        if (serverTraitsOf(record.runbook).stopsCluster && record.cluster === cluster && isActive(record)) return true
         if (record.state !== 'running' || plan.impact.downtime === 'none' || record.cluster !== cluster) continue
         const { kind, id } = plan.subject
         if (kind === 'guest' ? id === guest.id : kind === 'node' && id === guest.node) return true
@@ -181,7 +190,7 @@ export function createRunExecutor(deps: ExecutorDeps): RunExecutor {
     wake() {
       for (const { record, plan } of held.values()) {
         if (
-          hasMigrationArrived(record, (vmid) => deps.findCluster(record.cluster)?.guest(vmid)) &&
+          hasReachedGoal(record, (vmid) => deps.findCluster(record.cluster)?.guest(vmid)) &&
           !othersAtWork({ record, plan })
         )
           transition(record, { kind: 'goal-reached', at: unixSeconds(clock) })

@@ -1,13 +1,12 @@
 import { createHash } from 'node:crypto'
 import PQueue from 'p-queue'
-import { propertiesOf, type RunLock, type RunPlan } from '@steward/contracts'
+import type { RunLock, RunPlan } from '@steward/contracts'
 import {
   alwaysManual,
   batchRunbookId,
   block,
   withWaysOut,
   checkOutages,
-  describeShutdown,
   findRunbook,
   outagesOf,
   makePlan,
@@ -24,9 +23,6 @@ import {
 import type { RunStore } from '../../../data/store/tables/runs.ts'
 import type { RunCheckpoint } from '../../../data/store/tables/stored-run.ts'
 import { AppError } from '../../../runtime/app-error.ts'
-import { hasPrivilegeAt } from '../../../pve/permissions/visibility.ts'
-import { planRestoreTest } from '../../../backups/restore-tests/plan.ts'
-import type { RestoreTestToken } from '../../../backups/restore-tests/token.ts'
 import { isGuestHidden, mayUseSsh, mayUseSshOn, ownerOf, toRunActor, type Actor } from '../../../users/access/actor.ts'
 import { canStart, smallBatchSize, planBatch } from '../batch/plan-batch.ts'
 import { createSharedGuests, type SharedGuests } from '../reader/guest/shared-guests.ts'
@@ -40,6 +36,7 @@ import { withOptionalConfirm } from './start-conditions.ts'
 import { createShownReferences } from './shown-references.ts'
 import { asSequence } from '../batch/sequence.ts'
 import { createReadCache, type ReadCache } from '../reader/read-cache.ts'
+import { ownPlanning, type OwnPlanningDeps } from './own-planning.ts'
 
 /**
  * `override`: keys of the blocks that the user overrides. `keepsBusy`: a batch includes the guests that are locked or
@@ -79,11 +76,7 @@ export type PreparedPlan = {
 /** Makes plans: reads, checks and lists, but never changes anything. */
 export type Planner = (actor: Actor, wanted: PlanRequest, shared?: SharedGuests) => Promise<PreparedPlan>
 
-type Deps = PlanReaderDeps & {
-  /** The key that identifies a cluster's own notifications to Steward, as PVE expects it. */
-  keyOf: (cluster: string) => Promise<string>
-  testActorFor: RestoreTestToken['actorFor']
-}
+type Deps = PlanReaderDeps & OwnPlanningDeps
 
 type PlanOptions = Pick<PlanRequest, 'skipsOffline'> & {
   shared?: SharedGuests | undefined
@@ -99,7 +92,7 @@ type ChildOptions = Pick<PlanRequest, 'override' | 'skipsOffline' | 'withPresets
 const childPlansAtOnce = 4
 
 export function createPlanner(deps: Deps): Planner {
-  const { clock, store, secrets, outside, testActorFor } = deps
+  const { clock, store, secrets } = deps
   const referenceCacheOf = createShownReferences(clock)
 
   async function planOne(
@@ -115,20 +108,18 @@ export function createPlanner(deps: Deps): Planner {
     { shared, skipsOffline, ...options }: PlanOptions,
   ): Promise<Omit<PreparedPlan, 'since'>> {
     const book = bookOf(runbook)
+    const own = ownPlanning[book.id]
     const owner = ownerOfSecrets(actor)
     const reading = withPresets ? presetsFor(deps, actor, book, { input, shared, cache }) : Promise.resolve({})
     // A failed read is reported below, like one of the plan's own.
     const presets = await reading.catch(() => ({}))
     const parsed = await secrets.seal(
       owner,
-      parseInput(book, await withNotificationKey(deps, actor, book, input), presets),
+      parseInput(book, own?.completeInput ? await own.completeInput(input, actor, deps) : input, presets),
     )
     await secrets.check(owner, parsed)
-    if (book.id === 'restore-test') {
-      const { made, runner } = await planRestoreTest(
-        { actor, book, input: parsed, overrides },
-        { clock, outside, testActorFor },
-      )
+    if (own?.plan) {
+      const { made, runner } = await own.plan({ actor, book, input: parsed, overrides }, deps)
       const plan = await finish(store, actor, book, { made, input: parsed })
       const runAs = runner && { user: runner.user, actor: toRunActor(runner) }
       return { plan, readings: made.readings, locks: made.locks, input: parsed, elsewhere: {}, ...(runAs && { runAs }) }
@@ -247,14 +238,13 @@ export function createPlanner(deps: Deps): Planner {
 type Making = { made: BuiltPlan; input: Json; shared?: SharedGuests | undefined }
 /** Adds what currently keeps this user from starting the plan. */
 async function finish(store: RunStore, actor: Actor, book: Runbook, { made, input, shared }: Making): Promise<RunPlan> {
-  const { readings, needs, locks, identity, settled: _, ...shown } = made
+  const { readings: _readings, needs, locks, identity, settled: _settled, ...shown } = made
   const missing = await missingIn(actor, needs, shared)
   // A user can enter root's password for one run, but a token only ever has its own permissions.
   const lacksRoot = shown.needsRoot && actor.kind === 'token'
   const rootCheck = block('token-needs-root', say('engine.token-needs-root'))
   return withOverrideKeys({
     ...shown,
-    ...describeShutdown({ runbook: book.id, facts: readings }),
     ...(lacksRoot && { checks: [...shown.checks, rootCheck] }),
     input,
     missing,
@@ -277,18 +267,6 @@ async function waysFor({ channel }: Deps, actor: Actor): Promise<ShellModeOf> {
   if (!mayUseSsh(ownerOf(run))) return alwaysManual
   const proven = await channel.provenNodes(actor.cluster.record.id)
   return (node, command) => (proven.get(node)?.has(command) && mayUseSshOn(run, node) ? 'ssh' : 'hand')
-}
-
-/** Users who may not change the cluster do not get the key, not even encrypted. */
-async function withNotificationKey(
-  { keyOf }: Deps,
-  { cluster, user }: Actor,
-  book: Runbook,
-  input: unknown,
-): Promise<unknown> {
-  const permissions = cluster.userAccess.get(user)?.permissions ?? {}
-  if (book.id !== 'pve-notifications' || !hasPrivilegeAt(permissions, '/', 'Sys.Modify')) return input
-  return { key: await keyOf(cluster.record.id), ...propertiesOf(input) }
 }
 
 function bookOf(id: string): Runbook {

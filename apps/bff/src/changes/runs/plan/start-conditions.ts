@@ -1,15 +1,14 @@
 import type { RunPlan } from '@steward/contracts'
-import { batchRunbookId } from '@steward/runbooks'
+import { batchRunbookId, serverTraitsOf } from '@steward/runbooks'
 import { AppError } from '../../../runtime/app-error.ts'
 
 export const changedSince = (): AppError =>
   new AppError('run-plan-changed', 'Something has changed since this plan was made. Review the new plan.')
 
-/** A move between pools asks for a name because a link can open its plan. No link makes a script start one. */
 export function withOptionalConfirm(plan: RunPlan, children: readonly { plan: RunPlan }[] = []): RunPlan {
   const parts = plan.runbook === batchRunbookId ? children.map((child) => child.plan) : [plan]
   const asking = parts.filter(({ confirm }) => confirm !== null)
-  const isOptional = asking.length > 0 && asking.every(({ runbook }) => runbook === 'guest-pool')
+  const isOptional = asking.length > 0 && asking.every(({ runbook }) => serverTraitsOf(runbook).isConfirmOptional)
   return isOptional ? { ...plan, isConfirmOptional: true } : plan
 }
 

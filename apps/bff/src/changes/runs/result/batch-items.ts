@@ -1,5 +1,5 @@
 import { textPropertiesOf, type TranslatableMessage } from '@steward/contracts'
-import { batchRunbookId, mayHaveChanged, type DescribedChild } from '@steward/runbooks'
+import { batchRunbookId, mayHaveChanged, type DescribedChild, serverTraitsOf } from '@steward/runbooks'
 import type { RunStore } from '../../../data/store/tables/runs.ts'
 import { descriptionOf, type StoredRun } from '../../../data/store/tables/stored-run.ts'
 import { childIndexOf } from '../batch/batch.ts'
@@ -45,7 +45,7 @@ export const canRepeat = ({ attempt }: BatchItem): boolean =>
 /** A clone may be repeated with another VMID, but keeps its name. */
 function keyOf({ request }: BatchItem): string {
   const { name } = textPropertiesOf(request.input)
-  return `${request.runbook} ${request.runbook === 'guest-clone' ? name : request.subject}`
+  return `${request.runbook} ${serverTraitsOf(request.runbook).makesClone ? name : request.subject}`
 }
 
 function merge(earlier: readonly BatchItem[], later: readonly BatchItem[]): BatchItem[] {

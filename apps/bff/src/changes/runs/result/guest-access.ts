@@ -9,7 +9,7 @@ import {
   staticIpsOf,
   type GuestInterface,
 } from '@steward/pve-format'
-import type { ExternalClient } from '@steward/runbooks'
+import { type ExternalClient, serverTraitsOf } from '@steward/runbooks'
 import { z } from 'zod'
 import { AppError } from '../../../runtime/app-error.ts'
 import { recordGuestAddresses } from '../../../pve/readers/rounds/address-round.ts'
@@ -41,11 +41,12 @@ export async function checkGuestAccess(actor: Actor, run: RunReply, vmid: number
     api.call(kind === 'qemu' ? 'qemuStatus' : 'lxcStatus', place),
   ])
   const values = stringifyConfigValues(config.data)
+  const { installsFrom } = serverTraitsOf(run.runbook)
   const containerKeys =
-    run.runbook === 'container-create' ? (WithKeys.safeParse(run.input).data?.keys ?? null) : (created?.sshKeys ?? null)
+    installsFrom === 'vztmpl' ? (WithKeys.safeParse(run.input).data?.keys ?? null) : (created?.sshKeys ?? null)
   const { isConnected, ...setup } = readGuestSetup(kind, values, containerKeys)
   // A restored or cloned VM may only have an ISO image left in its drive.
-  const installer = run.runbook === 'vm-create' ? setup.installer : null
+  const installer = installsFrom === 'iso' ? setup.installer : null
   const state = isSettingEnabled(values, 'template') ? 'template' : powerStateOf(status)
   const isRunning = state === 'running'
   const isAsked = isRunning && (kind === 'lxc' || isAgentEnabled(values['agent']))

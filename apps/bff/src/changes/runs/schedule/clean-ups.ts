@@ -1,5 +1,13 @@
 import { propertiesOf } from '@steward/contracts'
-import { findRunbook, hasRunEnded, runbooks, say, TicketExpired, type RunRecord } from '@steward/runbooks'
+import {
+  findRunbook,
+  hasRunEnded,
+  runbooks,
+  say,
+  TicketExpired,
+  type RunRecord,
+  serverTraitsOf,
+} from '@steward/runbooks'
 import type { RunHistory } from '../../../data/store/tables/run-history.ts'
 import type { RunStore } from '../../../data/store/tables/runs.ts'
 import { unixSeconds, type Clock } from '../../../runtime/clock.ts'
@@ -34,14 +42,13 @@ export type CleanUps = {
 }
 
 const leaving = runbooks.filter((book) => 'cleanUp' in book).map(({ id }) => id)
-const cleaning = runbooks.filter((book) => 'isNeedless' in book).map(({ id }) => id)
+const cleaning = runbooks.filter((book) => 'isNeedless' in book || book.traits?.cancelsCleanUp).map(({ id }) => id)
 /**
  * How long after its time a clean-up is still scheduled. Any later, a change that was confirmed so long ago would be a
  * surprise.
  */
 const lateSec = 30 * 86_400
 const againMs = 60_000
-const keeping = 'guest-snapshot-keep'
 
 /** The guests of which a run may have removed a snapshot, as a restore does. One with a clean-up looks after its own. */
 const changedSnapshotsOf = (run: RunRecord): string[] =>
@@ -53,7 +60,8 @@ const changedSnapshotsOf = (run: RunRecord): string[] =>
 function concerns(done: RunRecord, cleanUp: Pick<RunRecord, 'runbook' | 'input'>): boolean {
   const subjectOf = ({ runbook, input }: typeof cleanUp) => findRunbook(runbook)?.subject(input).id
   if (changedSnapshotsOf(done).includes(subjectOf(cleanUp) ?? '')) return true
-  if (done.runbook === keeping) return [subjectOf(done), propertiesOf(done.input).name].includes(subjectOf(cleanUp))
+  if (serverTraitsOf(done.runbook).cancelsCleanUp)
+    return [subjectOf(done), propertiesOf(done.input).name].includes(subjectOf(cleanUp))
   return done.runbook === cleanUp.runbook && subjectOf(done) === subjectOf(cleanUp)
 }
 
@@ -132,8 +140,7 @@ export function createCleanUps(deps: Deps): CleanUps {
       // A retried child run can turn its batch into a success.
       if (ended && ended.parent !== null && handled.delete(ended.parent)) dueAtMs = 0
       if (ended && !hasRunEnded(ended)) return
-      const mayHaveCleaned =
-        ended && ([...cleaning, keeping].includes(ended.runbook) || changedSnapshotsOf(ended).length > 0)
+      const mayHaveCleaned = ended && (cleaning.includes(ended.runbook) || changedSnapshotsOf(ended).length > 0)
       if (ended && !mayHaveCleaned && !leaving.includes(ended.runbook)) return
       if (mayHaveCleaned && ended.planned?.follows === undefined) doneByHand.push(ended)
       dueAtMs = 0

@@ -1,6 +1,14 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { RunCheck, RunPlan, TranslatableMessage } from '@steward/contracts'
-import { batchRunbookId, findRunbook, planDifference, say, type Json, type RunRecord } from '@steward/runbooks'
+import {
+  batchRunbookId,
+  findRunbook,
+  planDifference,
+  say,
+  type Json,
+  type RunRecord,
+  serverTraitsOf,
+} from '@steward/runbooks'
 import type { ConfirmedPlan, Schedule } from '../../../data/store/tables/schedules.ts'
 import type { Cluster } from '../../../clusters/cluster.ts'
 import type { Viewer } from '../../../users/access/actor.ts'
@@ -29,8 +37,7 @@ export function findObstacle(schedule: Schedule, made: PreparedPlan, viewer: Vie
   const [block] = lastingFirst(checks.filter(({ level }) => level === 'block'))
   if (block) return block
   if (made.plan.blocked) return { says: say('planned.changed') }
-  // It covers whatever runs at its time, and the power goes whether or not the cluster is as it was.
-  if (!mustMatch || made.plan.runbook === 'cluster-shutdown') return null
+  if (!mustMatch || serverTraitsOf(made.plan.runbook).emergency) return null
   const known = new Set(confirmed.plan.checks.map(keyOf))
   const changes = [...differencesFrom(confirmed, made), newCriticalProblems(viewer.cluster, createdAt)]
   const obstacles: Obstacle[] = [

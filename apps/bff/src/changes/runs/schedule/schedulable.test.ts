@@ -8,6 +8,7 @@ function schedule(changes: object, until = 200) {
 
 test.each([
   [{ checks: [{ level: 'warn', overrideKey: 'key', overridden: true }] }, 'override'],
+  [{ runbook: 'api-token-regenerate' }, 'cannot be scheduled'],
   [{ declares: {} }, 'manual step'],
   [{ steps: [{ act: { kind: 'pve' } }, { act: { kind: 'person' } }] }, 'manual step'],
   [{ steps: [{ act: { kind: 'shell', by: 'hand' } }] }, 'manual step'],

@@ -1,4 +1,4 @@
-import { scheduleLimits, type PlannedStep } from '@steward/contracts'
+import { scheduleLimits, type PlannedStep, traitsOf } from '@steward/contracts'
 import { findRunbook } from '@steward/runbooks'
 import { AppError } from '../../../runtime/app-error.ts'
 import { overridesIn } from '../plan/override.ts'
@@ -21,7 +21,7 @@ export function assertSchedulable(
   // A schedule only compares the list of a batch's child runs, so it would miss that one of them now deletes more.
   const { together, isSequence } = findRunbook(runbook)?.batch?.(input, readings) ?? {}
   // A new token's secret can only be fetched for an hour.
-  if (erasesDisk || runbook === 'api-token-create' || together || isSequence)
+  if (erasesDisk || traitsOf(runbook).makesToken || together || isSequence)
     throw new AppError('bad-input', 'This change cannot be scheduled. Start it now.', {
       reason: { key: 'schedule-impossible' },
     })

@@ -1,3 +1,4 @@
+import { traitsOf, runbookIds } from '@steward/contracts'
 import { hasRunEnded, type RunRecord } from '@steward/runbooks'
 import { translatorFor } from '../../../health/problems/catalogues.ts'
 import { unixSeconds, type Clock } from '../../../runtime/clock.ts'
@@ -19,6 +20,7 @@ export type ScheduleProblems = {
 /** A failure is reported for a day, but that of a share's end for as long as the permission exists. */
 const reportedSec = 86_400
 
+const endingAccess = runbookIds.filter((id) => traitsOf(id).endsAccess)
 const waitsForUser = new Set<RunRecord['pausedFor']>(['person', 'confirmation', 'sign-in', 'root-sign-in'])
 const failures = new Set<RunRecord['state']>(['failed', 'partly'])
 
@@ -53,7 +55,7 @@ export function createScheduleProblems(
   async function problemOf(run: StoredRun): Promise<InternalRuleInput['plannedChanges']['value'][number] | null> {
     const { record } = run
     const state = await troubleOf(record)
-    if (record.runbook !== 'permission-remove')
+    if (!traitsOf(record.runbook).endsAccess)
       return state === null || (await store.hasSucceededAfter(run))
         ? null
         : { id: record.id, state, title: await titleOf(run) }
@@ -69,7 +71,7 @@ export function createScheduleProblems(
     async check() {
       const now = new Map<string, InternalRuleInput['plannedChanges']['value']>()
       const previews = scheduler.all().flatMap((schedule) => (schedule.recurring ? [] : previewRunOf(schedule)))
-      const started = await store.fromSchedules(unixSeconds(clock) - reportedSec, ['permission-remove'])
+      const started = await store.fromSchedules(unixSeconds(clock) - reportedSec, endingAccess)
       // A schedule may have fired between the two reads.
       const runs = new Map([...previews, ...started].map((run) => [run.record.id, run]))
       for (const run of [...runs.values()].toSorted((a, b) => a.record.id - b.record.id)) {

@@ -1,6 +1,6 @@
 import { scheduleLimits, type StartWindow } from '@steward/contracts'
 import type { TicketAuth } from '@steward/pve-client'
-import { batchRunbookId, findRunbook, readingsVersionOf } from '@steward/runbooks'
+import { batchRunbookId, findRunbook, readingsVersionOf, serverTraitsOf } from '@steward/runbooks'
 import type { ConfirmedPlan, Schedule } from '../../../data/store/tables/schedules.ts'
 import { unixSeconds, type Clock } from '../../../runtime/clock.ts'
 import type { Sessions } from '../../../users/sessions/sessions.ts'
@@ -97,9 +97,8 @@ export function createScheduledChanges({ clock, scheduler, sessions, tokens, roo
   }
 }
 
-/** A restore test is meant for the newest backup at its start, so its steps may differ from the confirmed ones. */
 const adaptsToState = (made: PreparedPlan): boolean =>
-  (made.children ?? [made]).every(({ plan }) => plan.runbook === 'restore-test')
+  (made.children ?? [made]).every(({ plan }) => serverTraitsOf(plan.runbook).adaptsToState)
 
 function childrenOf({ plan, children = [] }: PreparedPlan): ConfirmedPlan['children'] {
   if (plan.runbook !== batchRunbookId) return null

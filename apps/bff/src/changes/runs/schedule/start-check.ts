@@ -1,5 +1,5 @@
 import type { PausedFor, ScheduleResult, TranslatableMessage } from '@steward/contracts'
-import { findRunbook, PveUnreachable, ReadRefused, say, TicketExpired } from '@steward/runbooks'
+import { findRunbook, PveUnreachable, ReadRefused, say, TicketExpired, serverTraitsOf } from '@steward/runbooks'
 import type { Schedule } from '../../../data/store/tables/schedules.ts'
 import { AppError } from '../../../runtime/app-error.ts'
 import type { Cluster } from '../../../clusters/cluster.ts'
@@ -105,7 +105,7 @@ export function createStartCheck({ clock, sessions, credentials, tokens, findClu
     const cluster = findCluster(schedule.cluster)
     if (!cluster) return wait('pve')
     if (cluster.freeze) return wait('freeze')
-    if (cluster.upsStatus()?.outage && schedule.runbook !== 'cluster-shutdown') return wait('busy')
+    if (cluster.upsStatus()?.outage && !serverTraitsOf(schedule.runbook).emergency) return wait('busy')
     for (const [id, atMs] of plannedAtMs) if (clock.monotonic() - atMs >= replanMs) plannedAtMs.delete(id)
     if (status.kind === 'waiting' && status.reason !== 'time' && plannedAtMs.has(run)) return wait(status.reason)
     plannedAtMs.set(run, clock.monotonic())

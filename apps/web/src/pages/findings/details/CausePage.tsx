@@ -29,7 +29,6 @@ import {
   Section,
   WithHelpStrings,
 } from '../../../ui/index.ts'
-import { ChangedLines } from '../../../versions/index.ts'
 import { FindingGuide, FindingNotes } from './FindingDetails.tsx'
 import { FindingEvidence } from '../evidence/FindingEvidence.tsx'
 import { LatestChange, usePrecedingChanges } from '../LatestChange.tsx'
@@ -41,6 +40,7 @@ import { ProblemFixButton } from '../ProblemFixButton.tsx'
 import { ProblemMenu } from '../ProblemMenu.tsx'
 import { SubjectLink } from './SubjectLink.tsx'
 import { useWithGuestNames } from '../use-guest-names.ts'
+import { repairPreviews } from './problem-parts.ts'
 
 type Props = { row: FindingRow; explanation: NonNullable<FindingRow['explanation']>; all: readonly FindingRow[] }
 
@@ -124,7 +124,7 @@ function CauseColumns({ row, explanation: { cause, ruledOut, source }, all }: Pr
   const preceding = usePrecedingChanges(row)
   const [first, ...others] = row.repairs ?? []
   const request = first?.kind === 'plan' ? uncheckedRequest(first) : null
-  const changes = request?.runbook === 'guest-repair-start' ? request.input.changes : undefined
+  const Preview = request && repairPreviews[request.runbook]
   const effects = all
     .filter(({ under, resolvedAt, severity }) => under === row.id && resolvedAt === null && severity !== 'notice')
     // Problems of the same guest or node only restate this one.
@@ -156,7 +156,7 @@ function CauseColumns({ row, explanation: { cause, ruledOut, source }, all }: Pr
           />
           <RuledOut ruledOut={ruledOut} />
           <Remedy cause={cause}>
-            {changes && <ChangedLines changes={changes} />}
+            {Preview && <Preview request={request} />}
             <RepairButtons
               repairs={others.filter((repair) => !isLogLink(repair))}
               name={subjectNameOf(row)}

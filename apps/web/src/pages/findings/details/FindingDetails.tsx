@@ -6,28 +6,24 @@ import {
   guideTitle,
   subjectNameOf,
   translateRuleString,
-  useClusterId,
-  useGuests,
 } from '../../../cluster/index.ts'
 import { formatDateTime } from '../../../format/index.ts'
 import { useLocale, useT } from '../../../messages/index.ts'
 import { RepairButtons } from '../../../repairs/index.ts'
-import { paths } from '../../../routes/index.ts'
-import { runLabel, useOfferedRunbooks } from '../../../runs/index.ts'
-import { ButtonLink, GuideCard, Notice, StatusListItem, StatusList, UntrustedText } from '../../../ui/index.ts'
-import { BackupLinks } from '../restore/BackupLinks.tsx'
+import { GuideCard, Notice, StatusListItem, StatusList, UntrustedText } from '../../../ui/index.ts'
 import { FindingCauses } from './FindingCauses.tsx'
 import { FindingEvidence } from '../evidence/FindingEvidence.tsx'
 import { LogLinks } from './LogLinks.tsx'
-import { ServiceLinks } from './ServiceLinks.tsx'
 import { SubjectLink } from './SubjectLink.tsx'
 import { useWithGuestNames } from '../use-guest-names.ts'
 import { unreachableNodeOf, useNetworkChange } from '../network-change/use-network-change.ts'
+import { problemParts } from './problem-parts.ts'
 
 /** The expanded content of a finding: its details, effects, preceding changes, guide and evidence. */
 export function FindingDetails({ row, all }: { row: FindingRow; all: readonly FindingRow[] }) {
   const t = useT()
   const named = useWithGuestNames()
+  const { Links } = problemParts[row.rule] ?? {}
   const effects = all.filter(
     ({ under, resolvedAt }) => under === row.id && (resolvedAt === null || row.resolvedAt !== null),
   )
@@ -39,7 +35,7 @@ export function FindingDetails({ row, all }: { row: FindingRow; all: readonly Fi
         </p>
         <SubjectLink row={named(row)} />
         <LogLinks row={row} />
-        <ServiceLinks row={row} />
+        {Links && <Links row={row} />}
       </div>
       <FindingNotes row={row} />
       {effects.length > 0 && (
@@ -104,6 +100,7 @@ function Recurred({ row }: { row: FindingRow }) {
 
 export function FindingGuide({ row }: { row: FindingRow }) {
   const t = useT()
+  const { Actions } = problemParts[row.rule] ?? {}
   const isReturning = useNetworkChange(unreachableNodeOf(row))?.isReturning
   return (
     <GuideCard
@@ -114,32 +111,7 @@ export function FindingGuide({ row }: { row: FindingRow }) {
       {row.resolvedAt === null && !row.explanation && (
         <RepairButtons repairs={row.repairs?.slice(1) ?? []} name={subjectNameOf(row)} variant="plain" />
       )}
-      {row.resolvedAt === null && row.rule === 'guest-not-restored' && <RestoreLink params={row.params} />}
-      {row.resolvedAt === null && row.rule === 'guest-lost-in-restore' && <BackupLinks params={row.params} />}
+      {row.resolvedAt === null && Actions && <Actions params={row.params} />}
     </GuideCard>
-  )
-}
-
-/**
- * A link to the restore form. The old storage may be why the restore failed, so the form lets the user choose another.
- */
-function RestoreLink({ params: { name, archive, node, vmid, run, here } }: Pick<FindingRow, 'params'>) {
-  const t = useT()
-  const cluster = useClusterId()
-  const isTaken = useGuests().rows.some((row) => row.vmid === vmid)
-  if (!useOfferedRunbooks().has('backup-restore')) return null
-  if (here !== 1)
-    return (
-      <ButtonLink {...paths.run(cluster, Number(run))}>
-        {t('findings:openRun', { run: runLabel(Number(run)) })}
-      </ButtonLink>
-    )
-  // Another guest may have its number by now; the form then proposes a free one.
-  const number = isTaken ? {} : { vmid: String(vmid) }
-  const given = { archive: String(archive), from: String(node), target: String(node), ...number }
-  return (
-    <ButtonLink variant="primary" wrap {...paths.askRun(cluster, { runbook: 'backup-restore', given })}>
-      {t('findings:restoreRemoved', { name: String(name) })}
-    </ButtonLink>
   )
 }

@@ -1,4 +1,4 @@
-import type { FindingRow, GuestBackup, GuestRow } from '@steward/contracts'
+import { type FindingRow, type GuestBackup, type GuestRow, ruleTraitsOf } from '@steward/contracts'
 import { backupVerdict } from '@steward/verdicts'
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
@@ -26,7 +26,7 @@ function ForGuest({ row, guest }: { row: FindingRow; guest: GuestRow }) {
   const cluster = useClusterId()
   const { node, kind, vmid } = guest
   const config = useQuery(pveQuery(cluster, 'guestConfig', { node, kind, vmid })).data?.data
-  const enabled = useOfferedRunbooks().has('backup-restore') && row.rule === 'guest-start-failed'
+  const enabled = useOfferedRunbooks().has('backup-restore') && ruleTraitsOf(row.rule).backupMayHelp === true
   const backups = useQuery({ ...apiQuery('listBackups', { params: { cluster, vmid: guest.id } }), enabled }).data?.rows
   const backup = backups?.find((candidate) => candidate.takenAt < row.since && backupVerdict(candidate).isGood)
   return (

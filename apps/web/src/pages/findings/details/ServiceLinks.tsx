@@ -10,7 +10,7 @@ export function ServiceLinks({ row }: { row: FindingRow }) {
   const t = useT()
   const cluster = useClusterId()
   const guest = useGuests().rows.find(({ id }) => id === row.subject.id)
-  if (row.rule !== 'guest-page-down' || !guest) return null
+  if (!guest) return null
   return (
     <p className="flex flex-wrap items-center gap-x-4 pt-1 text-sm">
       <GuestWebLink guest={guest} variant="accent" />

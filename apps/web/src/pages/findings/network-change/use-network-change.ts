@@ -1,19 +1,12 @@
-import type { FindingRow } from '@steward/contracts'
+import { type FindingRow, ruleTraitsOf, type RuleTraits } from '@steward/contracts'
 import { useNow } from '../../../api/index.ts'
 import { useRuns } from '../../../runs/index.ts'
 
-const unreachableRules = new Set([
-  'node-offline',
-  'node-hangs',
-  'node-api-down',
-  'node-api-silent',
-  'node-reinstalled',
-  'corosync-address-foreign',
-])
+const isUnreachable = ({ node }: RuleTraits): boolean => node === 'offline' || node === 'unreachable'
 
 /** The node of a problem that a change of its network may have caused; null for other problems. */
 export const unreachableNodeOf = ({ subject, rule, resolvedAt }: FindingRow): string | null =>
-  subject.kind === 'node' && unreachableRules.has(rule) && resolvedAt === null
+  subject.kind === 'node' && isUnreachable(ruleTraitsOf(rule)) && resolvedAt === null
     ? (subject.id.split('/')[0] ?? null)
     : null
 

@@ -1,5 +1,5 @@
 import type { GuestRow } from '@steward/contracts'
-import { useFindingsBySubject } from '../../../cluster/index.ts'
+import { useFindingsBySubject, isStuckShutdown } from '../../../cluster/index.ts'
 import { ObjectProblems } from '../../findings/index.ts'
 
 export function GuestProblems({ guest }: { guest: GuestRow }) {
@@ -7,7 +7,7 @@ export function GuestProblems({ guest }: { guest: GuestRow }) {
   return (
     <div className="pt-2.5 empty:hidden">
       {/* The head already says that the shutdown hangs, and has the button that ends it. */}
-      <ObjectProblems rows={findings.filter(({ rule }) => rule !== 'shutdown-stuck')} />
+      <ObjectProblems rows={findings.filter((row) => !isStuckShutdown(row))} />
     </div>
   )
 }

@@ -10,6 +10,7 @@ import { FinishButton } from './FinishButton.tsx'
 import { linkToNextRun, type NextRun } from './next-runs.ts'
 import type { ResultGuest } from './result-guests.ts'
 import { settingsTabOf } from './settings-tab.ts'
+import { runParts } from '../parts/run-parts.tsx'
 
 type Props = { run: RunReply; guests: readonly ResultGuest[]; next: NextRun | undefined }
 
@@ -21,7 +22,8 @@ export function ResultActions({ run, guests, next }: Props) {
   const installing = guests.find(({ row, access }) => row && access?.installer && access.state === 'running')
   const setupUrl = guests[0]?.access?.setupPage?.url
   // Doing the same again, or reverting it, is possible but not expected.
-  const isOptional = next?.runbook === run.runbook || next?.title.key === 'clone.more' || run.runbook === 'save-point'
+  const isOptional =
+    next?.runbook === run.runbook || next?.title.key === 'clone.more' || runParts[run.runbook]?.isNextOptional
   return (
     <div className="flex flex-wrap gap-2 sm:max-w-72 sm:justify-end lg:max-w-120">
       {continuedBy !== null && (
@@ -92,6 +94,7 @@ function SubjectLink({ run: { subject, input, runbook } }: { run: RunReply }) {
   const storages = useStorages().rows
   const { node, storage = subject.id, volid } = textPropertiesOf(input)
   const open = (name: string) => t('run:openSubject', { name: sanitizeInlineName(name) })
+  const { leadsToUsage } = runParts[runbook] ?? {}
   const storageId = volid?.split(':')[0] ?? storage
   const row = storages.find((other) => other.storage === storageId && (node === undefined || other.node === node))
   const settings = place.key !== 'runs' && settingsTabOf(cluster, { runbook, subject })
@@ -101,17 +104,12 @@ function SubjectLink({ run: { subject, input, runbook } }: { run: RunReply }) {
     return (
       <ButtonLink
         wrap
-        {...paths.storage(
-          cluster,
-          row.node,
-          storageId,
-          node === undefined || runbook === 'free-space' ? undefined : 'content',
-        )}
+        {...paths.storage(cluster, row.node, storageId, node === undefined || leadsToUsage ? undefined : 'content')}
       >
         {open(storageId)}
       </ButtonLink>
     )
-  if ((place.key === 'nodes' || runbook === 'free-space') && nodes.some(({ name }) => name === subject.id))
+  if ((place.key === 'nodes' || leadsToUsage) && nodes.some(({ name }) => name === subject.id))
     return (
       <ButtonLink
         wrap

@@ -7,6 +7,7 @@ import { runLabel, toPlanSearch, useOfferedRunbooks } from '../../../runs/index.
 import { Button } from '../../../ui/index.ts'
 import { useRunDecision } from '../Decisions.tsx'
 import { namesOf, type ResultGuest } from './result-guests.ts'
+import { runParts } from '../parts/run-parts.tsx'
 
 /** The run's number, and the way to reverse it. */
 export function ResultFooter({ run, guests }: { run: RunReply; guests: readonly ResultGuest[] }) {
@@ -15,8 +16,7 @@ export function ResultFooter({ run, guests }: { run: RunReply; guests: readonly 
   const offered = useOfferedRunbooks()
   const decision = useRunDecision(run)
   const { continues } = run.result
-  // A converted container has its original's name and duties, so its removal would be mistaken for the original's.
-  const isReplacement = run.runbook === 'container-unprivileged' && run.state === 'succeeded'
+  const isReplacement = runParts[run.runbook]?.replacesGuest && run.state === 'succeeded'
   const created = guests.filter(({ state, row }) => state === 'created' && row && !isReplacement)
   const runs = created.map(({ vmid }): RunRequest => ({ runbook: 'guest-delete', input: { vmid, stop: true } }))
   const removal: RunRequest | undefined = runs.length > 1 ? { runbook: 'many', input: { runs } } : runs[0]

@@ -14,6 +14,7 @@ export const containerDiskFull = defineRule({
   id: 'container-disk-full',
   area: 'guest',
   severity: 'warning',
+  traits: { metric: 'container-disk' },
   causedBy: [],
   needs: ['guestUsage'],
   wants: ['guestConfigs'],

@@ -13,6 +13,8 @@ export const guestUpdateFailed = defineRule({
   id: 'guest-update-failed',
   area: 'guest',
   severity: 'warning',
+  // Each rollback loses data, also while the problem of the one before is open.
+  notification: { againOn: 'run' },
   causedBy: [],
   needs: ['guests', 'guestUpdates'],
   settings: {},
