@@ -25,10 +25,12 @@ beforeEach(() => {
     'apps/bff/src',
     'apps/web/src',
     'e2e/routes.ts',
+    'tools/lint-layers.ts',
   ])
     cpSync(join(root, folder), join(copy, folder), { recursive: true })
 })
 afterEach(() => rmSync(copy, { recursive: true, force: true }))
+const editedIn = (files: readonly string[]) => files.filter((file) => existsSync(join(root, file))).toSorted()
 const textOf = (file: string) => readFileSync(join(copy, file), 'utf8')
 
 test('a rule is four files: itself, its test, and its strings in both languages', () => {
@@ -48,13 +50,21 @@ test('a cause is one entry in the file of its area', () => {
   expect(() => newCause(changes, ['tried-here', 'nowhere'])).toThrow('Areas: ')
 })
 
-test('a runbook with a form is six files: itself, the catalogue, its traits, its strings in both languages, and a test world', () => {
+test('a runbook with a form only edits lists of registrations', () => {
   const changes = createSourceEditor(copy)
   newRunbook(changes, ['guest-tried-here'])
-  expect(changes.save()).toHaveLength(6)
+  expect(editedIn(changes.save())).toEqual([
+    'apps/bff/src/changes/runs/testing/harness-cases/guests.ts',
+    'apps/bff/src/changes/runs/testing/promises/offers.ts',
+    'packages/contracts/src/runbook-traits.ts',
+    'packages/runbooks/src/catalogue.ts',
+    'packages/runbooks/src/messages/en.ts',
+    'packages/runbooks/src/messages/zh-CN.ts',
+    'tools/lint-layers.ts',
+  ])
   expect(textOf('packages/contracts/src/runbook-traits.ts')).toContain("'guest-tried-here': { section: 'guests' }")
   expect(textOf('packages/runbooks/src/catalogue.ts')).toContain(
-    "export { guestTriedHere } from './guest/config/tried-here.ts'",
+    "export { guestTriedHere } from './guest-tried-here/runbook.ts'",
   )
   expect(() => newRunbook(createSourceEditor(copy), ['guest-lock'])).toThrow(
     'already has strings that begin with "lock."',
@@ -82,10 +92,16 @@ test('an endpoint in each kind of file', () => {
   }
 })
 
-test('a page is six files: itself, its path, its route, its strings in both languages, and the list for browser tests', () => {
+test('a page only edits lists of registrations', () => {
   const changes = createSourceEditor(copy)
   newPage(changes, ['tried-here'])
-  expect(changes.save()).toHaveLength(6)
+  expect(editedIn(changes.save())).toEqual([
+    'apps/web/src/messages/en/pages.ts',
+    'apps/web/src/messages/zh-CN/pages.ts',
+    'apps/web/src/router.tsx',
+    'apps/web/src/routes/paths.ts',
+    'e2e/routes.ts',
+  ])
   expect(textOf('e2e/routes.ts')).toContain("'/c/{cluster}/tried-here'")
   expect(textOf('apps/web/src/router.tsx')).toContain("import('./pages/tried-here/TriedHerePage.tsx')")
   expect(textOf('apps/web/src/routes/paths.ts')).toContain(
@@ -99,7 +115,7 @@ test('new files import only what exists', () => {
   newRunbook(changes, ['guest-tried-here'])
   newPage(changes, ['tried-here'])
   const created = changes.save().filter((file) => !existsSync(join(root, file)))
-  expect(created).toHaveLength(4)
+  expect(created).toHaveLength(9)
   for (const file of created)
     for (const [, names = '', path = ''] of textOf(file).matchAll(/^import [^{]*\{(.*)\} from '(\..*)'/gm)) {
       const exported = textOf(join(dirname(file), path)).match(/^export (?:(?:type )?\{[^}]*|[\w ]+)/gm)

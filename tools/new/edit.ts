@@ -1,5 +1,5 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
-import { dirname, join } from 'node:path'
+import { dirname, join, relative, sep } from 'node:path'
 
 /** Collects a generator's edits to the checkout. Nothing is written until every insertion point has been found. */
 export type SourceEditor = {
@@ -67,6 +67,28 @@ export function createSourceEditor(root: string): SourceEditor {
 
 /** Matches the end of an area's strings, in both languages. */
 export const endOfStringsPattern = /\}\)?( as const)?\n$/
+
+type Messages = { en: string; 'zh-CN': string }
+
+/** Creates a feature's messages in both languages. `fileOf` is the path of a language's file. */
+export function createMessages(
+  { create }: SourceEditor,
+  name: string,
+  fileOf: (locale: keyof Messages) => string,
+  messages: Messages,
+): void {
+  const english = relative(dirname(fileOf('zh-CN')), fileOf('en')).replaceAll(sep, '/')
+  create(fileOf('en'), `export const ${name} = {\n${messages.en}} as const\n`)
+  create(
+    fileOf('zh-CN'),
+    `import { translationOf } from '@steward/messages'
+import type { ${name} as english } from '${english}'
+
+export const ${name} = translationOf<typeof english>()({
+${messages['zh-CN']}})
+`,
+  )
+}
 
 /** Converts container-mounted-long to containerMountedLong. */
 export const toCamelCase = (id: string) => id.replace(/-(\w)/g, (_, letter: string) => letter.toUpperCase())

@@ -1,7 +1,8 @@
-import { toCamelCase, GeneratorError, type SourceEditor } from './edit.ts'
+import { createMessages, toCamelCase, GeneratorError, type SourceEditor } from './edit.ts'
 
 /** Generates a working page that lists a cluster's nodes, as a placeholder for the real content. */
-export function newPage({ create, before }: SourceEditor, [id = '']: readonly string[]): void {
+export function newPage(editor: SourceEditor, [id = '']: readonly string[]): void {
+  const { create, before, after } = editor
   if (!/^[a-z]+(-[a-z]+)*$/.test(id))
     throw new GeneratorError('A page is named as in its address, such as backup-jobs: npx -y pnpm@12 new:page NAME')
   const name = toCamelCase(id)
@@ -24,10 +25,10 @@ export function ${Name}Page() {
   const nodes = useNodes()
   return (
     <>
-      <PageHead title={t('cluster:${name}Title')} />
+      <PageHead title={t('${name}:title')} />
       <ClusterFrame source={nodes}>
-        <Section label={t('cluster:${name}Title')} heavy>
-          <DataTable label={t('cluster:${name}Title')} columns={columnsOf(t, cluster)} rows={nodes.rows} keyOf={(node) => node.id} />
+        <Section label={t('${name}:title')} heavy>
+          <DataTable label={t('${name}:title')} columns={columnsOf(t, cluster)} rows={nodes.rows} keyOf={(node) => node.id} />
         </Section>
       </ClusterFrame>
     </>
@@ -58,7 +59,14 @@ const columnsOf = (t: T, cluster: string): readonly Column<NodeRow>[] => [
     / {2}clusterPage\('rules'/,
     `  clusterPage('${id}', () => import('./pages/${id}/${Name}Page.tsx'), '${Name}Page'),\n`,
   )
-  before(`${web}/messages/en/startup/cluster.ts`, /\} as const[^\n]*\n$/, `  ${name}Title: '${title}',\n`)
-  before(`${web}/messages/zh-CN/startup/cluster.ts`, /\}\)\n$/, `  ${name}Title: '【待翻译】${title}',\n`)
+  createMessages(editor, name, (locale) => `${web}/messages/${locale}/pages/${id}.ts`, {
+    en: `  title: '${title}',\n`,
+    'zh-CN': `  title: '【待翻译】${title}',\n`,
+  })
+  for (const locale of ['en', 'zh-CN']) {
+    const list = `${web}/messages/${locale}/pages.ts`
+    before(list, /^import \{ yaml \}/m, `import { ${name} } from './pages/${id}.ts'\n`)
+    after(list, /^ {2}yaml,\n/m, `  ${name},\n`)
+  }
   before('e2e/routes.ts', / {2}'\/settings',/, `  '/c/{cluster}/${id}',\n`)
 }
