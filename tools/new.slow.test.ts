@@ -82,9 +82,10 @@ test('an endpoint is three files: its route, its types and its handler', () => {
 })
 
 test('an endpoint in each kind of file', () => {
-  for (const area of ['boards', 'channel', 'connections', 'drafts', 'findings', 'notifications', 'runs', 'session']) {
+  const general = ['connections', 'drafts', 'notifications', 'runs', 'session'].map((name) => `http/routes/${name}.ts`)
+  for (const routes of ['boards/routes.ts', 'channel/routes.ts', 'health/routes/findings.ts', ...general]) {
     const changes = createSourceEditor(copy)
-    newEndpoint(changes, ['readTriedHere', area])
+    newEndpoint(changes, ['readTriedHere', routes])
     const [, schemas = '', ...others] = changes.save()
     expect(others).toHaveLength(1)
     // The new route needs this import.
@@ -119,6 +120,8 @@ test('new files import only what exists', () => {
   for (const file of created)
     for (const [, names = '', path = ''] of textOf(file).matchAll(/^import [^{]*\{(.*)\} from '(\..*)'/gm)) {
       const exported = textOf(join(dirname(file), path)).match(/^export (?:(?:type )?\{[^}]*|[\w ]+)/gm)
-      expect(exported?.join().match(/\w+/g), path).toEqual(expect.arrayContaining(names.match(/\w+(?=,| $)/g) ?? []))
+      expect(exported?.join().match(/\w+/g), path).toEqual(
+        expect.arrayContaining(names.match(/(?<!as \w*)\w+(?=,| $| as )/g) ?? []),
+      )
     }
 })

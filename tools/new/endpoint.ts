@@ -3,13 +3,13 @@ import { toKebabCase, GeneratorError, type SourceEditor } from './edit.ts'
 /** Generates a working endpoint that returns a cluster's name to any user who is signed in to it. */
 export function newEndpoint(
   { after, fileWith, find }: SourceEditor,
-  [name = '', area = 'cluster-state']: readonly string[],
+  [name = '', routes = 'http/routes/cluster-state.ts']: readonly string[],
 ): void {
   if (!/^(read|list)[A-Z][A-Za-z]+$/.test(name))
     throw new GeneratorError(
-      'Begin with one that reads, such as readGuestNotes: npx -y pnpm@12 new:endpoint NAME [FILE OF apps/bff/src/http/routes]',
+      'Begin with one that reads, such as readGuestNotes: npx -y pnpm@12 new:endpoint NAME [FILE OF ROUTES, such as boards/routes.ts]',
     )
-  const file = `apps/bff/src/http/routes/${area}.ts`
+  const file = `apps/bff/src/${routes}`
   // The new route goes next to the last route of the same file, so that it lands in the right section.
   const neighbour = find(file, /type Names =[^;]*?'(\w+)'\n(?!\s*\|)/)
   after(
