@@ -78,9 +78,6 @@ catalogs:
     fastify-type-provider-zod:
       specifier: ^7.0.0
       version: 7.0.0
-    i18next:
-      specifier: ^27.2.17
-      version: 27.2.17
     kysely:
       specifier: ^0.29.10
       version: 0.29.10
@@ -401,9 +398,6 @@ importers:
       '@xterm/xterm':
         specifier: ^6.0.0
         version: 6.0.0
-      i18next:
-        specifier: 'catalog:'
-        version: 27.2.17(typescript@7.1.2)
       marked:
         specifier: ^18.4.6
         version: 18.4.6
@@ -517,13 +511,12 @@ importers:
       '@steward/contracts':
         specifier: workspace:*
         version: link:../contracts
-      '@steward/pve-format':
-        specifier: workspace:*
-        version: link:../pve-format
-    devDependencies:
       '@steward/messages':
         specifier: workspace:*
         version: link:../messages
+      '@steward/pve-format':
+        specifier: workspace:*
+        version: link:../pve-format
 
   packages/cluster-state:
     dependencies:
@@ -546,6 +539,9 @@ importers:
       '@exodus/bytes':
         specifier: ^1.16.0
         version: 1.16.0(@noble/hashes@1.8.0)
+      '@steward/messages':
+        specifier: workspace:*
+        version: link:../messages
       zod:
         specifier: 'catalog:'
         version: 4.7.3
@@ -570,11 +566,7 @@ importers:
 
   packages/images: {}
 
-  packages/messages:
-    dependencies:
-      i18next:
-        specifier: 'catalog:'
-        version: 27.2.17(typescript@7.1.2)
+  packages/messages: {}
 
   packages/pve-client:
     dependencies:
@@ -2845,15 +2837,6 @@ packages:
 
   hyperid@4.0.0:
     resolution: {integrity: sha512-vjhh0CG44/iGjcNEjebL0BpRDR+C7d1KZ1Yqf92ralTOO5JjZiGHQT0bjDaKuNu1kk3jB+5jGFhNbxkT0wcQmA==}
-
-  i18next@27.2.17:
-    resolution: {integrity: sha512-VZAEDI25uGsPVmOAeYk8a29XSGmTrJEP83ajqUNXWO301xSAV7/tWMcobE3nkPnI74dZtyo+f7qBLxHCQJYF1w==}
-    engines: {node: '>=22'}
-    peerDependencies:
-      typescript: ^5 || ^6 || ^7
-    peerDependenciesMeta:
-      typescript:
-        optional: true
 
   ieee754@1.2.1:
     resolution: {integrity: sha512-dcyqhDvX1C46lXZcVqCpK+FtMRQVdIMN6/Df5js2zouUsqG7I6sFxitIC+7KYK29KdXOLHdu9zL4sFnoVQnqaA==}
@@ -5565,10 +5548,6 @@ snapshots:
   hyperid@4.0.0:
     dependencies:
       buffer: 6.0.3
-
-  i18next@27.2.17(typescript@7.1.2):
-    optionalDependencies:
-      typescript: 7.1.2
 
   ieee754@1.2.1: {}
 

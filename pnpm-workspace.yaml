@@ -24,7 +24,6 @@ catalog:
   fast-check: ^5.0.1
   fastify: ^5.12.10
   fastify-type-provider-zod: ^7.0.0
-  i18next: ^27.2.17
   kysely: ^0.29.10
   nodemailer: ^11.4.4
   p-queue: ^10.0.0

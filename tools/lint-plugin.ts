@@ -1,5 +1,6 @@
 import { everyRule } from './lint-every.ts'
 import { featureIdsRule } from './lint-feature-ids.ts'
+import { inlineTextRule } from './lint-inline-text.ts'
 import { layersRule } from './lint-layers.ts'
 import { nodeStateRule } from './lint-node-state.ts'
 import { storageStateRule } from './lint-storage-state.ts'
@@ -10,6 +11,7 @@ export default {
   meta: { name: 'steward' },
   rules: {
     every: everyRule,
+    'inline-text': inlineTextRule,
     'feature-ids': featureIdsRule,
     layers: layersRule,
     'node-state': nodeStateRule,

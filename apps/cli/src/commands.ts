@@ -1,4 +1,5 @@
 import { build, version } from '@steward/bff/version'
+import { locales } from '@steward/messages'
 import { Command, Option } from 'commander'
 import { addChangeCommands } from './change/commands.ts'
 import type { DiagnoseFlags } from './diagnose/options.ts'
@@ -60,7 +61,7 @@ export function createProgram(): Command {
   command('explain', 'name the cause of a failure in a task log or journal excerpt')
     .argument('[FILE]', 'the log; without it, standard input')
     .option('--json', 'print JSON instead of text')
-    .option('--lang <language>', 'en or zh-CN (en)')
+    .option('--lang <language>', `${locales.join(' or ')} (en)`)
     .action(async (file: string | undefined, flags: { json?: boolean; lang?: string }) =>
       (await import('./explain/explain.ts')).explainCommand(file, flags),
     )
@@ -131,7 +132,7 @@ function addDiagnose(command: Command) {
     .option('--profile <name>', 'home or production: rules and thresholds (home)')
     .option('--evidence', 'also print the values, API calls and times behind each problem')
     .option('--json', 'print JSON instead of text')
-    .option('--lang <language>', 'en or zh-CN (en)')
+    .option('--lang <language>', `${locales.join(' or ')} (en)`)
     .option('--guests <number>', 'check the configuration of at most this many guests (500)')
     .option('--world <file>', 'also write a copy of the cluster for the demo, with anonymized names and addresses')
     .option('--quick', 'skip guest configurations, snapshots and guest agents')

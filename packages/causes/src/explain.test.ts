@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { Knowledge } from './context.ts'
 import { explain } from './explain.ts'
-import { fillCommand, localize } from './text.ts'
+import { fillCommand, fillText } from './text.ts'
 
 const known: Knowledge = {
   node: 'pve',
@@ -54,7 +54,7 @@ test.each(['a; reboot', '$(id)', '-rf', '../etc', 'a\nb', ''])('the value %j nev
 })
 
 test('placeholders in a value are not expanded, and direction marks are removed', () => {
-  expect(localize(['{{a}} {{b}}', ''], { a: '{{b}}$&\u202E', b: 1 }).en).toBe('{{b}}$& 1')
+  expect(fillText({ en: '{{a}} {{b}}', 'zh-CN': '' }, { a: '{{b}}$&\u202E', b: 1 }).en).toBe('{{b}}$& 1')
 })
 
 test('only a reading after the failure shows that its cause has gone', () => {

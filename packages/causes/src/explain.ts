@@ -1,10 +1,11 @@
 import type { Cause, Explanation, LogSource } from '@steward/contracts'
+import { textsOf } from './catalogue/texts.ts'
 import type { Context, Knowledge } from './context.ts'
 import type { Failure } from './define-cause.ts'
 import { findCauses, type FoundCause, keyLines } from './find-causes.ts'
 import { buildRepairs, isStart, retry, startWithDebugLog, undoChangesAndStart } from './repairs/index.ts'
 import { ruledOutForStart } from './ruled-out.ts'
-import { fillCommand, localize } from './text.ts'
+import { fillCommand, fillText } from './text.ts'
 
 const withoutOutdated = (context: Context): Context => ({
   ...context,
@@ -12,15 +13,16 @@ const withoutOutdated = (context: Context): Context => ({
 })
 
 export function describeCause({ definition, context }: FoundCause): Cause {
-  const { id, rank, en, zh, commands = [] } = definition
+  const { id, rank, commands = [] } = definition
+  const { title, detail, remedy } = textsOf(definition)
   const { node, vmid, storage } = context
   const values = { ...(node && { node }), ...(vmid && { vmid }), ...(storage && { storage }), ...context.values }
   return {
     id,
     isConclusive: rank !== 'inconclusive',
-    title: localize([en[0], zh[0]]),
-    detail: localize([en[1], zh[1]], values),
-    remedy: localize([en[2], zh[2]]),
+    title,
+    detail: fillText(detail, values),
+    remedy,
     commands: commands.map((command) => fillCommand(command, values)),
     isGone: definition.isGone?.(withoutOutdated(context)) ?? false,
   }

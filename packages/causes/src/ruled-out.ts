@@ -2,7 +2,7 @@ import type { LocalizedText } from '@steward/contracts'
 import { configuredMemoryMib, isHostPath } from '@steward/pve-format'
 import type { Knowledge } from './context.ts'
 import { cardsOf, disksOf } from './settings.ts'
-import { localize, type Translations } from './text.ts'
+import { localize } from './text.ts'
 
 const roomyBelowPercent = 95
 
@@ -25,27 +25,24 @@ export function ruledOutForStart(known: Knowledge): LocalizedText[] {
       /^(?:lock|hookscript|args|lxc(?:\..*)?|(?:dev|hostpci|usb|virtiofs)\d+)$/.test(key),
     ) ||
     Object.entries(guest.config).some(([key, value]) => /^(?:serial|parallel)\d/.test(key) && value !== 'socket')
-  const checks: (readonly [boolean, Translations])[] = [
+  const checks: (readonly [boolean, LocalizedText])[] = [
     [
       volumes.length > 0 && [...volumes, ...drives].every(({ volume }) => exists?.[volume]),
-      ['All disks exist', '所有磁盘都存在'],
+      localize('ruled-out.all-disks-exist'),
     ],
-    [
-      volumes.length > 0 && volumes.every(({ storage }) => hasRoom(storage)),
-      ['The storages are available and have room', '存储可用且有剩余空间'],
-    ],
+    [volumes.length > 0 && volumes.every(({ storage }) => hasRoom(storage)), localize('ruled-out.storages-have-room')],
     [
       // Free memory may be too fragmented for huge pages.
       guest.config['hugepages'] === undefined &&
         (freeMemoryBytes ?? 0) > Number(configuredMemoryMib(guest.config)) * 1024 ** 2,
-      ['The node has enough free memory', '节点有足够的空闲内存'],
+      localize('ruled-out.enough-memory'),
     ],
     [
       cards.length > 0 && cards.every(({ bridge }) => bridges?.includes(bridge ?? '')),
-      ['All bridges exist', '所有网桥都存在'],
+      localize('ruled-out.all-bridges-exist'),
     ],
-    [isQuorate === true, ['The cluster has quorum', '集群具有仲裁']],
-    [!hasExtras, ['No lock, device, bind mount or hook script', '没有锁、直通设备、绑定挂载或钩子脚本']],
+    [isQuorate === true, localize('ruled-out.cluster-has-quorum')],
+    [!hasExtras, localize('ruled-out.no-extras')],
   ]
-  return checks.flatMap(([isFine, text]) => (isFine ? [localize(text)] : []))
+  return checks.flatMap(([isFine, text]) => (isFine ? [text] : []))
 }

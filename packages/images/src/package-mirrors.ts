@@ -1,3 +1,4 @@
+// oxlint-disable steward/inline-text -- the mirrors have their own names in every language
 /** A mirror of Debian's packages, and possibly of Proxmox's. */
 export type PackageMirror = { id: string; name: string; debian: string; security: string; pve: string }
 

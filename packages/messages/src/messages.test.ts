@@ -1,6 +1,14 @@
 import { expect, test } from 'vitest'
-import { addStrings, createI18n } from './i18n.ts'
-import { chooseLocale, localizeListSeparators, translationOf } from './index.ts'
+import {
+  chooseLocale,
+  localizeListSeparators,
+  translationOf,
+  formatString,
+  localizeParams,
+  localizerOf,
+  toParams,
+  translatorOf,
+} from './index.ts'
 
 test('the first supported language is chosen', () => {
   expect(chooseLocale(['de-CH', 'zh-TW', 'en'])).toBe('zh-CN')
@@ -15,17 +23,40 @@ test('lists of names get the separator of the language, and PVE’s sentences ar
 })
 
 test('strings are returned in the requested language, with plurals', () => {
-  const i18n = createI18n(() => {})
-  addStrings(i18n, 'en', { guests: { n_one: '{{count}} guest', n_other: '{{count}} guests' } })
-  addStrings(i18n, 'zh-CN', { guests: { n_other: '{{count}} 台客户机' } })
-  const say = (locale: string, count: number) => String(i18n.getFixedT(locale)('guests:n', { count }))
-  expect(say('en', 1)).toBe('1 guest')
-  expect(say('en', 3)).toBe('3 guests')
-  expect(say('zh-CN', 1)).toBe('1 台客户机')
+  const strings = {
+    en: { n_one: '{{count}} guest', n_other: '{{count}} guests' },
+    'zh-CN': { n_other: '{{count}} 台客户机' },
+  } as const
+  expect(translatorOf(strings, 'en')('n', { count: 1 })).toBe('1 guest')
+  expect(translatorOf(strings, 'en')('n', { count: 3 })).toBe('3 guests')
+  expect(translatorOf(strings, 'zh-CN')('n', { count: 1 })).toBe('1 台客户机')
+  // @ts-expect-error a value is missing
+  expect(translatorOf(strings, 'en')('n')).toBe('{{count}} guests')
+})
+
+test('counts and marked numbers group their thousands, and IDs do not', () => {
+  const strings = { a: '{{count}} {{size, number}} {{vmid}}' }
+  expect(formatString(strings, 'a', { count: 4378, size: -1_234_567.891_23, vmid: 9000 }, 'en')).toBe(
+    '4,378 -1,234,567.891 9000',
+  )
+})
+
+test('a value that looks like a placeholder stays text', () => {
+  expect(formatString({ a: '{{a}} {{b}}' }, 'a', { a: '{{b}} $&', b: '{{a}}' }, 'en')).toBe('{{b}} $& {{a}}')
+})
+
+test('a text in each language can be a value of another, and a parameter of a stored message', () => {
+  const localize = localizerOf({
+    en: { disk: 'disk', full: '{{what}} of {{name}} is full' },
+    'zh-CN': { disk: '磁盘', full: '{{name}} 的{{what}}已满' },
+  } as const)
+  const params = toParams('because', localize('full', { what: localize('disk'), name: 'web' }))
+  expect(params).toEqual({ because: 'disk of web is full', 'because.zh-CN': 'web 的磁盘已满' })
+  expect(localizeParams({ ...params, node: 'alder' }, 'zh-CN')).toEqual({ because: 'web 的磁盘已满' })
+  expect(localizeParams({ ...params, node: 'alder' }, 'en')).toEqual({ because: 'disk of web is full' })
 })
 
 test('the parameter marked as plural selects the form, and otherwise count', () => {
-  const i18n = createI18n(() => {})
   const texts = {
     votes_one: '{{present}} of {{total, plural}} vote present, {{needed}} needed',
     votes: '{{present}} of {{total}} votes present, {{needed}} needed',
@@ -36,9 +67,7 @@ test('the parameter marked as plural selects the form, and otherwise count', () 
     every_one: 'every minute',
     every_other: 'every {{count}} minutes',
   }
-  addStrings(i18n, 'en', { a: texts })
-  const t = i18n.getFixedT('en')
-  const say = (key: string, params: Record<string, string | number>) => String(t(`a:${key}`, params))
+  const say = (key: string, params: Record<string, string | number>) => formatString(texts, key, params, 'en')
   expect(say('votes', { present: 1, total: 3, needed: 2 })).toBe('1 of 3 votes present, 2 needed')
   expect(say('votes', { present: 0, total: 1, needed: 1 })).toBe('0 of 1 vote present, 1 needed')
   expect(say('old', { count: 1, days: 40 })).toBe('Snapshots: 1, the oldest is 40 days old')
@@ -50,7 +79,6 @@ test('the parameter marked as plural selects the form, and otherwise count', () 
 })
 
 test('a context selects its own string and plurals, and a string for zero takes precedence', () => {
-  const i18n = createI18n((area, key) => expect.fail(`${area}:${key}`))
   const texts = {
     quorum: 'The nodes report quorum',
     quorum_lost: 'Quorum is lost',
@@ -62,9 +90,7 @@ test('a context selects its own string and plurals, and a string for zero takes 
     fail_one: '{{count}} vote may be lost',
     fail_other: '{{count}} votes may be lost',
   }
-  addStrings(i18n, 'en', { a: texts })
-  const t = i18n.getFixedT('en')
-  const say = (key: string, params: Record<string, string | number>) => String(t(`a:${key}`, params))
+  const say = (key: string, params: Record<string, string | number>) => formatString(texts, key, params, 'en')
   expect(say('quorum', { context: 'lost' })).toBe('Quorum is lost')
   for (const context of ['', 'split']) expect(say('quorum', { context })).toBe('The nodes report quorum')
   expect(say('starts', { context: 'away', count: 1 })).toBe('1 guest starts elsewhere')
@@ -77,12 +103,9 @@ test('a context selects its own string and plurals, and a string for zero takes 
   ])
 })
 
-test('a missing string is reported', () => {
-  const missing: string[] = []
-  const i18n = createI18n((area, key) => missing.push(`${area}:${key}`))
-  addStrings(i18n, 'en', { guests: {} })
-  String(i18n.getFixedT('en')('guests:nothing'))
-  expect(missing).toEqual(['guests:nothing'])
+test.each(['nothing', 'constructor'])('the missing string %s is reported, or else shown as its key', (key) => {
+  expect(formatString({}, key, {}, 'en', (missing) => `no ${missing}`)).toBe(`no ${key}`)
+  expect(formatString({}, key, {}, 'en')).toBe(key)
 })
 
 test('a translation must match the English keys and placeholders', () => {

@@ -1,5 +1,5 @@
-import { toParams } from '@steward/causes'
 import type { Repair, RunbookId, TranslatableMessage } from '@steward/contracts'
+import { toParams } from '@steward/messages'
 import { configFixesByRule } from './guest/config/fixes.ts'
 import { powerActions, type PowerAction } from './guest/power/actions.ts'
 import { say } from './say.ts'

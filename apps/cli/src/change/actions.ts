@@ -1,6 +1,6 @@
 import { setTimeout } from 'node:timers/promises'
 import { openApiPath, routes } from '@steward/contracts'
-import { isLocale, type Locale } from '@steward/messages'
+import { isLocale, type Locale, locales } from '@steward/messages'
 import { UsageError } from '../usage.ts'
 import { formatFields, formatRunbooks, runbooksIn } from './catalogue.ts'
 import { createClient, type Client } from './client.ts'
@@ -60,7 +60,7 @@ export const followCommand = (run: string, flags: ChangeFlags): Promise<void> =>
 
 async function execute(flags: ChangeFlags, action: (context: Context) => Promise<Outcome>): Promise<void> {
   const { lang: locale = 'en' } = flags
-  if (!isLocale(locale)) throw new UsageError('--lang takes en or zh-CN.')
+  if (!isLocale(locale)) throw new UsageError(`--lang takes ${locales.join(' or ')}.`)
   const t = translatorFor(locale)
   const terminal = openTerminal(t('unchanged'))
   try {

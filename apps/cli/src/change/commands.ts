@@ -1,3 +1,4 @@
+import { locales } from '@steward/messages'
 import { Option, type Command } from 'commander'
 import type { ChangeFlags } from './actions.ts'
 import { decisions } from './decisions.ts'
@@ -42,7 +43,7 @@ export function addChangeCommands(command: (name: string, description: string) =
       .option('--token-file <file>', 'a file with a PVE API token, user@realm!name=secret (or set PVE_TOKEN)')
       .addOption(new Option('--ca-file <file>', 'Steward’s root certificate').env('STEWARD_CA_FILE'))
       .option('--cluster <id>', 'the cluster (if Steward has several)')
-      .option('--lang <language>', 'en or zh-CN (en)')
+      .option('--lang <language>', `${locales.join(' or ')} (en)`)
       .addHelpText(
         'after',
         `

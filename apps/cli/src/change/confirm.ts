@@ -3,7 +3,7 @@ import { destroyingEffects, detachedDisks, guestsLosingCards, mayDestroyData } f
 import { CommandError } from './exit-status.ts'
 import type { Session } from './session.ts'
 import { shellWord } from './shell-word.ts'
-import type { Translate } from './strings.ts'
+import { type Translate, isYes } from './strings.ts'
 
 export type ConfirmFlags = { yes?: boolean; confirm?: string; dryRun?: boolean }
 
@@ -39,7 +39,7 @@ export async function confirmPlan(
   if (name === null) {
     if (yes) return
     if (!terminal.isInteractive) throw refusal(t('needs-yes'))
-    if (!/^(y|yes|是)$/i.test(await terminal.ask(t('ask-yes')))) throw refusal()
+    if (!isYes(await terminal.ask(t('ask-yes')))) throw refusal()
   } else if (confirm !== name) {
     if (yes || confirm !== undefined || !terminal.isInteractive) throw refusal(confirmHint(name, t))
     if ((await terminal.ask(t('ask-name', { name }))) !== name) throw refusal()

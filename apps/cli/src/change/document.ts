@@ -2,6 +2,7 @@ import { createRuleTranslator } from '@steward/bff/translator'
 import type { Locale } from '@steward/messages'
 import { documentRequest, parseGuestDocument } from '@steward/runbooks/guest-document'
 import { CommandError } from './exit-status.ts'
+import { runStringLoaders } from './messages/index.ts'
 
 /** The run that applies a document. Errors have the form `file:line:column`, which editors can open. */
 export async function requestForDocument(
@@ -11,11 +12,7 @@ export async function requestForDocument(
 ): Promise<{ runbook: string; input: unknown }> {
   const { guests, wrong } = parseGuestDocument(text)
   if (guests) return documentRequest(guests)
-  const messages =
-    locale === 'en'
-      ? (await import('@steward/runbooks/messages/en')).en
-      : (await import('@steward/runbooks/messages/zh-CN')).zhCN
-  const translate = await createRuleTranslator(locale, messages)
+  const translate = await createRuleTranslator(locale, await runStringLoaders[locale]())
   const lines = wrong
     .slice(0, 50)
     .map(({ line, column, says }) => `${file}:${line}:${column}: ${translate(`runs:${says.key}`, says.params)}`)

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { decodeTextFile } from '@steward/contracts'
 import { normalizeFingerprint, parseHostAndPort } from '@steward/pve-client'
-import { isLocale, type Locale } from '@steward/messages'
+import { isLocale, type Locale, locales } from '@steward/messages'
 import { isApiToken } from '../usage.ts'
 
 export type DiagnoseOptions = {
@@ -37,7 +37,7 @@ export function parseDiagnoseOptions(values: DiagnoseFlags): DiagnoseOptions {
   if (fingerprints.length > 0 && fingerprints.length !== values.url.length)
     throw new DiagnoseError('Give one --fingerprint for each --url, in the same order.')
   const locale = values.lang ?? 'en'
-  if (!isLocale(locale)) throw new DiagnoseError('--lang takes en or zh-CN.')
+  if (!isLocale(locale)) throw new DiagnoseError(`--lang takes ${locales.join(' or ')}.`)
   return {
     endpoints: values.url.map((url, index) => ({ ...address(url), fingerprint: pin(fingerprints[index]) })),
     token: readToken(values.tokenFile),

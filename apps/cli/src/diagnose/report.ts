@@ -3,7 +3,7 @@ import type { Locale } from '@steward/messages'
 import type { OneOffDiagnosis, RootCause } from '@steward/bff/diagnose-once'
 import { toPrintableText, toPrintableValue } from '@steward/bff/printable-text'
 import { createRuleTranslator, type RuleTranslator } from '@steward/bff/translator'
-import { cliStrings, type CliStrings } from './strings.ts'
+import { reportStrings } from './messages/index.ts'
 
 /** Prints the findings, the most severe first, with their consequences, and everything that could not be checked. */
 export async function formatTextReport(
@@ -11,12 +11,13 @@ export async function formatTextReport(
   options: { locale: Locale; evidence: boolean },
 ): Promise<string> {
   const say = await createRuleTranslator(options.locale)
-  const own = cliStrings[options.locale]
+  const own = reportStrings[options.locale]
   const lines = judgement.roots.flatMap((root) => [...rootLines(root, { say, own, evidence: options.evidence }), ''])
   return [...lines, ...notChecked(judgement.outcomes, say, own), summary(judgement, own)].join('\n')
 }
 
-type Saying = { say: RuleTranslator; own: CliStrings; evidence: boolean }
+type ReportStrings = Readonly<Record<keyof typeof reportStrings.en, string>>
+type Saying = { say: RuleTranslator; own: ReportStrings; evidence: boolean }
 
 function rootLines({ cause, folded }: RootCause, saying: Saying): string[] {
   const { say, own } = saying
@@ -49,7 +50,7 @@ function findingLines(
 const time = (at: number) => new Date(at * 1000).toISOString().replace('.000', '')
 
 /** Lists skipped rules grouped by reason, so that a missing permission is one paragraph instead of forty lines. */
-function notChecked(outcomes: readonly RuleOutcome[], say: RuleTranslator, own: CliStrings): string[] {
+function notChecked(outcomes: readonly RuleOutcome[], say: RuleTranslator, own: ReportStrings): string[] {
   const whole = Map.groupBy(
     outcomes.flatMap((outcome) =>
       outcome.state === 'not-checked'
@@ -84,7 +85,7 @@ function notChecked(outcomes: readonly RuleOutcome[], say: RuleTranslator, own: 
 
 const short = (keys: readonly string[]) => `${keys.slice(0, 8).join(', ')}${keys.length > 8 ? ', …' : ''}`
 
-function summary({ roots, outcomes }: OneOffDiagnosis, own: CliStrings): string {
+function summary({ roots, outcomes }: OneOffDiagnosis, own: ReportStrings): string {
   const count = (severity: DetectedProblem['severity']) =>
     roots.filter(({ cause }) => cause.severity === severity).length
   const looked = outcomes.filter(({ state }) => state === 'ok' || state === 'found').length

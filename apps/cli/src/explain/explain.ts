@@ -1,5 +1,5 @@
 import { createReadStream } from 'node:fs'
-import { isLocale } from '@steward/messages'
+import { isLocale, locales } from '@steward/messages'
 import { UsageError } from '../usage.ts'
 import { readInput } from './read-input.ts'
 import { formatJson, formatText, forTerminal } from './report.ts'
@@ -8,7 +8,7 @@ export async function explainCommand(
   file: string | undefined,
   { json, lang = 'en' }: { json?: boolean; lang?: string },
 ): Promise<void> {
-  if (!isLocale(lang)) throw new UsageError('--lang takes en or zh-CN.')
+  if (!isLocale(lang)) throw new UsageError(`--lang takes ${locales.join(' or ')}.`)
   const isStandardInput = file === undefined || file === '-'
   if (isStandardInput && process.stdin.isTTY)
     console.error(

@@ -1,28 +1,9 @@
 import { describeCause, findCauses, keyLines } from '@steward/causes'
 import type { Locale } from '@steward/messages'
 import { toPrintableText } from '@steward/bff/printable-text'
+import { labels } from './messages/index.ts'
 
 const maxLineLength = 600
-const labels = {
-  en: {
-    cause: 'Cause: ',
-    open: 'Cause not certain: ',
-    evidence: 'Log: ',
-    remedy: 'What to do: ',
-    check: 'Next check: ',
-    none: 'No known cause of a failure in this log.',
-    lines: 'The most relevant lines:',
-  },
-  'zh-CN': {
-    cause: '原因：',
-    open: '原因尚不确定：',
-    evidence: '日志：',
-    remedy: '处理方法：',
-    check: '下一步检查：',
-    none: '此日志中没有已知的失败原因。',
-    lines: '最有参考价值的行：',
-  },
-}
 
 /** A log must not be able to control the terminal, or to flood it. */
 export function forTerminal(line: string): string {

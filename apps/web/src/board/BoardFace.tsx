@@ -6,7 +6,7 @@ import { boardHeadline } from './headline.ts'
 import { Notices } from './Notices.tsx'
 import { batteryTextOf, powerTextOf, type PowerText } from './power-text.ts'
 import { ReportNotes } from './ReportNotes.tsx'
-import { type BoardStrings, daysAgo, formatBoardTime, boardStringsFor } from './strings.ts'
+import { type BoardT, daysAgo, formatBoardTime, boardTranslator } from './strings.ts'
 import { type TileActionSender, TileDialog, type TileReportSender } from './TileDialog.tsx'
 import { TilePicture } from './TilePicture.tsx'
 
@@ -27,10 +27,10 @@ type Props = {
 export function BoardFace({ board, staleSince, press, sendReport, clock, isPreview = false }: Props) {
   const { locale, notices, isMaintained, photos, tiles } = board
   const Sentence = isPreview ? 'h2' : 'h1'
-  const strings = boardStringsFor(locale)
+  const t = boardTranslator(locale)
   const shown = staleSince === null ? tiles : tiles.map(forgotten)
-  const power = powerTextOf(board, staleSince !== null, strings)
-  const battery = staleSince === null ? batteryTextOf(board, strings) : null
+  const power = powerTextOf(board, staleSince !== null, t)
+  const battery = staleSince === null ? batteryTextOf(board, t) : null
   const [face, list] = useFit()
   const [opened, setOpened] = useState<string | null>(null)
   const isPressable = press !== undefined && sendReport !== undefined && staleSince === null
@@ -39,17 +39,17 @@ export function BoardFace({ board, staleSince, press, sendReport, clock, isPrevi
     <div ref={face} className="board-face" lang={locale}>
       <header className="board-header">
         <Sentence className="board-headline">
-          {power?.headline ?? (staleSince === null ? boardHeadline(shown, strings) : strings.offline)}
+          {power?.headline ?? (staleSince === null ? boardHeadline(shown, t) : t('offline'))}
         </Sentence>
         <p className="board-muted">
-          {staleSince !== null && strings.asOf(formatBoardTime(staleSince, locale))}
+          {staleSince !== null && t('asOf', { when: formatBoardTime(staleSince, locale) })}
           {battery}
           {clock !== undefined && <time className="board-clock">{formatBoardTime(clock / 1000, locale)}</time>}
         </p>
       </header>
       {power && <p className="board-invite">{power.lead}</p>}
-      {!power && isPressable && tiles.length > 0 && <p className="board-invite board-muted">{strings.invite}</p>}
-      <Notices notices={notices} isMaintained={isMaintained && !power} locale={locale} strings={strings} />
+      {!power && isPressable && tiles.length > 0 && <p className="board-invite board-muted">{t('invite')}</p>}
+      <Notices notices={notices} isMaintained={isMaintained && !power} locale={locale} t={t} />
       <ul ref={list} className="board-tiles">
         {shown.map((tile) => (
           <Tile
@@ -58,17 +58,17 @@ export function BoardFace({ board, staleSince, press, sendReport, clock, isPrevi
             // A tile that is off or broken already has nothing to announce.
             override={power?.tile && (board.power?.state !== 'battery' || tile.state === 'works') ? power.tile : null}
             photo={photos?.[tile.id]}
-            strings={strings}
+            t={t}
             locale={locale}
             onOpen={isPressable ? () => setOpened(tile.id) : undefined}
           />
         ))}
       </ul>
-      {tiles.length === 0 && <p className="board-muted">{strings.nothing}</p>}
+      {tiles.length === 0 && <p className="board-muted">{t('nothing')}</p>}
       {isPressable && openTile && (
         <TileDialog
           tile={openTile}
-          strings={strings}
+          t={t}
           locale={locale}
           press={press}
           sendReport={sendReport}
@@ -97,17 +97,17 @@ type TileProps = {
   tile: TileView
   override: PowerText['tile']
   photo: string | undefined
-  strings: BoardStrings
+  t: BoardT
   locale: BoardView['locale']
   onOpen: (() => void) | undefined
 }
 
-function Tile({ tile, override, photo, strings, locale, onOpen }: TileProps) {
+function Tile({ tile, override, photo, t, locale, onOpen }: TileProps) {
   const { name, picture, since, help, backupAt, pressed, report } = tile
   const isReported = report?.fixedAt === null
   const state = override?.state ?? (pressed?.state === 'running' ? 'cared-for' : tile.state)
   const hasTrouble = state !== 'works' && state !== 'unknown'
-  const says = override?.says ?? (pressed?.state === 'running' ? strings.doing[pressed.action] : strings[state])
+  const says = override?.says ?? (pressed?.state === 'running' ? t(`doing-${pressed.action}`) : t(state))
   const isSince = hasTrouble && !override && !pressed && !isReported && since !== null
   const isHelped = state !== 'works' && !override && help !== ''
   const backupDays = backupAt === null ? null : daysAgo(new Date(backupAt * 1000))
@@ -127,19 +127,21 @@ function Tile({ tile, override, photo, strings, locale, onOpen }: TileProps) {
           <span>{says}</span>
         </p>
         <div className="board-tile-notes">
-          {pressed?.state === 'failed' && <p>{strings.failed[pressed.action]}</p>}
-          {isReported && <ReportNotes report={report} strings={strings} locale={locale} />}
+          {pressed?.state === 'failed' && <p>{t(`failed-${pressed.action}`)}</p>}
+          {isReported && <ReportNotes report={report} t={t} locale={locale} />}
           {report && report.fixedAt !== null && state === 'works' && (
-            <p className="board-reported">{strings.fixed(formatBoardTime(report.fixedAt, locale))}</p>
+            <p className="board-reported">{t('fixed', { when: formatBoardTime(report.fixedAt, locale) })}</p>
           )}
-          {isSince && <p>{strings.since(formatBoardTime(since, locale))}</p>}
-          {tile.isOutOfReach && <p>{strings.outOfReach}</p>}
+          {isSince && <p>{t('since', { when: formatBoardTime(since, locale) })}</p>}
+          {tile.isOutOfReach && <p>{t('outOfReach')}</p>}
           {isHelped && <p className="board-two-lines">{help}</p>}
-          {!isHelped && !report && showsBackup && <p>{strings.backup(backupDays)}</p>}
+          {!isHelped && !report && showsBackup && (
+            <p>{backupDays === 1 ? t('backupYesterday') : t('backup', { count: Math.max(0, backupDays) })}</p>
+          )}
         </div>
       </div>
       {onOpen && (
-        <button type="button" className="board-tile-button" aria-label={strings.openTile(name)} onClick={onOpen}>
+        <button type="button" className="board-tile-button" aria-label={t('openTile', { name })} onClick={onOpen}>
           <span>⋯</span>
         </button>
       )}

@@ -1,18 +1,10 @@
 import { type FormEvent, useState } from 'react'
-import type { BoardStrings } from './strings.ts'
+import type { BoardT } from './strings.ts'
 
 const digits = ['1', '2', '3', '4', '5', '6', '7', '8', '9']
 
 /** A PIN pad with large keys for a wall tablet, and a field for a physical keyboard. */
-export function PinPad({
-  strings,
-  isBusy,
-  onPin,
-}: {
-  strings: BoardStrings
-  isBusy: boolean
-  onPin: (pin: string) => void
-}) {
+export function PinPad({ t, isBusy, onPin }: { t: BoardT; isBusy: boolean; onPin: (pin: string) => void }) {
   const [pin, setPin] = useState('')
   const onSubmit = (event: FormEvent) => {
     event.preventDefault()
@@ -29,8 +21,8 @@ export function PinPad({
         // Browsers must not save the PIN, and no keyboard may cover the keys.
         autoComplete="one-time-code"
         inputMode="none"
-        aria-label={strings.pin}
-        placeholder={strings.pin}
+        aria-label={t('pin')}
+        placeholder={t('pin')}
         value={pin}
         onChange={(event) => setPin(event.target.value.replace(/\D/g, '').slice(0, 12))}
       />
@@ -43,7 +35,7 @@ export function PinPad({
       <button
         type="button"
         className="board-button"
-        aria-label={strings.digitBack}
+        aria-label={t('digitBack')}
         onClick={() => setPin(pin.slice(0, -1))}
       >
         ⌫

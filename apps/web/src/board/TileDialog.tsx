@@ -3,14 +3,14 @@ import { useState } from 'react'
 import { Modal } from './Modal.tsx'
 import { PinPad } from './PinPad.tsx'
 import { ReportNotes } from './ReportNotes.tsx'
-import { formatBoardTime, type BoardStrings } from './strings.ts'
+import { formatBoardTime, type BoardT } from './strings.ts'
 
 /** Sends a tile action. If `pin` is null, the remembered PIN is used; resolves to null if there is none. */
 export type TileActionSender = (tile: string, action: TileAction, pin: string | null) => Promise<PressReply | null>
 export type TileReportSender = (tile: string, complaint: TileComplaint) => Promise<TileReportReply>
 type Props = {
   tile: TileView
-  strings: BoardStrings
+  t: BoardT
   locale: BoardView['locale']
   press: TileActionSender
   sendReport: TileReportSender
@@ -18,7 +18,7 @@ type Props = {
 }
 
 /** The actions of a tile: one press, and the PIN unless it was typed recently. A report needs no PIN. */
-export function TileDialog({ tile, strings, locale, press, sendReport, onClose }: Props) {
+export function TileDialog({ tile, t, locale, press, sendReport, onClose }: Props) {
   const [chosen, setChosen] = useState<TileAction | null>(null)
   const [isBusy, setBusy] = useState(false)
   const [outcome, setOutcome] = useState('')
@@ -31,14 +31,14 @@ export function TileDialog({ tile, strings, locale, press, sendReport, onClose }
     if (reply?.result === 'started') return onClose()
     const needsPin = reply === null || reply.result === 'wrong-pin'
     setChosen(needsPin ? action : null)
-    if (reply) setOutcome(sayReply(reply, { strings, locale }))
+    if (reply) setOutcome(sayReply(reply, { t, locale }))
   }
   const report = async (complaint: TileComplaint) => {
     setBusy(true)
     const reply = await sendReport(tile.id, complaint).catch(() => ({ result: 'no-answer' }) as const)
     setBusy(false)
     if (reply.result === 'reported') onClose()
-    else setOutcome(sayReply(reply, { strings, locale }))
+    else setOutcome(sayReply(reply, { t, locale }))
   }
   // Starting or restarting helps at once, and a report only when somebody reads it.
   const isDown = tile.state === 'broken' || tile.state === 'off'
@@ -50,16 +50,16 @@ export function TileDialog({ tile, strings, locale, press, sendReport, onClose }
       className={isDown ? 'board-button' : 'board-button board-minor'}
       onClick={() => void ask(action, null)}
     >
-      {strings.actions[action]}
+      {t(`actions-${action}`)}
     </button>
   ))
 
   const reporting =
     tile.report?.fixedAt === null ? (
-      <ReportNotes report={tile.report} strings={strings} locale={locale} />
+      <ReportNotes report={tile.report} t={t} locale={locale} />
     ) : (
       <>
-        <p className="board-muted">{strings.whatIsWrong}</p>
+        <p className="board-muted">{t('whatIsWrong')}</p>
         {(['slow', 'broken'] as const).map((complaint) => (
           <button
             key={complaint}
@@ -68,19 +68,19 @@ export function TileDialog({ tile, strings, locale, press, sendReport, onClose }
             className="board-button"
             onClick={() => void report(complaint)}
           >
-            {strings.complaints[complaint]}
+            {t(`complaints-${complaint}`)}
           </button>
         ))}
       </>
     )
   return (
-    <Modal label={strings.openTile(tile.name)} onClose={onClose}>
+    <Modal label={t('openTile', { name: tile.name })} onClose={onClose}>
       <h2 className="board-title">{tile.name}</h2>
       {tile.help !== '' && (
-        <p className="board-muted">{tile.state === 'works' ? strings.ifBroken(tile.help) : tile.help}</p>
+        <p className="board-muted">{tile.state === 'works' ? t('ifBroken', { help: tile.help }) : tile.help}</p>
       )}
       <p className={isBusy ? 'board-muted' : 'board-error'} role="status">
-        {isBusy ? strings.sending : outcome}
+        {isBusy ? t('sending') : outcome}
       </p>
       {chosen === null ? (
         <>
@@ -89,10 +89,10 @@ export function TileDialog({ tile, strings, locale, press, sendReport, onClose }
           {!isDown && actions}
         </>
       ) : (
-        <PinPad strings={strings} isBusy={isBusy} onPin={(pin) => void ask(chosen, pin)} />
+        <PinPad t={t} isBusy={isBusy} onPin={(pin) => void ask(chosen, pin)} />
       )}
       <button type="button" className="board-close" onClick={onClose}>
-        {strings.close}
+        {t('close')}
       </button>
     </Modal>
   )
@@ -100,19 +100,19 @@ export function TileDialog({ tile, strings, locale, press, sendReport, onClose }
 
 type PressResult = PressReply | TileReportReply | { result: 'no-answer' }
 
-function sayReply(reply: PressResult, { strings, locale }: Pick<Props, 'strings' | 'locale'>): string {
+function sayReply(reply: PressResult, { t, locale }: Pick<Props, 't' | 'locale'>): string {
   switch (reply.result) {
     case 'wrong-pin':
-      return strings.wrongPin(reply.triesLeft)
+      return t('wrongPin', { count: reply.triesLeft })
     case 'pin-locked':
-      return strings.pinLocked(formatBoardTime(reply.until, locale))
+      return t('pinLocked', { when: formatBoardTime(reply.until, locale) })
     case 'too-many':
-      return strings.tooMany
+      return t('tooMany')
     case 'paused':
-      return strings.paused
+      return t('paused')
     case 'no-answer':
-      return strings.noAnswer
+      return t('noAnswer')
     default:
-      return strings.notNow
+      return t('notNow')
   }
 }

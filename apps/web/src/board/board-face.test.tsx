@@ -3,7 +3,7 @@ import type { TileView } from '@steward/contracts'
 import { cleanup, fireEvent, render, screen } from '@testing-library/react'
 import { afterEach, expect, test } from 'vitest'
 import { BoardFace } from './BoardFace.tsx'
-import { boardStringsFor } from './strings.ts'
+import { boardTranslator } from './strings.ts'
 import { type TileActionSender, TileDialog } from './TileDialog.tsx'
 
 afterEach(cleanup)
@@ -34,11 +34,9 @@ const tooMany = async () => ({ result: 'too-many' }) as const
 const asksForPin: TileActionSender = async (_tile, _action, pin) => (pin === null ? null : new Promise(() => {}))
 
 test('the dialog says that it waits while the PIN is checked', async () => {
-  const strings = boardStringsFor('en')
-  render(
-    <TileDialog tile={tile} strings={strings} locale="en" press={asksForPin} sendReport={tooMany} onClose={() => {}} />,
-  )
-  fireEvent.click(screen.getByText(strings.actions.restart))
+  const t = boardTranslator('en')
+  render(<TileDialog tile={tile} t={t} locale="en" press={asksForPin} sendReport={tooMany} onClose={() => {}} />)
+  fireEvent.click(screen.getByText(t('actions-restart')))
   const digit = await screen.findByText('1')
   expect(screen.getByRole('status').textContent).toBe('')
   for (const _ of '1111') fireEvent.click(digit)

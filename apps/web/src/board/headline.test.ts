@@ -1,7 +1,7 @@
 import type { TileState, TileView } from '@steward/contracts'
 import { expect, test } from 'vitest'
 import { boardHeadline } from './headline.ts'
-import { boardStringsFor } from './strings.ts'
+import { boardTranslator } from './strings.ts'
 
 const tile = (name: string, state: TileState, more: Partial<TileView> = {}): TileView => ({
   id: name,
@@ -15,7 +15,7 @@ const tile = (name: string, state: TileState, more: Partial<TileView> = {}): Til
   pressed: null,
   ...more,
 })
-const says = (...tiles: TileView[]) => boardHeadline(tiles, boardStringsFor('en'))
+const says = (...tiles: TileView[]) => boardHeadline(tiles, boardTranslator('en'))
 
 test('the sentence agrees with the tiles below it', () => {
   const [films, photos] = [tile('Films', 'off'), tile('Photos', 'works')]
@@ -24,7 +24,7 @@ test('the sentence agrees with the tiles below it', () => {
   expect(says(films, photos, tile('Music', 'broken'))).toBe('Music does not work')
   expect(says(films, tile('Music', 'unknown'))).toBe('Cannot tell whether everything works')
   expect(says(films, tile('Music', 'off'), photos)).toBe('2 things are turned off. Everything else works.')
-  expect(boardHeadline([films, photos], boardStringsFor('zh-CN'))).toBe('Films已关闭，其他一切正常')
+  expect(boardHeadline([films, photos], boardTranslator('zh-CN'))).toBe('Films已关闭，其他一切正常')
 })
 
 test('a guest that was just started is named while it starts', () => {

@@ -1,3 +1,3 @@
 export { BoardFace } from './BoardFace.tsx'
 export { QrCode } from './QrCode.tsx'
-export { boardStringsFor } from './strings.ts'
+export { boardTranslator } from './strings.ts'

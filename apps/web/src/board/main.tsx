@@ -1,12 +1,13 @@
 import './page.css'
 import type { BoardReply } from '@steward/contracts'
+import { chooseLocale } from '@steward/messages'
 import { StrictMode, useCallback, useEffect, useRef, useState } from 'react'
 import { createRoot } from 'react-dom/client'
 import { api, setEmbedKey, onBackForwardCache, basePath, currentAppPath, toApiError } from '../api/index.ts'
 import * as memory from './board-cache.ts'
 import { BoardFace } from './BoardFace.tsx'
 import { Pairing } from './Pairing.tsx'
-import { boardStringsFor } from './strings.ts'
+import { boardTranslator } from './strings.ts'
 import type { TileReportSender } from './TileDialog.tsx'
 import { useTileActionSender } from './use-tile-action.ts'
 import { abortPendingRequests, withTimeout } from './with-timeout.ts'
@@ -20,7 +21,8 @@ const staleAfterSec = 30
 const embed = /^\/embed\/([0-9a-f]+)$/.exec(currentAppPath())?.[1]
 if (embed !== undefined) setEmbedKey(location.hash.slice(1))
 
-const own = boardStringsFor(navigator.language.startsWith('zh') ? 'zh-CN' : 'en')
+const ownLocale = chooseLocale([navigator.language])
+const t = boardTranslator(ownLocale)
 /** Read before the first reply, which clears the memory of a screen that is no longer paired. */
 const wasPaired = memory.readCachedBoard() !== null
 
@@ -42,11 +44,11 @@ function BoardPage({ begin }: { begin: Heard }) {
   return (
     <main className="board-page" style={shift}>
       {isGone && embed !== undefined ? (
-        <p className="board-message">{own.embedGone}</p>
+        <p className="board-message">{t('embedGone')}</p>
       ) : isGone || reply?.state === 'locked' ? (
         <Stopped isLocked={reply?.state === 'locked'} wasPaired={reply?.state === 'shown'} />
       ) : reply?.state === 'waiting' ? (
-        <Pairing code={reply.code} strings={own} wasPaired={wasPaired} />
+        <Pairing code={reply.code} t={t} wasPaired={wasPaired} />
       ) : (
         reply && (
           <BoardFace
@@ -62,13 +64,13 @@ function BoardPage({ begin }: { begin: Heard }) {
 
 const Stopped = ({ isLocked, wasPaired }: { isLocked: boolean; wasPaired: boolean }) => (
   <div className="board-message">
-    <h1 className="board-title">{isLocked ? own.locked : own.pairTitle}</h1>
-    {wasPaired && <p className="board-muted">{own.pairAgain}</p>}
+    <h1 className="board-title">{isLocked ? t('locked') : t('pairTitle')}</h1>
+    {wasPaired && <p className="board-muted">{t('pairAgain')}</p>}
     {isLocked ? (
-      <p>{own.lockedWhy}</p>
+      <p>{t('lockedWhy')}</p>
     ) : (
       <button type="button" className="board-button" onClick={() => location.reload()}>
-        {own.reconnect}
+        {t('reconnect')}
       </button>
     )}
   </div>
@@ -200,7 +202,7 @@ function useAwake() {
   }, [])
 }
 
-document.documentElement.lang = own === boardStringsFor('en') ? 'en' : 'zh-CN'
+document.documentElement.lang = ownLocale
 const place = document.getElementById('root')
 if (!place) throw new Error('board.html has no #root')
 void beginning().then((begin) =>

@@ -5,8 +5,6 @@ import { localeOf, type T } from '../messages/index.ts'
 import { truncateAtWord } from '../ui/index.ts'
 
 type RuleStringKind = 'title' | 'says' | 'detail' | 'cost'
-/** Translates a key that is built from data. The rules' tests check that every such key exists. */
-type Saying = (key: string, params: Record<string, string | number>) => string
 
 /**
  * One of a rule's strings with the finding's values. Names and PVE messages in them are untrusted, and are sanitised.
@@ -18,7 +16,7 @@ export function translateRuleString(
   params: FindingRow['params'] = {},
 ): string {
   const locale = localeOf(t)
-  const text = sayer(t)(`rules:${rule}.${part}`, {
+  const text = t.byId(`rules:${rule}.${part}`, {
     ...clean(withJobName(params), locale),
     ...localizeParams(params, locale),
   })
@@ -27,18 +25,14 @@ export function translateRuleString(
 
 /** A line about an incident's guests. The values have been sanitised. */
 export const translateIncidentLine = (t: T, key: string, params: Record<string, string>): string =>
-  sayer(t)(`rules:incident.${key}`, params)
+  t.byId(`rules:incident.${key}`, params)
 
 /** A guide as lines; those that start with "$ " are commands. */
 export function guideLines(t: T, finding: Pick<FindingRow, 'fix' | 'params'>): string[] {
-  return sayer(t)(`guides:${finding.fix}.steps`, clean(finding.params)).split('\n')
+  return t.byId(`guides:${finding.fix}.steps`, clean(finding.params)).split('\n')
 }
 export const guideTitle = (t: T, finding: Pick<FindingRow, 'fix' | 'params'>) =>
-  sayer(t)(`guides:${finding.fix}.title`, clean(finding.params))
-
-// The keys are built from rule ids, which the type of `t` cannot list. A test checks that each rule has its strings.
-// oxlint-disable-next-line typescript/no-unsafe-type-assertion
-const sayer = (t: T): Saying => t as unknown as Saying
+  t.byId(`guides:${finding.fix}.title`, clean(finding.params))
 
 /**
  * The length limit for errors is generous: PVE's messages often end with what to do, and lists of names with how many
@@ -75,8 +69,8 @@ const clean = (params: FindingRow['params'], locale: Locale = 'en') =>
   )
 
 /** The display name of a rule input. */
-export const ruleInputLabel = (t: T, part: string): string => sayer(t)(`findings:part-${part}`, {})
-export const thresholdLabel = (t: T, name: string): string => sayer(t)(`rules:threshold.${name}`, {})
+export const ruleInputLabel = (t: T, part: string): string => t.byId(`findings:part-${part}`)
+export const thresholdLabel = (t: T, name: string): string => t.byId(`rules:threshold.${name}`)
 
 export type FindingDisplayState = FindingRow['state'] | 'snoozed' | 'on-purpose'
 
@@ -95,7 +89,7 @@ export const badgeKindBySeverity = { critical: 'critical', warning: 'warn', noti
 
 /** Translates a string of the "Why is it stuck?" diagnosis. */
 export const translateStuckString = (t: T, key: string, params: FindingRow['params'] = {}): string =>
-  sayer(t)(`stuck:${key}`, clean(params, localeOf(t)))
+  t.byId(`stuck:${key}`, clean(params, localeOf(t)))
 
 /** Replaces the server's duration in seconds with a formatted one. */
 export const withFormattedDuration = (
@@ -103,12 +97,13 @@ export const withFormattedDuration = (
   locale: Locale,
 ): FindingRow['params'] =>
   seconds === undefined ? params : { ...params, age: formatDuration(Number(seconds), locale) }
-export const stuckGuideTitle = (t: T, fix: string) => sayer(t)(`guides:${fix}.title`, {})
+export const stuckGuideTitle = (t: T, fix: string) => t.byId(`guides:${fix}.title`)
 
 /** The steps with the guest's number and node in the commands; both have forms that PVE itself restricts. */
 export function stuckGuide(t: T, fix: string, names: Readonly<Record<string, string>>): string[] {
   // A guide that is shared with a rule uses the rule's parameters.
-  return sayer(t)(`guides:${fix}.steps`, { guest: 'VMID', node: 'NODE' })
+  return t
+    .byId(`guides:${fix}.steps`, { guest: 'VMID', node: 'NODE' })
     .split('\n')
     .map((line) => Object.entries(names).reduce((text, [name, value]) => text.replaceAll(name, value), line))
 }

@@ -1,5 +1,5 @@
 import { problemRankOf, type FindingRow, ruleTraitsOf } from '@steward/contracts'
-import { withCause } from '@steward/messages'
+import { withCause, languages } from '@steward/messages'
 import { localeOf, type T } from '../messages/index.ts'
 import { sanitizeInlineName } from '../ui/index.ts'
 import {
@@ -79,7 +79,7 @@ const namedUpTo = 3
 export function formatNameList(t: T, names: readonly string[], count: number = names.length): string {
   // "and 1 more" is as long as the name that it stands for.
   const shown = names.slice(0, count === namedUpTo + 1 ? count : namedUpTo).map((name) => sanitizeInlineName(name, 40))
-  const params = { names: shown.join(localeOf(t) === 'zh-CN' ? '、' : ', '), count: count - shown.length }
+  const params = { names: shown.join(languages[localeOf(t)].listSeparator), count: count - shown.length }
   return params.count > 0 ? t('findings:namesMore', params) : params.names
 }
 

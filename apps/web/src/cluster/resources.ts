@@ -8,7 +8,7 @@ export const resourcesOn = (page: string): ResourceKind[] =>
 
 export function resourceNoun(t: T, kind: ResourceKind, count = 1): string {
   const { noun } = resourceCatalog[kind]
-  return noun[localeOf(t) === 'en' && count !== 1 ? 'plural' : localeOf(t)]
+  return noun[count === 1 ? 'one' : 'other'][localeOf(t)]
 }
 
 /** The noun at the start of a heading. */

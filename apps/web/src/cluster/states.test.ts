@@ -1,6 +1,6 @@
 import type { Locale } from '@steward/messages'
 import { beforeAll, expect, test } from 'vitest'
-import type { T } from '../messages/i18n.ts'
+import type { T } from '../messages/index.ts'
 import { loadStartupStrings } from '../messages/load-strings.ts'
 import { guestStateDisplay, formatGuestMemory } from './guest-state.ts'
 import { nodeStateDisplay } from './node-state.ts'

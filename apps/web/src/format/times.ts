@@ -1,9 +1,4 @@
-import type { Locale } from '@steward/messages'
-
-const unitNames = {
-  en: { day: 'd', hour: 'h', minute: 'min', second: 's', between: ' ' },
-  'zh-CN': { day: '天', hour: '小时', minute: '分钟', second: '秒', between: ' ' },
-} as const
+import { type Locale, languages } from '@steward/messages'
 
 type Unit = 'day' | 'hour' | 'minute' | 'second'
 const lengths: readonly [Unit, number][] = [
@@ -19,20 +14,20 @@ export function formatDuration(seconds: number, locale: Locale, precise = false)
   const first = lengths.findIndex(([, length]) => whole >= length)
   const [unit, length] = lengths[first === -1 ? 3 : first] ?? ['second', 1]
   const count = Math.floor(whole / length)
-  const main = `${count}\u00a0${unitNames[locale][unit]}`
+  const main = `${count}\u00a0${languages[locale].units[unit]}`
   const next = lengths[first + 1]
   // "47 d" and "34 min" are precise enough; hours and a few days need the next unit too.
   const wantsNext = precise || (unit === 'day' && count < 10) || (unit === 'hour' && count < 10)
   if (first === -1 || !next || !wantsNext) return main
   const rest = Math.floor((whole % length) / next[1])
-  return rest === 0 ? main : `${main} ${rest}\u00a0${unitNames[locale][next[0]]}`
+  return rest === 0 ? main : `${main} ${rest}\u00a0${languages[locale].units[next[0]]}`
 }
 
 /** Formats an age in its largest unit only, because it updates constantly. */
 export function formatAge(seconds: number, locale: Locale): string {
   const whole = Math.max(0, Math.floor(seconds))
   const [unit, length] = lengths.find(([, size]) => whole >= size) ?? ['second', 1]
-  return `${Math.floor(whole / length)}\u00a0${unitNames[locale][unit]}`
+  return `${Math.floor(whole / length)}\u00a0${languages[locale].units[unit]}`
 }
 
 const clock = { hour: '2-digit', minute: '2-digit', hourCycle: 'h23' } as const
@@ -58,8 +53,8 @@ export function formatDay(unixSeconds: number, locale: Locale, now: number = Dat
   const date = new Date(unixSeconds * 1000)
   if (!isValid(date)) return '?'
   const year = date.getFullYear() === new Date(now * 1000).getFullYear() ? {} : ({ year: 'numeric' } as const)
-  // British English puts the day first, but its "Sept" is longer than other months. Chinese needs spaces around digits.
-  return cachedFormat(locale === 'en' ? 'en-GB' : locale, { day: 'numeric', month: 'short', ...year })
+  // The British "Sept" is longer than other months. Chinese needs spaces around digits.
+  return cachedFormat(languages[locale].intlLocale, { day: 'numeric', month: 'short', ...year })
     .format(date)
     .replace('Sept', 'Sep')
     .replaceAll(/[年月日]/g, ' $& ')

@@ -1,5 +1,5 @@
 import { beforeAll, expect, test } from 'vitest'
-import type { T } from '../messages/i18n.ts'
+import type { T } from '../messages/index.ts'
 import { loadPageStrings, loadStartupStrings } from '../messages/load-strings.ts'
 import { cloudInitGroup } from './cloud-init.ts'
 

@@ -1,7 +1,7 @@
 import { chooseLocale, isLocale, type Locale } from '@steward/messages'
 import { createContext, type ReactNode, use, useCallback, useMemo, useState } from 'react'
-import type { T } from './i18n.ts'
 import { loadPageStrings, loadStartupStrings } from './load-strings.ts'
+import type { T } from './translator.ts'
 
 const storageKey = 'steward.locale'
 

@@ -1,5 +1,4 @@
 export type { ActionName } from './en/startup/actions.ts'
-export type { T } from './i18n.ts'
 export {
   loadApiReferenceStrings,
   loadSshAccessStrings,
@@ -14,5 +13,5 @@ export {
   withPageStrings,
 } from './load-strings.ts'
 export { initialLocale, LocaleProvider, useLocale, useT } from './LocaleProvider.tsx'
-export { evidenceInChinese } from './zh-CN/evidence.ts'
-export { localeOf } from './locale-of.ts'
+export { evidenceLabels } from './evidence-labels.ts'
+export { localeOf, type T } from './translator.ts'

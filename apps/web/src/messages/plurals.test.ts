@@ -1,7 +1,6 @@
 import { en as rules } from '@steward/diagnostics/messages/en'
+import { type StringTree, pluralParameter } from '@steward/messages'
 import { en as runs } from '@steward/runbooks/messages/en'
-import type { StringTree } from '@steward/messages/i18n'
-import { pluralParameter } from '@steward/messages/plurals'
 import { expect, test } from 'vitest'
 import { channel } from './en/channel.ts'
 import { history } from './en/history.ts'

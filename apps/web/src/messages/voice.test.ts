@@ -1,6 +1,5 @@
-import { locales } from '@steward/messages'
+import { locales, type StringTree } from '@steward/messages'
 import { findBannedWords } from '@steward/messages/banned-words'
-import type { StringTree } from '@steward/messages/i18n'
 import { en as rules } from '@steward/diagnostics/messages/en'
 import { zhCN as chineseRules } from '@steward/diagnostics/messages/zh-CN'
 import { en as runs } from '@steward/runbooks/messages/en'

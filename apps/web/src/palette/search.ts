@@ -1,3 +1,4 @@
+import { searchWords } from './messages/index.ts'
 import { scoreSearchTerm, rankSearchResults, splitSearchTerms } from './rank.ts'
 import type { SearchResult, ObjectResult } from './result.ts'
 
@@ -6,9 +7,8 @@ const maxExpanded = 5
 /** The minimum score at which a term counts as naming an object: a fragment of its name, or its whole id. */
 const namesThing = 40
 
-/** Words that people add, but that few results have. */
-const generalWords =
-  /(?<!\S)(add|create|new|change|edit|set|open|show|a|an|the|my|vm|guest|container)(?!\S)|添加|创建|新建|修改|查看|虚拟机|客户机|容器/gi
+const withoutGeneralWords = (typed: string): string =>
+  Object.values(searchWords).reduce((rest, { generalWords }) => rest.replace(generalWords, ' '), typed)
 
 /** Searches for an action, an object or both, and groups the results by kind, best first. */
 export function search(
@@ -34,7 +34,7 @@ export function search(
     found.push(...rankSearchResults(ofPlaces, typed, maxShown - found.length))
   }
   if (found.length === 0) {
-    const withoutVerb = typed.replace(generalWords, ' ').trim()
+    const withoutVerb = withoutGeneralWords(typed).trim()
     if (withoutVerb !== '' && withoutVerb !== typed.trim()) return search(withoutVerb, things, others)
   }
   return [...Map.groupBy(found, ({ kind }) => kind).values()].flat()

@@ -1,4 +1,4 @@
-import type { Locale } from '@steward/messages'
+import { type Locale, locales } from '@steward/messages'
 import { useQueries, useQuery } from '@tanstack/react-query'
 import { useActionContext } from '../actions/index.ts'
 import { apiQuery, useIsClusterAdmin, useSession } from '../api/index.ts'
@@ -57,7 +57,7 @@ export function useSearch(isActive: boolean): (typed: string, verb: string | nul
 }
 
 function useOtherLanguage(locale: Locale): T | undefined {
-  const other = locale === 'en' ? 'zh-CN' : 'en'
+  const other = locales.find((candidate) => candidate !== locale) ?? locale
   return useQuery({
     queryKey: ['texts', other],
     queryFn: async () => (await Promise.all([loadStartupStrings(other), loadPageStrings(other)]))[0],

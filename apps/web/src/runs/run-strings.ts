@@ -4,12 +4,6 @@ import { formatClock, formatDay } from '../format/index.ts'
 import { localeOf, type T } from '../messages/index.ts'
 import { truncateAtWord } from '../ui/index.ts'
 
-/** A text whose key comes from the server. Both sides share the list of keys, so each exists. */
-type Saying = (key: string, params: Record<string, string | number>) => string
-// The type of `t` lists keys; which one it is only the server knows.
-// oxlint-disable-next-line typescript/no-unsafe-type-assertion
-const sayer = (t: T): Saying => t as unknown as Saying
-
 /** PVE's messages inside a sentence are truncated to this many characters. */
 const maxPveMessageLength = 300
 
@@ -33,7 +27,7 @@ function ownTime(value: string, locale: Locale): string | null {
 /** The keys of a guest's configuration that do not explain themselves. */
 const crypticKeys = /\b(?:onboot|startup|boot|cpulimit|cpuunits|balloon|ostype|scsihw|vga|nameserver|searchdomain)\b/g
 const nameSettings = (t: T, keys: string): string =>
-  keys.replace(crypticKeys, (key) => sayer(t)(`runs:config.key-${key}`, {}))
+  keys.replace(crypticKeys, (key) => t.byId(`runs:config.key-${key}`))
 
 /** Translates a runbook's message. Names and PVE messages in it are untrusted, and are sanitised. */
 export function translateRunMessage(t: T, { key, params = {} }: TranslatableMessage): string {
@@ -48,7 +42,7 @@ export function translateRunMessage(t: T, { key, params = {} }: TranslatableMess
     ]),
   )
   if (key.endsWith('config.title-keys')) clean['keys'] = nameSettings(t, String(clean['keys']))
-  return sayer(t)(`runs:${key}`, { ...clean, ...localizeParams(params, locale) })
+  return t.byId(`runs:${key}`, { ...clean, ...localizeParams(params, locale) })
 }
 
 /** Formats a call's text, naming the placeholders for values that are not known yet. */

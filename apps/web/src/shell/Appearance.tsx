@@ -1,3 +1,4 @@
+import { languages, locales } from '@steward/messages'
 import { useSyncExternalStore } from 'react'
 import { useLocale, useT } from '../messages/index.ts'
 import { Segmented } from '../ui/index.ts'
@@ -9,10 +10,7 @@ export function LanguageChoice() {
       label={t('shell:language')}
       value={locale}
       onChange={speak}
-      options={[
-        { value: 'en', label: 'English', lang: 'en' },
-        { value: 'zh-CN', label: '简体中文', lang: 'zh-CN' },
-      ]}
+      options={locales.map((value) => ({ value, label: languages[value].name, lang: value }))}
     />
   )
 }

@@ -1,5 +1,5 @@
 import { applicationNamePattern, composeServicePattern, type InputOf, type Repair } from '@steward/contracts'
-import { localize } from '../text.ts'
+import { localizeLabel } from '../text.ts'
 
 /** The names come from labels in the guest, so they may be ones that no run accepts. */
 export function restartComposeService(
@@ -8,6 +8,6 @@ export function restartComposeService(
 ): Repair[] {
   if (!applicationNamePattern.test(project) || !composeServicePattern.test(service)) return []
   const input: InputOf<'application-restart'> = { vmid, name: project, service }
-  const label = localize(['Restart {{service}}', '重启 {{service}}'], { service })
+  const label = localizeLabel('restart-service', { service })
   return [{ kind: 'plan', label, runbook: 'application-restart', input }]
 }

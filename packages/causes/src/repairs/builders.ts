@@ -1,6 +1,6 @@
 import type { InputOf, Repair, RunbookId } from '@steward/contracts'
 import type { Context } from '../context.ts'
-import { localize, type Translations } from '../text.ts'
+import { localizeLabel, type RepairLabel } from '../text.ts'
 
 /** Builds a repair for one problem or failure; null if it does not apply, or a value that it needs is unknown. */
 export type RepairBuilder = (context: Context) => Repair | null
@@ -19,21 +19,21 @@ export function valueOf({ values, node, vmid, storage }: Context, name: string):
 /** A change whose input is complete, so that its plan opens at once. */
 export const plan =
   <Id extends RunbookId, const Input extends MaybeUnknown<InputOf<Id>>>(
-    label: Translations,
+    label: RepairLabel,
     runbook: Id,
     inputOf: (context: Context) => Input | null,
   ): RepairBuilder =>
   (context) => {
     const input = inputOf(context)
     return input && isComplete<object>(input)
-      ? { kind: 'plan', label: localize(label, context.values), runbook, input }
+      ? { kind: 'plan', label: localizeLabel(label, context.values), runbook, input }
       : null
   }
 
 /** A change for which the user still has to choose something. `fields` maps each field to the value that fills it. */
 export const form =
   <Id extends RunbookId>(
-    label: Translations,
+    label: RepairLabel,
     runbook: Id,
     fields: { [Field in keyof InputOf<Id>]?: string } = {},
   ): RepairBuilder =>
@@ -42,13 +42,13 @@ export const form =
       Object.entries(fields).map(([field, name]) => [field, valueOf(context, String(name))]),
     )
     return isComplete<Record<string, string>>(given)
-      ? { kind: 'form', label: localize(label, context.values), runbook, given }
+      ? { kind: 'form', label: localizeLabel(label, context.values), runbook, given }
       : null
   }
 
 /** The page on which the repair is made. `address` may contain values, as in `nodes/{{node}}`. */
 export const page =
-  (label: Translations, address: string, runbook?: RunbookId): RepairBuilder =>
+  (label: RepairLabel, address: string, runbook?: RunbookId): RepairBuilder =>
   (context) => {
     const parts = address.split(/\{\{(\w+)\}\}/).map((part, at) => {
       if (at % 2 === 0) return part
@@ -56,7 +56,12 @@ export const page =
       return value === undefined || /^\.+$|\p{Cs}/u.test(value) ? undefined : encodeURIComponent(value)
     })
     if (parts.includes(undefined)) return null
-    return { kind: 'page', label: localize(label, context.values), path: parts.join(''), ...(runbook && { runbook }) }
+    return {
+      kind: 'page',
+      label: localizeLabel(label, context.values),
+      path: parts.join(''),
+      ...(runbook && { runbook }),
+    }
   }
 
 export const when =

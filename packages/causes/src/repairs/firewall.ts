@@ -1,14 +1,14 @@
 import type { Context } from '../context.ts'
 import { page, plan, valueOf, when, type RepairBuilder } from './builders.ts'
 
-const openLabel = ['Open firewall', '打开防火墙'] as const
+const openLabel = 'open-firewall'
 
 export const openFirewall: RepairBuilder = (context) => {
   const [level, id] = (valueOf(context, 'scope') ?? '').split('/')
   return page(openLabel, id === undefined ? 'cluster/firewall' : `${level}s/${id}/firewall`)(context)
 }
 
-const enableLabel = ['Enable firewall', '启用防火墙'] as const
+const enableLabel = 'enable-firewall'
 
 export const enableFirewall: RepairBuilder = (context) => {
   const nic = valueOf(context, 'nic')

@@ -3,7 +3,7 @@ import { plan, withValues } from './builders.ts'
 const stepMib = 128
 const roundedMib = (mib: number): number | undefined => (mib > 0 ? Math.ceil(mib / stepMib) * stepMib : undefined)
 
-const setMemory = plan(['Set memory to {{mib}} MiB', '将内存设为 {{mib}} MiB'], 'guest-config', ({ vmid, values }) => ({
+const setMemory = plan('set-memory', 'guest-config', ({ vmid, values }) => ({
   vmid,
   memory: Number(values['mib']),
 }))
@@ -17,8 +17,6 @@ export const raiseMemory = withValues(
 /** Half of `total`, the node's memory in MiB, which leaves room for the node and its other guests. */
 export const fitMemoryToNode = withValues(({ values }) => ({ mib: roundedMib(Number(values['total']) / 2) }), setMemory)
 
-export const fitCoresToNode = plan(
-  ['Set cores to {{threads}}', '将核心数设为 {{threads}}'],
-  'guest-config',
-  ({ vmid, values: { threads } }) => (threads === undefined ? null : { vmid, cores: Number(threads), sockets: 1 }),
+export const fitCoresToNode = plan('set-cores-to-threads', 'guest-config', ({ vmid, values: { threads } }) =>
+  threads === undefined ? null : { vmid, cores: Number(threads), sockets: 1 },
 )

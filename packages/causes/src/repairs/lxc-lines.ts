@@ -1,5 +1,5 @@
 import type { Context } from '../context.ts'
-import type { Translations } from '../text.ts'
+import type { RepairLabel } from '../text.ts'
 import { plan, type RepairBuilder, withValues } from './builders.ts'
 import { isStart, prepareAndStart } from './start.ts'
 
@@ -12,7 +12,7 @@ const lxcLinesOf = ({ guest }: Context): Line[] =>
 
 /** The log only selects a line of the configuration. */
 const editLineAndStart = (
-  label: Translations,
+  label: RepairLabel,
   action: 'make-mount-optional' | 'disable-lxc-line',
   isMeant: (line: Line, values: Context['values']) => boolean,
 ): RepairBuilder =>
@@ -22,13 +22,13 @@ const editLineAndStart = (
   })
 
 export const makeMountOptionalAndStart = editLineAndStart(
-  ['Make mount optional and start', '将挂载设为可选并启动'],
+  'make-mount-optional-and-start',
   'make-mount-optional',
   ({ target, line }, { path }) => target === 'lxc.mount.entry' && line.split(' ')[0]?.replaceAll('\\040', ' ') === path,
 )
 
 export const disableLineAndStart = editLineAndStart(
-  ['Disable the line and start', '停用该行并启动'],
+  'disable-line-and-start',
   'disable-lxc-line',
   ({ target, line }, values) => values['key'] === target || values['line'] === `${target} = ${line}`,
 )
@@ -36,5 +36,5 @@ export const disableLineAndStart = editLineAndStart(
 /** Only for ranges that root may not use: overlapping ones have to be edited. */
 export const allowIdRangesAndStart = withValues(
   ({ guest, values }) => ({ key: values['refusal'] && guest?.config['lxc.idmap'] && 'lxc.idmap' }),
-  prepareAndStart(['Allow the IDs and start', '允许这些 ID 并启动'], 'allow-id-ranges', 'key'),
+  prepareAndStart('allow-ids-and-start', 'allow-id-ranges', 'key'),
 )

@@ -5,13 +5,13 @@ import { startService } from './cluster.ts'
 
 // Repairs that need the parameters of a problem.
 
-export const fixSettings = plan(['Fix', '修复'], 'guest-fix', (context) => ({
+export const fixSettings = plan('fix', 'guest-fix', (context) => ({
   vmid: context.vmid,
   rule: valueOf(context, 'rule'),
 }))
-export const showTaskLog = page(['Show log', '查看日志'], 'activity/{{upid}}')
-export const openChange = page(['Open change', '打开操作'], 'runs/{{run}}')
-export const editInterface = form(['Edit {{iface}}', '编辑 {{iface}}'], 'network-edit', { node: 'node', name: 'iface' })
+export const showTaskLog = page('show-log', 'activity/{{upid}}')
+export const openChange = page('open-change', 'runs/{{run}}')
+export const editInterface = form('edit-interface', 'network-edit', { node: 'node', name: 'iface' })
 
 /** Without its API, a node can only start the services that the shell commands list. */
 const startable: readonly InputOf<'node-start-service'>['service'][] = [
@@ -40,14 +40,14 @@ const onlySnapshot = (context: Context) => ({
   name: context.values['count'] === 1 ? valueOf(context, 'snapshots') : undefined,
 })
 
-export const deleteSnapshot = plan(['Delete snapshot', '删除快照'], 'guest-snapshot-delete', onlySnapshot)
-export const forceDeleteSnapshot = plan(['Force deletion', '强制删除'], 'guest-snapshot-delete', (context) => ({
+export const deleteSnapshot = plan('delete-snapshot', 'guest-snapshot-delete', onlySnapshot)
+export const forceDeleteSnapshot = plan('force-deletion', 'guest-snapshot-delete', (context) => ({
   ...onlySnapshot(context),
   force: true,
 }))
 
 /** A deletion that the storage has refused leaves the guest locked, which blocks a retry. */
-export const unlockAndDeleteSnapshot = plan(['Unlock and delete', '解锁并删除'], 'prepared-change', (context) => {
+export const unlockAndDeleteSnapshot = plan('unlock-and-delete', 'prepared-change', (context) => {
   const { vmid, values } = context
   const name = valueOf(context, 'snapname')
   if (vmid === undefined || name === undefined || !String(values['taskType']).endsWith('delsnapshot')) return null

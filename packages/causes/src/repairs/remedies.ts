@@ -1,19 +1,19 @@
 import { plan, valueOf } from './builders.ts'
 
-export const allowJournals = plan(['Allow reading journals', '允许读取系统日志'], 'journal-access', () => ({}))
+export const allowJournals = plan('allow-reading-journals', 'journal-access', () => ({}))
 
-export const turnOffOffloading = plan(['Turn off offloading', '关闭卸载功能'], 'network-offloading-off', (context) => ({
+export const turnOffOffloading = plan('turn-off-offloading', 'network-offloading-off', (context) => ({
   node: context.node,
   card: valueOf(context, 'interface'),
 }))
 
-export const useLocalTmpdir = plan(['Use a local directory', '使用本地目录'], 'backup-tmpdir', ({ node, vmid }) => ({
+export const useLocalTmpdir = plan('use-local-directory', 'backup-tmpdir', ({ node, vmid }) => ({
   node,
   ...(vmid !== undefined && { vmid }),
 }))
 
 export const giveOwnAddress = plan(
-  ['Give it its own address', '改用独立地址'],
+  'give-it-its-own-address',
   'guest-own-address',
   ({ vmid, values: { other, address } }) => ({
     vmid,
@@ -22,6 +22,6 @@ export const giveOwnAddress = plan(
   }),
 )
 
-export const renewCertificate = plan(['Renew', '续订'], 'certificate-renew', ({ node, values: { file } }) =>
+export const renewCertificate = plan('renew', 'certificate-renew', ({ node, values: { file } }) =>
   file === 'pve-ssl.pem' || file === 'pveproxy-ssl.pem' ? { node, file } : null,
 )

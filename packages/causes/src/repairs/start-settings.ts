@@ -1,23 +1,20 @@
 import { configuredMemoryMib, withOption } from '@steward/pve-format'
 import type { Context } from '../context.ts'
 import { cardsOf, disksOf } from '../settings.ts'
-import type { Translations } from '../text.ts'
+import type { RepairLabel } from '../text.ts'
 import { type RepairBuilder, withValues } from './builders.ts'
 import { changeAndStart, startWithout } from './start.ts'
 
 export const startWithoutSetting = (key: string): RepairBuilder => withValues(() => ({ key }), startWithout)
 
-export const startWith = (label: Translations, lines: Readonly<Record<string, string | null>>): RepairBuilder =>
+export const startWith = (label: RepairLabel, lines: Readonly<Record<string, string | null>>): RepairBuilder =>
   changeAndStart(label, () => lines)
 
-export const startWithFewerCores = changeAndStart(
-  ['Set cores to {{max}} and start', '将核心数设为 {{max}} 并启动'],
-  (config, { values }) => ({
-    cores: String(values['max']),
-    ...(Number(config['sockets']) > 1 && { sockets: '1' }),
-    ...(Number(config['vcpus']) > Number(values['max']) && { vcpus: null }),
-  }),
-)
+export const startWithFewerCores = changeAndStart('set-cores-and-start', (config, { values }) => ({
+  cores: String(values['max']),
+  ...(Number(config['sockets']) > 1 && { sockets: '1' }),
+  ...(Number(config['vcpus']) > Number(values['max']) && { vcpus: null }),
+}))
 
 /** Rounds down to a usual size (2, 3, 4, 6, 8, 12 GiB and so on), which stays the same while the free memory wavers. */
 function usualSizeMib(mib: number): number {
@@ -35,63 +32,50 @@ function fittingMemoryMib({ guest, freeMemoryBytes = 0, changedSettings }: Conte
 
 export const startWithLessMemory = withValues(
   (context) => ({ mib: fittingMemoryMib(context) }),
-  changeAndStart(['Use {{mib}} MiB and start', '改用 {{mib}} MiB 并启动'], (config, { values }) => ({
+  changeAndStart('set-memory-and-start', (config, { values }) => ({
     memory: String(values['mib']),
     ...(Number(config['balloon']) > Number(values['mib']) && { balloon: null }),
   })),
 )
 
 /** The CPU type `host` only exists with KVM. */
-export const startEmulated = changeAndStart(['Start without KVM (slow)', '不使用 KVM 启动（较慢）'], (config) => ({
+export const startEmulated = changeAndStart('start-without-kvm-slow', (config) => ({
   kvm: '0',
   ...(/\bhost\b/.test(config['cpu'] ?? '') && { cpu: 'max' }),
 }))
 
-export const startWithNodeCpu = changeAndStart(
-  ['Use a supported CPU type and start', '改用受支持的 CPU 类型并启动'],
-  (config) => ({
-    cpu: config['kvm'] === '0' ? 'max' : 'host',
-  }),
+export const startWithNodeCpu = changeAndStart('use-supported-cpu-type-and-start', (config) => ({
+  cpu: config['kvm'] === '0' ? 'max' : 'host',
+}))
+
+export const startWithLatestMachine = changeAndStart('use-installed-version-and-start', ({ machine }) =>
+  machine === undefined ? null : { machine: machine.replace(/\bpc-[^,]+/, machine.includes('q35') ? 'q35' : 'pc') },
 )
 
-export const startWithLatestMachine = changeAndStart(
-  ['Use installed version and start', '改用已安装的版本并启动'],
-  ({ machine }) =>
-    machine === undefined ? null : { machine: machine.replace(/\bpc-[^,]+/, machine.includes('q35') ? 'q35' : 'pc') },
+export const startWithoutSnippet = changeAndStart('remove-snippet-and-start', ({ cicustom = '' }, { values }) => ({
+  cicustom:
+    cicustom
+      .split(',')
+      .filter((part) => !part.endsWith(`=${values['volume']}`))
+      .join(',') || null,
+}))
+
+export const startWithBridgeMtu = changeAndStart('use-bridge-mtu-and-start', (config, context) =>
+  Object.fromEntries(
+    cardsOf(context)
+      .filter(({ key }) => key === context.values['key'])
+      .map(({ key }) => [key, withOption(config[key] ?? '', 'mtu', null)]),
+  ),
 )
 
-export const startWithoutSnippet = changeAndStart(
-  ['Remove snippet and start', '移除代码片段并启动'],
-  ({ cicustom = '' }, { values }) => ({
-    cicustom:
-      cicustom
-        .split(',')
-        .filter((part) => !part.endsWith(`=${values['volume']}`))
-        .join(',') || null,
-  }),
-)
-
-export const startWithBridgeMtu = changeAndStart(
-  ['Use the bridge’s MTU and start', '改用网桥的 MTU 并启动'],
-  (config, context) =>
-    Object.fromEntries(
-      cardsOf(context)
-        .filter(({ key }) => key === context.values['key'])
-        .map(({ key }) => [key, withOption(config[key] ?? '', 'mtu', null)]),
-    ),
-)
-
-export const startWithPageCache = changeAndStart(
-  ['Use cache “Write through” and start', '改用“直写”缓存并启动'],
-  (config, { values }) => {
-    const key = String(values['key'])
-    const line = config[key]
-    return line === undefined ? null : { [key]: withOption(line, 'cache', 'writethrough') }
-  },
-)
+export const startWithPageCache = changeAndStart('use-cache-write-through-and-start', (config, { values }) => {
+  const key = String(values['key'])
+  const line = config[key]
+  return line === undefined ? null : { [key]: withOption(line, 'cache', 'writethrough') }
+})
 
 /** Only helps if the guest needs nothing else from the storage. */
-export const ejectFromStorageAndStart = changeAndStart(['Eject and start', '弹出并启动'], (_, context) => {
+export const ejectFromStorageAndStart = changeAndStart('eject-and-start', (_, context) => {
   const drives = disksOf(context).filter(({ storage }) => storage === context.values['storage'])
   if (!drives.every(({ volume }) => volume.includes(':iso/'))) return null
   return Object.fromEntries(drives.map(({ key }) => [key, 'none,media=cdrom']))

@@ -1,7 +1,7 @@
 import type { InputOf } from '@steward/contracts'
 import { type ConfigValues, isStartSetting } from '@steward/pve-format'
 import type { Context } from '../context.ts'
-import type { Translations } from '../text.ts'
+import type { RepairLabel } from '../text.ts'
 import { backUpNow, replicateNow } from './backups.ts'
 import { plan, type RepairBuilder, valueOf, when, withValues } from './builders.ts'
 import { migrateGuest, startGuest, takeSnapshot } from './guests.ts'
@@ -13,7 +13,7 @@ export const isStart = ({ values }: Context): boolean => /^(?:qm|vz|ha)start$/.t
 
 /** After a failed start: changes settings (null removes one) and starts the guest, in one run. */
 export const changeAndStart = (
-  label: Translations,
+  label: RepairLabel,
   change: (config: ConfigValues, context: Context) => Lines | null,
   more: { others?: true } = {},
 ): RepairBuilder =>
@@ -27,31 +27,27 @@ export const changeAndStart = (
   })
 
 /** After a failed start: removes an obstacle outside the guest's settings, and starts it. `target` names a value. */
-export const prepareAndStart = (label: Translations, action: Preparation['action'], target: string): RepairBuilder =>
+export const prepareAndStart = (label: RepairLabel, action: Preparation['action'], target: string): RepairBuilder =>
   plan(label, 'guest-repair-start', (context) => {
     const value = valueOf(context, target)
     return isStart(context) && value !== undefined ? { vmid: context.vmid, prepare: { action, target: value } } : null
   })
 
 /** Removes the setting that the value `key` names. */
-export const startWithout = changeAndStart(['Remove {{key}} and start', '移除 {{key}} 并启动'], (_, { values }) =>
+export const startWithout = changeAndStart('remove-device-and-start', (_, { values }) =>
   values['key'] === undefined ? null : { [values['key']]: null },
 )
 
-export const enableStorageAndStart = prepareAndStart(
-  ['Enable storage and start', '启用存储并启动'],
-  'enable-storage',
-  'storage',
-)
+export const enableStorageAndStart = prepareAndStart('enable-storage-and-start', 'enable-storage', 'storage')
 
 export const undoChangesAndStart = changeAndStart(
-  ['Revert last changes and start', '撤销最近的更改并启动'],
+  'revert-last-changes-and-start',
   (_, { changedSettings }) => changedSettings ?? null,
 )
 
 export const startWithDebugLog = when(
   ({ values }) => values['taskType'] === 'vzstart',
-  plan(['Start with debug log', '带调试日志启动'], 'guest-repair-start', ({ vmid }) => ({ vmid, debug: true })),
+  plan('start-with-debug-log', 'guest-repair-start', ({ vmid }) => ({ vmid, debug: true })),
 )
 
 const retries = new Map([
@@ -71,5 +67,5 @@ export const retry: RepairBuilder = (context) => retries.get(String(context.valu
 
 export const allowHookScriptAndStart = withValues(
   () => ({ key: 'hookscript' }),
-  prepareAndStart(['Make executable and start', '添加执行权限并启动'], 'make-executable', 'key'),
+  prepareAndStart('make-executable-and-start', 'make-executable', 'key'),
 )

@@ -49,6 +49,7 @@ const introduction = [
     'is `blocked`, send its `runbook`, `input`, `hash` and any `confirm` to `startRun`, with a random `key`. Then ' +
     'poll `readRun` until `endedAt` is set or `state` is `needs-attention`.',
   'Messages, problems and errors have a sentence in `text`: in English, or in Simplified Chinese with ' +
+    // oxlint-disable-next-line steward/inline-text -- the API reference, which is in English
     '`Accept-Language: zh-CN`. Times are Unix seconds and sizes are bytes, unless a description names another unit. ' +
     'Later releases may add fields and enum values, so ignore unknown ones. An unknown field in a request is an error.',
 ].join('\n\n')

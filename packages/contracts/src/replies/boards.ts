@@ -1,3 +1,4 @@
+import { locales } from '@steward/messages'
 import { z } from 'zod'
 import { tileActions, tileComplaints, tilePictures } from '../boards.ts'
 import { CallResult, PlannedCall } from './connections.ts'
@@ -65,7 +66,7 @@ export const Board = z
   .object({
     id: z.string(),
     name: z.string(),
-    locale: z.enum(['en', 'zh-CN']),
+    locale: z.enum(locales),
     notices: z.array(BoardNotice),
     tiles: z.array(BoardTile),
     version: z

@@ -1,8 +1,9 @@
+import { inEachLanguage } from '@steward/messages'
 import { z } from 'zod'
 import { RunbookName } from './run-plans.ts'
 
 export const LocalizedText = z
-  .object({ en: z.string(), 'zh-CN': z.string() })
+  .object(inEachLanguage(() => z.string()))
   .describe('A finished text in each language. It may contain untrusted values, such as a path from a log.')
 export type LocalizedText = z.infer<typeof LocalizedText>
 

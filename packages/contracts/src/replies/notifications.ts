@@ -1,3 +1,4 @@
+import { locales } from '@steward/messages'
 import { z } from 'zod'
 import { findingAreas } from '../findings.ts'
 import { isTargetKind, targetFields } from '../notifications.ts'
@@ -25,7 +26,7 @@ export const TargetSettings = z
     kind: z.enum(Object.keys(targetFields).filter(isTargetKind)),
     settings: z.record(z.string(), z.string()).describe('The values of the fields that this kind of target has.'),
     isPrivate: z.boolean().describe('Whether the target may be at a private address.'),
-    locale: z.enum(['en', 'zh-CN']),
+    locale: z.enum(locales),
     severity: FindingSeverity.describe('Less severe problems are not sent.'),
     route: NotificationFilter,
     quiet: QuietHours.nullable(),

@@ -1,3 +1,4 @@
+import { locales } from '@steward/messages'
 import { z } from 'zod'
 import { tileActions, tileComplaints, tilePictures } from '../boards.ts'
 import { cluster, clusterId, clientGeneratedId, emptyResponse, type Routes } from './fields.ts'
@@ -19,7 +20,7 @@ const moment = z.int().min(0)
 
 const typedBoard = z.object({
   name: z.string().trim().min(1).max(60),
-  locale: z.enum(['en', 'zh-CN']),
+  locale: z.enum(locales),
   notices: z
     .array(z.object({ text: z.string().trim().min(1).max(300), from: moment.nullable(), until: moment.nullable() }))
     .max(5),

@@ -1,3 +1,4 @@
+import { locales } from '@steward/messages'
 import { z } from 'zod'
 import { findingAreas } from '../findings.ts'
 import { isTargetKind, targetFields } from '../notifications.ts'
@@ -26,7 +27,7 @@ const typedTarget = z.object({
   /** Only the secrets that were entered; the others are kept. */
   secrets: labels,
   isPrivate: z.boolean(),
-  locale: z.enum(['en', 'zh-CN']),
+  locale: z.enum(locales),
   severity: z.enum(['critical', 'warning', 'notice']),
   route: z.object({
     clusters: z.array(clusterId).max(50),

@@ -13,6 +13,7 @@ import type {
   TaskRow,
   SettingsCopy,
 } from '@steward/contracts'
+import type { LocalizedText } from '@steward/messages'
 import type {
   BackupJob,
   Certificate,
@@ -204,7 +205,7 @@ export type RuleInput = {
     readonly {
       id: number
       state: string
-      title: { en: string; 'zh-CN': string }
+      title: LocalizedText
       share?: { holder: string; path: string }
     }[]
   >

@@ -1,5 +1,5 @@
-import { toParams } from '@steward/causes'
 import type { Explanation, LocalizedText } from '@steward/contracts'
+import { toParams } from '@steward/messages'
 import {
   subjectKey,
   type AnyRule,
@@ -12,6 +12,7 @@ import {
   type Evidence,
 } from './define-rule.ts'
 import { memoizeByObject } from '@steward/verdicts/memoize'
+import { phrase } from '../messages/phrases.ts'
 import { isMissingInput, type MissingInput, type InputName, type RuleInputs } from './rule-input.ts'
 import { templateInputs } from './templates.ts'
 
@@ -157,11 +158,9 @@ function impactOf(rule: AnyRule, { severity = rule.severity, impact = rule.impac
   return severity === 'critical' && impact === 'advice' ? 'risk' : impact
 }
 
-const unknownCause = { en: 'the cause is not known', 'zh-CN': '原因未知' }
-
 function causeClause({ cause }: Explanation): LocalizedText {
-  if (!cause?.isGone) return cause?.title ?? unknownCause
-  return { en: `${cause.title.en} (no longer the case)`, 'zh-CN': `${cause.title['zh-CN']}（现已消除）` }
+  if (!cause?.isGone) return cause?.title ?? phrase('cause-unknown')
+  return phrase('cause-gone', { title: cause.title })
 }
 
 /** Every headline is built from the parameters, also in notifications and the history. */

@@ -1,6 +1,6 @@
 import { plan } from '@steward/causes/repairs'
 
-export const enlargeFileSystem = plan(['Enlarge disk', '扩大磁盘'], 'guest-grow-filesystem', ({ vmid, values }) => ({
+export const enlargeFileSystem = plan('enlarge-disk', 'guest-grow-filesystem', ({ vmid, values }) => ({
   vmid,
   mount: String(values['mount'] ?? '/'),
 }))

@@ -17,7 +17,7 @@ export const upsRule = {
   effects: { optOut: { from: 'all', reason: 'the UPS is no part of any guest or node' } },
   onlyInTests: 'a user has to add the UPS first',
   fix: 'check-ups',
-  repairs: [page(['Show UPS', '查看 UPS'], 'cluster/power')],
+  repairs: [page('show-ups', 'cluster/power')],
 } as const
 
 export const upsSubject = (part?: string): ProblemSubject => ({ kind: 'cluster', id: part ? `ups/${part}` : 'ups' })

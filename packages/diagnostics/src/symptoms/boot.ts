@@ -13,6 +13,7 @@ import {
   setScsiController,
   startGuest,
 } from '@steward/causes/repairs'
+import { inEachLanguage, localizeParams } from '@steward/messages'
 import {
   bootDevices,
   configuredMemoryMib,
@@ -52,7 +53,7 @@ import {
   type Checks,
   type Outcome,
 } from './result.ts'
-import { mib, nameOf, text } from './text.ts'
+import { mib, nameOf, text, printable, localize } from './text.ts'
 import { isFailedStartOf } from '../rules/power/guest-start-failed.ts'
 
 /** How far a VM has come, from what it has read: nothing, a partition table, a boot loader, or a kernel. */
@@ -103,9 +104,12 @@ function stoppedCause({ guest, problems }: SymptomFacts): Cause {
       {},
       { evidence: ['status: stopped'], repairs: repairsFor(guest, [startGuest]) },
     )
-  const { error = '?', because = error, 'because.zh-CN': inChinese = because } = failure.params
+  const { error = '?', because = error } = failure.params
+  const reason = inEachLanguage((locale) =>
+    printable(String(localizeParams(failure.params, locale)['because'] ?? because)),
+  )
   const more = { evidence: [String(error)], repairs: [...(failure.repairs ?? [])] }
-  return cause('start-failed', 'certain', { reason: text(String(because), String(inChinese)) }, more)
+  return cause('start-failed', 'certain', { reason }, more)
 }
 
 function checkStorage({ guest, topology }: SymptomFacts): Outcome {
@@ -120,7 +124,7 @@ function checkStorage({ guest, topology }: SymptomFacts): Outcome {
         { other: nameOf(provider), key },
         { evidence, repairs: repairProvider(provider, topology) },
       )
-    const repairs = repairsFor(guest, [page(['Show storages', '查看存储'], 'storage')])
+    const repairs = repairsFor(guest, [page('show-storages', 'storage')])
     // A running container's share has its own check.
     return kind === 'storage' || (kind === 'directory' && (guest.isStopped || !shareStorageOf(id, topology.storages)))
       ? cause('storage-unavailable', 'certain', { storage: id, key }, { evidence, repairs })
@@ -129,10 +133,8 @@ function checkStorage({ guest, topology }: SymptomFacts): Outcome {
   const first = causes.find(({ id }) => id === 'nas-guest-down') ?? causes[0]
   const storages = all.filter(({ kind }) => kind === 'storage')
   const names = text([...new Set(storages.map(({ id }) => id))].join(', '))
-  const otherwise = storages.every(({ state }) => state === 'ok')
-    ? ok(text('available', '可用'), names)
-    : notChecked(names)
-  return failedOr(first ? [first] : [], storages.length > 0 ? otherwise : notInUse(text('none', '无')))
+  const otherwise = storages.every(({ state }) => state === 'ok') ? ok(localize('available'), names) : notChecked(names)
+  return failedOr(first ? [first] : [], storages.length > 0 ? otherwise : notInUse(localize('none')))
 }
 
 /** The device at which the firmware has stopped before it came to the system's disk, such as an installer's CD. */
@@ -177,14 +179,14 @@ function templateCause(facts: SymptomFacts): Cause | null {
   )
   const [setting, repairs] =
     option === 'bios'
-      ? [text('firmware', '固件'), setFirmware(guest.vmid, wanted === 'ovmf' ? 'ovmf' : 'seabios')]
+      ? [localize('firmware'), setFirmware(guest.vmid, wanted === 'ovmf' ? 'ovmf' : 'seabios')]
       : option === 'scsihw'
-        ? [text('disk controller', '磁盘控制器'), controller ? setScsiController(guest.vmid, controller) : []]
-        : [text('machine type', '机器类型'), repairsFor(guest, [editHardware])]
+        ? [localize('disk-controller'), controller ? setScsiController(guest.vmid, controller) : []]
+        : [localize('machine-type'), repairsFor(guest, [editHardware])]
   return cause('boot-unlike-template', 'likely', { setting, own, wanted, template: template.name }, { repairs })
 }
 
-const showBackups = page(['Show backups', '查看备份'], 'guests/{{vmid}}/backups')
+const showBackups = page('show-backups', 'guests/{{vmid}}/backups')
 
 /** For a Linux kernel that was loaded, if no setting explains why it has stopped. */
 const unmountedDiskCause = (facts: SymptomFacts, disk: string): Cause | null =>
@@ -274,7 +276,7 @@ function bootFailureCause(facts: SymptomFacts, disk: string): Cause | null {
 function checkBootEnd(facts: SymptomFacts): Outcome {
   const { guest, status, agentAnswers, page: response, screen } = facts
   const isAgentSilent = isAgentEnabled(guest.config['agent']) && agentAnswers === false
-  if (!isAgentSilent || response?.opens || screen === 'login') return ok(text('has booted', '已引导'))
+  if (!isAgentSilent || response?.opens || screen === 'login') return ok(localize('has-booted'))
   // Windows lacks both until the VirtIO drivers are installed.
   const isStuck =
     status?.netout === 0 &&
@@ -284,37 +286,35 @@ function checkBootEnd(facts: SymptomFacts): Outcome {
   const more = { evidence: ['netout: 0'], repairs: repairsFor(guest, [openConsole]) }
   return failedOr(
     isStuck ? [cause('boot-incomplete', 'aside', {}, more)] : [],
-    notChecked(text('has begun to boot, but its agent is silent', '已开始引导，但代理无响应')),
+    notChecked(localize('booting-without-agent')),
   )
 }
 
 function checkSystem(facts: SymptomFacts, isBooted: boolean | undefined): Outcome {
   const { guest } = facts
-  if (guest.isStopped) return failed(text('stopped', '已停止'), stoppedCause(facts))
+  if (guest.isStopped) return failed(localize('stopped'), stoppedCause(facts))
   if (isBooted && guest.kind === 'lxc')
-    return failedOr(startDelayCauses(facts).filter(isExplanation), ok(text('running', '运行中')))
+    return failedOr(startDelayCauses(facts).filter(isExplanation), ok(localize('running')))
   if (isBooted) return checkBootEnd(facts)
-  if (isBooted === undefined) return notChecked(hasJustStarted(facts) ? text('still starting', '仍在启动') : undefined)
+  if (isBooted === undefined) return notChecked(hasJustStarted(facts) ? localize('still-starting') : undefined)
   const disk = systemDisk(guest.config)
   const found = disk === null ? null : bootFailureCause(facts, disk)
-  const [read, written] = [trafficOf(facts).read, trafficOf(facts).written].map(formatDisplaySize)
+  const read = formatDisplaySize(trafficOf(facts).read)
+  const written = formatDisplaySize(trafficOf(facts).written)
   const minutes = Math.round(uptimeOf(facts) / 60)
   const evidence = settingLines(guest, 'bios', 'efidisk0', 'scsihw', 'cpu', 'memory', disk ?? '')
   return {
-    ...failed(text('has not booted', '未完成引导'), ...(found ? [{ ...found, evidence }] : [])),
-    note: text(
-      `${read} read and ${written} written in ${minutes} min`,
-      `${minutes} 分钟内读取 ${read}，写入 ${written}`,
-    ),
+    ...failed(localize('has-not-booted'), ...(found ? [{ ...found, evidence }] : [])),
+    note: localize('read-and-written-in-min', { read, written, minutes }),
   }
 }
 
 function checkCloudInit({ guest, inside }: SymptomFacts): Outcome {
-  if (!parseDisks(guest.config).some(({ role }) => role === 'cloudinit')) return notInUse(text('not used', '未使用'))
+  if (!parseDisks(guest.config).some(({ role }) => role === 'cloudinit')) return notInUse(localize('not-used'))
   if (!inside?.cloudInit) return notChecked()
   const { state, errors } = inside.cloudInit
-  if (state === 'running') return notChecked(text('still running', '仍在运行'))
-  if (state === 'done') return ok(text('done', '已完成'))
+  if (state === 'running') return notChecked(localize('still-running'))
+  if (state === 'done') return ok(localize('done'))
   const more = {
     evidence: [`cloud-init: ${state}`, ...errors],
     repairs: repairsFor(guest, [openConsole, editCloudInit]),

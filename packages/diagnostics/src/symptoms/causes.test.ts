@@ -12,7 +12,7 @@ import { expect, test } from 'vitest'
 import { now } from '../testing/inputs.ts'
 import { card, factsOf, mac, mib, neighborWith, off, other, type Situation } from '../testing/symptoms.ts'
 import { diagnoseSymptoms } from './diagnose.ts'
-import { causeTexts, type CauseId } from './texts/index.ts'
+import { impacts, type CauseId } from './impacts.ts'
 
 const net = (options: string, bridge?: string) => ({ ct: { net0: card(options, bridge) } })
 const eth0 = (addresses: string[], more = {}) => ({
@@ -330,7 +330,7 @@ const cases: Record<CauseId, [Situation, RegExp?]> = {
 }
 
 test('every cause has a case', () => {
-  expect(Object.keys(cases).toSorted()).toEqual(Object.keys(causeTexts).toSorted())
+  expect(Object.keys(cases).toSorted()).toEqual(Object.keys(impacts).toSorted())
 })
 
 test.each(Object.entries(cases))('%s', (id, [situation, repair = /^$/]) => {

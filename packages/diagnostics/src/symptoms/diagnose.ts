@@ -9,8 +9,8 @@ import { isExplanation, type Cause, type Checks, type Outcome, type Strength } f
 import { skippedChecksOf } from './skipped.ts'
 import { chartOf } from './slow/chart.ts'
 import { checkSlowness } from './slow/index.ts'
-import { fill, printable, text } from './text.ts'
-import { checkLabels, impactTexts, type CheckId, type Impact } from './texts/index.ts'
+import { printable, localize } from './text.ts'
+import type { CheckId, Impact } from './impacts.ts'
 
 type Placed = Cause & { symptom: Symptom; check: CheckId }
 /** `follows`: an earlier symptom explains this one. `isCutShort`: checks that should have run have failed to. */
@@ -66,10 +66,10 @@ function headlineOf(found: Cause, { guest, at }: SymptomFacts): LocalizedText {
         : at === undefined
           ? found.impact
           : 'was-slow'
-  const parts = { subject: fill(impactTexts[impact], { name: guest.name }), title: found.title }
+  const parts = { subject: localize(`impact.${impact}`, { name: guest.name }), title: found.title }
   return found.strength === 'likely' && impact !== 'other'
-    ? fill(['{{subject}}. Likely cause: {{title}}', '{{subject}}，可能原因：{{title}}'], parts)
-    : fill(['{{subject}}: {{title}}', '{{subject}}：{{title}}'], parts)
+    ? localize('headline-likely', parts)
+    : localize('headline', parts)
 }
 
 const toGuestCause = (found: Placed, facts: SymptomFacts): GuestCause => ({
@@ -127,15 +127,15 @@ function resultOf(
     state,
     summary:
       state === 'unexplained' && broken
-        ? fill(['{{label}}: {{result}}', '{{label}}：{{result}}'], {
-            label: text(...checkLabels[broken[0]]),
+        ? localize('check-result', {
+            label: localize(`check.${broken[0]}`),
             result: broken[1].result,
           })
         : null,
     checks: checks.map(([id, { state: own, result, note = null }]) => {
-      const label = text(...checkLabels[id])
+      const label = localize(`check.${id}`)
       if (own === 'not-checked' && !isComplete)
-        return { id, label, note, state: 'checking', result: text('checking', '检查中') }
+        return { id, label, note, state: 'checking', result: localize('checking') }
       return { id, label, note, result, state: own === 'failed' && id !== failedCheck ? 'affected' : own }
     }),
   }

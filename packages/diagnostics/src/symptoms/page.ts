@@ -10,7 +10,7 @@ import {
   setWebPage,
   showBlockingRule,
 } from '@steward/causes/repairs'
-import type { PageFailure, Repair } from '@steward/contracts'
+import type { Repair } from '@steward/contracts'
 import {
   isLoopback,
   canonicalNetwork,
@@ -42,27 +42,18 @@ import {
   type Strength,
 } from './result.ts'
 import { moreMemory } from './slow/memory.ts'
-import { mib, nameOf, percentOf, text, type Translations } from './text.ts'
+import { mib, nameOf, percentOf, text, localize } from './text.ts'
 
 type Page = NonNullable<SymptomFacts['page']> & { evidence: string[] }
-
-const failureTexts: Record<PageFailure, Translations> = {
-  'name-not-found': ['name not found', '无法解析名称'],
-  'no-route': ['no route', '无路由'],
-  refused: ['refused', '连接被拒绝'],
-  tls: ['TLS error', 'TLS 错误'],
-  timeout: ['no answer', '无响应'],
-  other: ['no answer', '无响应'],
-}
 
 function checkName(facts: SymptomFacts, { host, address, failure, status, evidence }: Page): Outcome {
   if (normalizeAddress(host)) return notInUse(text(host))
   if (failure !== 'name-not-found')
     return address || status !== null
-      ? ok(address ? text(address) : text('found', '已解析'), text(host))
+      ? ok(address ? text(address) : localize('found'), text(host))
       : notChecked(text(host))
   const { id = '', provider } = failedResolverOf(facts.resolvers ?? [], facts.guest, facts.topology) ?? {}
-  const result = text(...failureTexts[failure])
+  const result = localize(`page.${failure}`)
   if (!provider) return failed(result, cause('page-name-not-found', 'certain', { host }, { evidence }))
   const more = { evidence, repairs: repairProvider(provider, facts.topology), impact: 'page' } as const
   return failed(result, cause('dns-guest-down', 'certain', { other: nameOf(provider), address: id }, more))
@@ -76,11 +67,11 @@ function linkRepairs({ guest, page }: SymptomFacts, address: string): Repair[] {
 }
 
 function checkRoute(facts: SymptomFacts, { host, address, status, failure, evidence }: Page): Outcome {
-  if (status !== null || failure === 'refused' || failure === 'tls') return ok(text('reachable', '可达'))
+  if (status !== null || failure === 'refused' || failure === 'tls') return ok(localize('reachable'))
   const { guest, topology } = facts
   const actual = devicesOf(facts)?.flatMap(({ addresses }) => addresses) ?? []
   const others = address ? guestsAt(address, topology).filter(({ vmid }) => vmid !== guest.vmid) : []
-  const result = text('unreachable', '不可达')
+  const result = localize('unreachable')
   if (address && !isOwnPage(facts) && others[0] && others.every(({ state }) => state === 'failed')) {
     const more = { evidence, repairs: repairProvider(others[0], topology) }
     return failed(result, cause('page-proxy-down', 'certain', { other: nameOf(others[0]), address }, more))
@@ -98,14 +89,14 @@ function checkRoute(facts: SymptomFacts, { host, address, status, failure, evide
     const more = { evidence, repairs: [...linkRepairs(facts, own), ...repairsFor(guest, [openGuest])] }
     return failed(result, cause('page-address-changed', 'likely', { address, actual: own }, more))
   }
-  if (hasJustStarted(facts) || isAgentAwaited(facts)) return notChecked(text('still starting', '仍在启动'))
+  if (hasJustStarted(facts) || isAgentAwaited(facts)) return notChecked(localize('still-starting'))
   // A firewall that rejects can also answer "no route".
   if (failure !== 'no-route' || facts.inside?.gateways?.some(({ answers }) => answers)) return notChecked()
   return failed(result, cause('page-no-route', 'certain', { host }, { evidence }))
 }
 
 function checkFirewall({ firewall, guest }: SymptomFacts, { address, source, port, status }: Page): Outcome {
-  const allowed = ok(text(`port ${port} allowed`, `允许端口 ${port}`))
+  const allowed = ok(localize('port-allowed', { port }))
   if (status !== null) return allowed
   if (!firewall || !address) return notChecked()
   const ends = { from: endpointAt(firewall, source), to: endpointAt(firewall, address) }
@@ -113,7 +104,7 @@ function checkFirewall({ firewall, guest }: SymptomFacts, { address, source, por
   const { answer, by } = evaluateConnection(firewall, { ...ends, protocol: 'tcp', port })
   if (answer !== 'no') return answer === 'yes' ? allowed : notChecked()
   const more = { evidence: [deciderLine(by)], repairs: repairsFor(guest, [showBlockingRule], { port }) }
-  return failed(text(`port ${port} blocked`, `端口 ${port} 被阻止`), cause('page-firewall', 'certain', { port }, more))
+  return failed(localize('port-blocked', { port }), cause('page-firewall', 'certain', { port }, more))
 }
 
 /** A fault inside explains a page that is reached and fails. Otherwise it is only worth knowing. */
@@ -148,7 +139,7 @@ function checkSpace(facts: SymptomFacts): Outcome {
     return cause(isFull ? 'file-system-full' : 'inodes-exhausted', strengthInside(facts), { mount }, more)
   })
   const used = Math.max(...relevant.map(({ freeBytes, totalBytes }) => percentOf(1 - freeBytes / totalBytes)))
-  return failedOr(causes, ok(text(`${used} % used`, `已用 ${used} %`)))
+  return failedOr(causes, ok(localize('percent-used', { used })))
 }
 
 /** These fail on many healthy guests, or have a check of their own. */
@@ -238,7 +229,7 @@ function serviceCause(
     return cause(
       `compose-service-${compose.state}`,
       strength,
-      { service: name, message: log.length > 0 || signal || exitStatus !== null ? message : text('none', '无') },
+      { service: name, message: log.length > 0 || signal || exitStatus !== null ? message : localize('none') },
       withRepairs(restartComposeService(facts.guest.vmid, compose)),
     )
   // A service that was killed from outside starts again; one with an error of its own would only repeat it.
@@ -256,7 +247,7 @@ function checkService(facts: SymptomFacts, page: Page | undefined): Outcome {
     .filter(({ name, compose }) => compose ?? !systemService.test(name))
     .slice(0, 3)
   const causes = [...dockerCauses(facts), ...services.map((service) => serviceCause(facts, service))]
-  const healthy = inside?.failedServices ? ok(text('none has failed', '没有失败的服务')) : notChecked()
+  const healthy = inside?.failedServices ? ok(localize('none-has-failed')) : notChecked()
   if (!page || page.status !== null || !inside?.listeners || !isOwnPage(facts)) return failedOr(causes, healthy)
   const { port, failure } = page
   const sockets = inside.listeners.filter((socket) => socket.port === port)
@@ -294,7 +285,7 @@ function checkService(facts: SymptomFacts, page: Page | undefined): Outcome {
   ]
   // With a web server on another port, the link or the service's settings are wrong, and a reboot changes neither.
   const hasMoved = ports.some((other) => [80, 443, 3000, 5000].includes(other) || (other >= 8000 && other <= 9000))
-  const values = { port, ports: ports.slice(0, 10).join(', ') || text('none', '无') }
+  const values = { port, ports: ports.slice(0, 10).join(', ') || localize('none') }
   return failedOr(
     [
       cause('page-port-closed', 'certain', values, {
@@ -307,11 +298,11 @@ function checkService(facts: SymptomFacts, page: Page | undefined): Outcome {
 }
 
 function checkResponse(facts: SymptomFacts, { opens, status, failure, host, port, evidence }: Page): Outcome {
-  if (opens) return ok(text('opens', '可以打开'), text(`HTTP ${status}`))
-  if (hasJustStarted(facts)) return notChecked(text('still starting', '仍在启动'))
+  if (opens) return ok(localize('opens'), text(`HTTP ${status}`))
+  if (hasJustStarted(facts)) return notChecked(localize('still-starting'))
   const more = { evidence, repairs: repairsFor(facts.guest, [openConsole]) }
   if (status !== null) return failed(text(`HTTP ${status}`), cause('page-http-error', 'certain', { status }, more))
-  const result = text(...failureTexts[failure ?? 'other'])
+  const result = localize(`page.${failure ?? 'other'}`)
   if (failure === 'no-route' && facts.inside)
     return failed(result, cause('page-no-route', 'likely', { host }, { evidence }))
   if (failure !== 'refused' && failure !== 'tls') return failed(result)
@@ -324,7 +315,7 @@ export function checkPage(facts: SymptomFacts): Checks {
     return [
       ['space', checkSpace(facts)],
       ['service', checkService(facts, undefined)],
-      ['page', facts.row.webPage === null ? notInUse(text('none confirmed', '未确认网页')) : notChecked()],
+      ['page', facts.row.webPage === null ? notInUse(localize('none-confirmed')) : notChecked()],
     ]
   const page: Page = {
     ...facts.page,

@@ -1,8 +1,10 @@
 import { buildRepairs, type RepairBuilder } from '@steward/causes/repairs'
 import type { LocalizedText, Repair } from '@steward/contracts'
+import { localizeString, mapText, type PlaceholdersOf, type TextValue } from '@steward/messages'
 import { firstToStart, type Topology, type TopologyGuest } from '@steward/verdicts/dependencies'
-import { fill, text, type TextValue } from './text.ts'
-import { causeTexts, type CauseId, type CheckId, type Impact } from './texts/index.ts'
+import { causeStrings } from '../messages/symptoms.ts'
+import { printable, localize } from './text.ts'
+import { impacts, type CauseId, type CheckId, type Impact } from './impacts.ts'
 
 /**
  * `certain` and `likely` explain a symptom that was seen, or that must follow. A `setting` may be on purpose, and a
@@ -23,9 +25,8 @@ export type Cause = {
   source?: number
 }
 
-type Placeholders<Text> = Text extends `${string}{{${infer Name}}}${infer Rest}` ? Name | Placeholders<Rest> : never
 type ValuesOf<Id extends CauseId> = Record<
-  Placeholders<(typeof causeTexts)[Id]['title' | 'detail' | 'remedy'][number]>,
+  PlaceholdersOf<typeof causeStrings.en, `${Id}.${'title' | 'detail' | 'remedy'}`>,
   TextValue
 >
 
@@ -35,9 +36,9 @@ export function cause<Id extends CauseId>(
   values: ValuesOf<Id>,
   more: Partial<Pick<Cause, 'evidence' | 'repairs' | 'source' | 'impact'>> = {},
 ): Cause {
-  const { impact, title, detail, remedy } = causeTexts[id]
-  const texts = { title: fill(title, values), detail: fill(detail, values), remedy: fill(remedy, values) }
-  return { id, impact, strength, ...texts, evidence: [], repairs: [], ...more }
+  const write = (part: string) => mapText(localizeString(causeStrings, `${id}.${part}`, values), printable)
+  const texts = { title: write('title'), detail: write('detail'), remedy: write('remedy') }
+  return { id, impact: impacts[id], strength, ...texts, evidence: [], repairs: [], ...more }
 }
 
 export const isExplanation = ({ strength }: Cause): boolean => strength === 'certain' || strength === 'likely'
@@ -54,7 +55,7 @@ export const ok = (result: LocalizedText, note?: LocalizedText): Outcome => ({ s
 export const notInUse = (result: LocalizedText): Outcome => ({ state: 'not-in-use', result, causes: [] })
 export const notChecked = (note?: LocalizedText): Outcome => ({
   state: 'not-checked',
-  result: text('not checked', '未检查'),
+  result: localize('not-checked'),
   note,
   causes: [],
 })
@@ -79,13 +80,13 @@ export const repairsFor = (
 ): Repair[] => buildRepairs(builders, { vmid, node, values })
 
 export const diagnoseOther = ({ vmid, name, isHidden }: TopologyGuest): Repair[] =>
-  isHidden ? [] : [{ kind: 'page', label: text(`Diagnose ${name}`, `诊断 ${name}`), path: `guests/${vmid}/diagnose` }]
+  isHidden ? [] : [{ kind: 'page', label: localize('diagnose-guest', { name }), path: `guests/${vmid}/diagnose` }]
 
 /** Starts the guest that another depends on, or leads to its own diagnosis if a start is not what it needs. */
 export function repairProvider(provider: TopologyGuest, topology: Topology): Repair[] {
   const first = firstToStart(provider, topology)
   if (first.isHidden || !first.isStopped) return diagnoseOther(first)
-  const label = text(`Start ${first.name}`, `启动 ${first.name}`)
+  const label = localize('start-guest', { name: first.name })
   return [{ kind: 'plan', label, runbook: 'guest-power', input: { vmid: first.vmid, action: 'start' } }]
 }
 

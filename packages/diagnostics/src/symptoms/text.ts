@@ -1,28 +1,22 @@
 import type { LocalizedText } from '@steward/contracts'
+import { inEachLanguage, localizeString, mapText, type Localize } from '@steward/messages'
 import { replaceUnprintable, formatDisplaySize } from '@steward/pve-format'
 import type { TopologyGuest } from '@steward/verdicts/dependencies'
+import { symptomStrings } from '../messages/symptoms.ts'
 
-export type Translations = readonly [en: string, zh: string]
-export type TextValue = string | number | LocalizedText
+export type SymptomKey = keyof typeof symptomStrings.en
 
 /** Names and log lines come from guests, and end up in terminals and notifications. */
 export const printable = (value: string): string => replaceUnprintable(value, ' ').slice(0, 400)
 
-/** Names, addresses and numbers are the same in both languages. */
-export const text = (en: string, zh = en): LocalizedText => ({ en: printable(en), 'zh-CN': printable(zh) })
+/** Names, addresses and numbers are the same in all languages. */
+export const text = (value: string): LocalizedText => inEachLanguage(() => printable(value))
 
-/** Replaces each `{{name}}` once, so that a value that looks like a placeholder stays text. */
-export function fill([en, zh]: Translations, values: Readonly<Record<string, TextValue>>): LocalizedText {
-  const inLanguage = (template: string, language: keyof LocalizedText) =>
-    template.replaceAll(/\{\{(\w+)\}\}/g, (_, name: string) => {
-      const value = values[name]
-      return typeof value === 'object' ? value[language] : String(value)
-    })
-  return text(inLanguage(en, 'en'), inLanguage(zh, 'zh-CN'))
-}
+export const localize: Localize<typeof symptomStrings.en> = (key, ...[values]) =>
+  mapText(localizeString(symptomStrings, key, values), printable)
 
 export const nameOf = ({ name, isHidden }: Pick<TopologyGuest, 'name' | 'isHidden'>): LocalizedText =>
-  isHidden ? text('another guest', '另一个客户机') : text(name)
+  isHidden ? localize('another-guest') : text(name)
 
 export const mib = 1024 ** 2
 export const formatRate = (bytesPerSec: number): string => `${formatDisplaySize(bytesPerSec)}/s`

@@ -10,7 +10,7 @@ export const groupResource = defineResource({
   ...groupList,
   kind: 'group',
   source: 'pve-access-control: src/PVE/API2/Group.pm',
-  noun: { en: 'group', plural: 'groups', 'zh-CN': '群组' },
+  noun: 'group',
   privilege: { privilege: 'Group.Allocate', on: '/access/groups' },
   noEffects: 'changes only who has access',
   versionedAs: 'group',

@@ -31,7 +31,7 @@ export const permissionResource = defineResource({
   ...permissionList,
   kind: 'permission',
   source: 'pve-access-control: src/PVE/API2/ACL.pm',
-  noun: { en: 'permission', plural: 'permissions', 'zh-CN': '权限' },
+  noun: 'permission',
   calls: ['PUT /access/acl'],
   actOf: ({ id, to }) => aclAct(parsePermissionId(id), to && to['propagate'] !== '0'),
   privilege: { privilege: 'Permissions.Modify', or: 'VM.Allocate' },

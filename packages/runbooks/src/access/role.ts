@@ -27,7 +27,7 @@ export const roleResource = defineResource({
   ...roleList,
   kind: 'role',
   source: 'pve-access-control: src/PVE/API2/Role.pm',
-  noun: { en: 'role', plural: 'roles', 'zh-CN': '角色' },
+  noun: 'role',
   privilege: { privilege: 'Sys.Modify', on: '/access' },
   noEffects: 'changes only who has access',
   versionedAs: 'role',

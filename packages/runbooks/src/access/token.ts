@@ -34,7 +34,7 @@ export const tokenResource = defineResource({
   ...tokenList,
   kind: 'api-token',
   source: 'pve-access-control: src/PVE/API2/User.pm',
-  noun: { en: 'API token', plural: 'API tokens', 'zh-CN': 'API 令牌' },
+  noun: 'api-token',
   calls: [`POST ${entryPath}`, `PUT ${entryPath}`, `DELETE ${entryPath}`],
   actOf: ({ id, from, to }, parameters) =>
     to

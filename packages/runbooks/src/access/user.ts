@@ -59,7 +59,7 @@ export const userResource = defineResource({
     'PUT /access/password',
     'PUT /access/users/{userid}/unlock-tfa',
   ],
-  noun: { en: 'user', plural: 'users', 'zh-CN': '用户' },
+  noun: 'user',
   privilege: { privilege: 'User.Modify' },
   read: readManagedGroup,
   editParameters: (change, { managedGroup }) =>

@@ -1,5 +1,5 @@
-import { toParams } from '@steward/causes'
 import type { AttachmentTestResult, TranslatableMessage } from '@steward/contracts'
+import { toParams } from '@steward/messages'
 import type { RunRecord } from '../engine/record.ts'
 import type { AttachmentTestRequest, GuestNow } from '../pve-reader.ts'
 import { say } from '../say.ts'

@@ -14,7 +14,7 @@ import { deletedVolumes, mayDelete, retentionImpact, type GuestRetention } from 
 export const jobResource = defineResource({
   kind: 'job',
   source: 'pve-manager: PVE/API2/Backup.pm',
-  noun: { en: 'backup job', plural: 'backup jobs', 'zh-CN': '备份作业' },
+  noun: 'backup-job',
   path: '/cluster/backup',
   entryPath: '/cluster/backup/{id}',
   idKey: 'id',

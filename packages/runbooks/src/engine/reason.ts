@@ -1,6 +1,6 @@
-import { explain, type Failure, type Knowledge, keyLines, toParams } from '@steward/causes'
+import { explain, type Failure, type Knowledge, keyLines } from '@steward/causes'
 import type { Cause, TranslatableMessage } from '@steward/contracts'
-import { capitalize } from '@steward/messages'
+import { capitalize, toParams, inEachLanguage } from '@steward/messages'
 import { parseUpid } from '@steward/pve-format'
 import { say } from '../say.ts'
 
@@ -36,6 +36,6 @@ const causeMessage = ({ id, title, detail, remedy }: Cause, words: string): Tran
     // The sentence does not use it, but scripts do.
     words,
     ...toParams('title', { ...title, en: capitalize(title.en) }),
-    ...toParams('detail', detail ?? { en: '', 'zh-CN': '' }),
+    ...toParams('detail', detail ?? inEachLanguage(() => '')),
     ...toParams('remedy', remedy),
   })

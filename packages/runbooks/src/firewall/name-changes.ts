@@ -12,7 +12,7 @@ import {
 import * as z from 'zod'
 import { block, warn, type Runbook } from '../define-runbook.ts'
 import { text } from '../form/fields.ts'
-import type { Resource } from '../resource/define-resource.ts'
+import { type Resource, nounOf } from '../resource/define-resource.ts'
 import { withEdits } from '../resource/entries.ts'
 import { editableFields } from '../resource/index.ts'
 import { say } from '../say.ts'
@@ -103,7 +103,7 @@ function defineNamed(
   const inputs = {
     create: z.object({ scope, name: name(false), ...fields }),
     edit: z.object({ scope, name: name(true), ...editableFields(resource, fields), ...digest }),
-    remove: z.object({ scope, name: name(true) }).describe(`Remove one ${resource.noun.en} of the firewall`),
+    remove: z.object({ scope, name: name(true) }).describe(`Remove one ${nounOf(resource).en} of the firewall`),
   }
   const define = (verb: keyof typeof inputs) =>
     defineFirewallChange<Values>({

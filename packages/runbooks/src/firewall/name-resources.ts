@@ -21,7 +21,7 @@ export function describeSpecialName(section: string, name: string, scope = 'data
 export const firewallAliasResource = defineResource({
   ...firewallList('Aliases', /aliases/),
   kind: 'firewall-alias',
-  noun: { en: 'alias', plural: 'aliases', 'zh-CN': '别名' },
+  noun: 'alias',
   path: '/cluster/firewall/aliases',
   entryPath: '/cluster/firewall/aliases/{name}',
   idKey: 'name',
@@ -42,7 +42,7 @@ export const firewallAliasResource = defineResource({
 export const firewallIpSetResource = defineResource({
   ...firewallList('IPSet', /ipset/),
   kind: 'firewall-ipset',
-  noun: { en: 'IP set', plural: 'IP sets', 'zh-CN': 'IP 集' },
+  noun: 'ip-set',
   path: '/cluster/firewall/ipset',
   entryPath: '/cluster/firewall/ipset/{name}',
   idKey: 'name',
@@ -80,7 +80,7 @@ export const firewallIpSetResource = defineResource({
 export const firewallGroupResource = defineResource({
   ...firewallList('Groups', /groups$|^DELETE .*\{group\}$/),
   kind: 'firewall-group',
-  noun: { en: 'security group', plural: 'security groups', 'zh-CN': '安全组' },
+  noun: 'security-group',
   path: '/cluster/firewall/groups',
   entryPath: '/cluster/firewall/groups/{group}',
   idKey: 'group',

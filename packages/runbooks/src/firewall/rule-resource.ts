@@ -97,7 +97,7 @@ function actionsOf(scope: string, id: string, rules: Awaited<ReturnType<typeof r
 export const firewallRuleResource = defineResource({
   ...firewallList('Rules', /rules|options|\{pos\}|^POST .*\{group\}/),
   kind: 'firewall-rule',
-  noun: { en: 'firewall rule', plural: 'firewall rules', 'zh-CN': '防火墙规则' },
+  noun: 'firewall-rule',
   path: '/cluster/firewall/rules',
   entryPath: '/cluster/firewall/rules/{pos}',
   idKey: 'id',

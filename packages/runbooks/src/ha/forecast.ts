@@ -1,4 +1,6 @@
 import type { TranslatableMessage } from '@steward/contracts'
+import { inEachLanguage, languages, toParams } from '@steward/messages'
+import { phrase } from '../messages/phrases.ts'
 import { say } from '../say.ts'
 import { requestOf, type HaCluster, type HaGuest, type Obstacle } from './cluster.ts'
 import { activeGuestsOf, candidatesOf, constraintsOf, usableNodesOf } from './placement.ts'
@@ -122,7 +124,10 @@ export function eitherOf(nodes: readonly string[]): Record<string, string> {
   if (nodes.length > maxNamedNodes) return { nodes: `${nodes.slice(0, maxNamedNodes).join(', ')} …` }
   return first.length === 0
     ? { nodes: last }
-    : { nodes: `${first.join(', ')} or ${last}`, 'nodes.zh-CN': `${first.join('、')} 或 ${last}` }
+    : toParams(
+        'nodes',
+        phrase('either', { first: inEachLanguage((locale) => first.join(languages[locale].listSeparator)), last }),
+      )
 }
 
 export const sayOutcome = ({ outcome, nodes }: Forecast): TranslatableMessage =>

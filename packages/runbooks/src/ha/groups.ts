@@ -14,7 +14,7 @@ import { groupList } from './rule-list.ts'
 export const haGroupResource = defineResource({
   kind: 'ha-group',
   source: 'pve-ha-manager: src/PVE/API2/HA/Groups.pm',
-  noun: { en: 'HA group', plural: 'HA groups', 'zh-CN': 'HA 群组' },
+  noun: 'ha-group',
   path: '/cluster/ha/groups',
   entryPath: '/cluster/ha/groups/{group}',
   idKey: 'group',

@@ -1,5 +1,6 @@
-import { explain, toParams } from '@steward/causes'
+import { explain } from '@steward/causes'
 import type { TranslatableMessage } from '@steward/contracts'
+import { toParams } from '@steward/messages'
 import type { ListContext } from '../resource/define-resource.ts'
 import { say } from '../say.ts'
 import type { HaCluster, HaGuest } from './cluster.ts'

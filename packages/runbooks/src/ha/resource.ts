@@ -42,7 +42,7 @@ export const compareResource = (ha: HaCluster, change: EntryChange): ComparisonR
 export const haResource = defineResource({
   kind: 'ha',
   source: 'pve-ha-manager: src/PVE/API2/HA/Resources.pm',
-  noun: { en: 'HA resource', plural: 'HA resources', 'zh-CN': 'HA 资源' },
+  noun: 'ha-resource',
   path: '/cluster/ha/resources',
   entryPath: '/cluster/ha/resources/{sid}',
   idKey: 'sid',

@@ -26,7 +26,7 @@ import { ruleList } from './rule-list.ts'
 export const haRuleResource = defineResource({
   kind: 'ha-rule',
   source: 'pve-ha-manager: src/PVE/API2/HA/Rules.pm',
-  noun: { en: 'HA rule', plural: 'HA rules', 'zh-CN': 'HA 规则' },
+  noun: 'ha-rule',
   path: '/cluster/ha/rules',
   entryPath: '/cluster/ha/rules/{rule}',
   idKey: 'rule',

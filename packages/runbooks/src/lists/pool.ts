@@ -30,7 +30,7 @@ async function readContents(poolid: string, pve: Pick<PveReader, 'get'>) {
 export const poolResource = defineResource({
   kind: 'pool',
   source: 'pve-manager: PVE/API2/Pool.pm',
-  noun: { en: 'pool', plural: 'pools', 'zh-CN': '资源池' },
+  noun: 'pool',
   path: '/pools',
   // `/pools/{poolid}` cannot name a nested pool.
   entryPath: '/pools',

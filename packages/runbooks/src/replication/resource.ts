@@ -49,7 +49,7 @@ export const stored = { version: 2, added: ({ job }: { job: Entry | null }) => (
 export const replicationResource = defineResource({
   kind: 'replication',
   source: 'pve-manager: PVE/API2/ReplicationConfig.pm',
-  noun: { en: 'replication job', plural: 'replication jobs', 'zh-CN': '复制作业' },
+  noun: 'replication-job',
   path: '/cluster/replication',
   entryPath: '/cluster/replication/{id}',
   idKey: 'id',

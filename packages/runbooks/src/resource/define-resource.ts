@@ -9,9 +9,11 @@ import type {
   StorageRow,
   TranslatableMessage,
 } from '@steward/contracts'
+import { toParams, type LocalizedText } from '@steward/messages'
 import type * as z from 'zod'
 import type { Permission } from '../define-runbook.ts'
 import type { PveWrites } from '../generated/pve-writes.ts'
+import { phrase, type ResourceNoun } from '../messages/phrases.ts'
 import type { FailoverFacts, PveReader } from '../pve-reader.ts'
 import { say, type Message, type RunMessageKey } from '../say.ts'
 import type { Json } from '../text.ts'
@@ -26,8 +28,8 @@ export type Resource<Context = unknown, Path extends EntryPath = EntryPath> = Pv
   kind: string
   /** PVE's code for the calls. Read it for checks beyond their schema, which the simulator must make too. */
   source: string
-  /** As in the middle of a sentence. */
-  noun: { en: string; plural: string; 'zh-CN': string }
+  /** What an entry is called: a `noun.…` of `messages/en/phrases.ts`, as in the middle of a sentence. */
+  noun: ResourceNoun
   /** The privilege for every change. `{id}` in `on` stands for the entry; without `on`, `permissions` has the paths. */
   privilege: { privilege: string; or?: string; on?: string; beforeReading?: true }
   /** Why its calls need no safety checks. Without this, they must be in `effects/calls/pve-calls.ts`. */
@@ -120,5 +122,7 @@ export const revertRulesOf = ({ revert, form }: Resource): NonNullable<Resource[
   revert ?? { keys: Object.keys(form?.fields ?? {}), addsAndRemoves: form !== undefined }
 
 /** A shared message that names the kind of entry. */
-export const sayAbout = <Key extends RunMessageKey>({ noun }: Resource, key: Key, id: string): Message<Key> =>
-  say(key, { id, noun: noun.en, 'noun.zh-CN': noun['zh-CN'] })
+export const sayAbout = <Key extends RunMessageKey>(resource: Resource, key: Key, id: string): Message<Key> =>
+  say(key, { id, ...toParams('noun', nounOf(resource)) })
+
+export const nounOf = ({ noun }: Pick<Resource, 'noun'>, count = 1): LocalizedText => phrase(`noun.${noun}`, { count })

@@ -4,7 +4,7 @@ import type { Runbook } from '../define-runbook.ts'
 import { formatDateInput } from '../form/date.ts'
 import type { FieldOptions } from '../form/field-types.ts'
 import { fieldOf, fieldRegistry } from '../form/fields.ts'
-import type { Resource } from './define-resource.ts'
+import { type Resource, nounOf } from './define-resource.ts'
 import { defineOperation } from './operations.ts'
 
 type Fields = Readonly<Record<string, z.ZodType>>
@@ -50,6 +50,6 @@ export function formRunbooksOf(resource: Resource): Runbook[] {
       input: z.object({ ...given, ...editableFields(resource, fields) }),
       form: { title: titles.edit },
     }),
-    defineOperation(resource, 'remove', { input: z.object(given).describe(`Remove one ${resource.noun.en}`) }),
+    defineOperation(resource, 'remove', { input: z.object(given).describe(`Remove one ${nounOf(resource).en}`) }),
   ]
 }

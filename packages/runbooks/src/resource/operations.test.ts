@@ -20,7 +20,7 @@ import { changeStep } from './operations.ts'
 
 const users = defineResource({
   kind: 'user',
-  noun: { en: 'user', plural: 'users', 'zh-CN': '用户' },
+  noun: 'user',
   source: 'pve-access-control: src/PVE/API2/User.pm',
   path: '/access/users',
   entryPath: '/access/users/{userid}',

@@ -19,7 +19,7 @@ function suggestMirror(about: FormContext): string {
   const known = imageMirrors.map(({ id }) => id)
   const wantsMirror =
     last === null
-      ? about.locale === 'zh-CN' || inChina.test(Intl.DateTimeFormat().resolvedOptions().timeZone)
+      ? about.locale?.endsWith('-CN') || inChina.test(Intl.DateTimeFormat().resolvedOptions().timeZone)
       : known.includes(last)
   return (
     [...(last === null ? [] : [last]), ...(wantsMirror ? known : [])].find((id) => isOffered(id, about)) ?? 'vendor'

@@ -1,4 +1,5 @@
-import { propertiesOf, type ScheduleAction, traitsOf } from '@steward/contracts'
+import { propertiesOf, traitsOf } from '@steward/contracts'
+import { localizerOf, toParams } from '@steward/messages'
 import type { RunRecord, AccessDependent } from '@steward/runbooks'
 import type { Schedule } from '../../data/store/tables/schedules.ts'
 import type { Cluster } from '../../clusters/cluster.ts'
@@ -6,6 +7,7 @@ import { isAdminOfAllGuests } from '../../users/access/actor.ts'
 import type { BoardTokens } from '../../boards/tokens.ts'
 import type { HeldTokensOf } from '../../tokens/own-tokens.ts'
 import { targetOf } from '../schedules/guests.ts'
+import { scheduleNames } from './messages/index.ts'
 
 export type DependentsOf = (cluster: Cluster, user: string, vmid?: number) => Promise<AccessDependent[]>
 type Deps = {
@@ -15,18 +17,8 @@ type Deps = {
   heldTokensOf: HeldTokensOf
 }
 
-/** A message cannot contain another, so these are passed as parameters in both languages. */
-const actionNames: Record<ScheduleAction['kind'], readonly [en: string, zh: string]> = {
-  start: ['Start', '启动'],
-  shutdown: ['Shutdown', '关机'],
-  reboot: ['Reboot', '重启'],
-  snapshot: ['Snapshot', '快照'],
-  'restore-test': ['Restore test', '还原测试'],
-  'node-updates': ['Update', '更新'],
-  'guest-updates': ['Update', '更新'],
-  'application-updates': ['Application update', '应用更新'],
-  'guest-update-check': ['Update check', '检查更新'],
-}
+/** A message cannot contain another, so these are passed as parameters in each language. */
+const nameOf = localizerOf(scheduleNames)
 
 function toDependent(
   { id, run, user: holder, recurring, runbook, input }: Schedule,
@@ -36,7 +28,6 @@ function toDependent(
   const removal = traitsOf(runbook).endsAccess && { removes: String(propertiesOf(input).id) }
   if (!recurring) return { kind: 'change', id: String(id), holder, ...removal, params: { name: `R-${run}` } }
   const { action } = recurring.definition
-  const [en, zh] = actionNames[action.kind]
   const name = showsNames
     ? targetOf(action, (vmid) => cluster.anyPoller()?.clusterState().guests.get(vmid)?.name ?? null)
     : `#${id}`
@@ -47,9 +38,8 @@ function toDependent(
     owner: recurring.owner,
     ...('guests' in action && 'pool' in action.guests && { pool: action.guests.pool }),
     params: {
-      action: en,
-      'action.zh-CN': zh,
-      ...(name ? { name } : { name: 'all guests', 'name.zh-CN': '所有客户机' }),
+      ...toParams('action', nameOf(action.kind)),
+      ...(name ? { name } : toParams('name', nameOf('all-guests'))),
     },
   }
 }

@@ -1,5 +1,6 @@
 import type { FindingRow, Repair } from '@steward/contracts'
 import type { ClusterState } from '@steward/cluster-state'
+import { mapText } from '@steward/messages'
 
 type Rows = Pick<ClusterState, 'guests' | 'storages'>
 /** Removes names of hidden guests and storages from a finding. */
@@ -83,7 +84,7 @@ const redactExplanation = ({ cause, lines, ...rest }: Explanation, plain: (text:
   lines: lines.map((line) => ({ ...line, text: plain(line.text) })),
   cause: cause && {
     ...cause,
-    detail: cause.detail && { en: plain(cause.detail.en), 'zh-CN': plain(cause.detail['zh-CN']) },
+    detail: cause.detail && mapText(cause.detail, plain),
     commands: cause.commands.filter((command) => plain(command) === command),
   },
 })

@@ -1,29 +1,16 @@
-import { localizeListSeparators, localizeParams, type Locale } from '@steward/messages'
-import { formatString } from '@steward/messages/format'
+import {
+  localizeListSeparators,
+  localizeParams,
+  type Locale,
+  formatString,
+  inEachLanguage,
+  languages,
+  locales,
+  type LocalizedText,
+} from '@steward/messages'
 import { toPrintableText } from '../../runtime/printable-text.ts'
+import { loaders } from './messages/loaders.ts'
 
-const loaders = {
-  errors: {
-    en: async () => (await import('@steward/messages/en/errors')).errors,
-    'zh-CN': async () => (await import('@steward/messages/zh-CN/errors')).errors,
-  },
-  refusals: {
-    en: async () => (await import('@steward/messages/en/refusals')).refusals,
-    'zh-CN': async () => (await import('@steward/messages/zh-CN/refusals')).refusals,
-  },
-  rules: {
-    en: async () => (await import('@steward/diagnostics/messages/en/rules')).rules,
-    'zh-CN': async () => (await import('@steward/diagnostics/messages/zh-CN/rules')).rules,
-  },
-  runs: {
-    en: async () => (await import('@steward/runbooks/messages/en')).en.runs,
-    'zh-CN': async () => (await import('@steward/runbooks/messages/zh-CN')).zhCN.runs,
-  },
-  stuck: {
-    en: async () => (await import('@steward/diagnostics/messages/en/help')).help.stuck,
-    'zh-CN': async () => (await import('@steward/diagnostics/messages/zh-CN/help')).help.stuck,
-  },
-}
 type Catalogue = keyof typeof loaders
 
 type Params = Readonly<Record<string, string | number>>
@@ -49,9 +36,15 @@ const printableParams = (params: Params, locale: Locale): Params =>
 
 export type Language = { locale: Locale; translate: Translate }
 
+export async function writeInEachLanguage(write: (language: Language) => Promise<string>): Promise<LocalizedText> {
+  const text = inEachLanguage(() => '')
+  for (const locale of locales) text[locale] = await write({ locale, translate: translatorFor(locale) })
+  return text
+}
+
 export function stuckText(key: string, params: Params, { locale, translate }: Language): Promise<string> {
   const seconds = Number(params['seconds'] ?? 0)
-  const [second, minute] = locale === 'en' ? ['s', 'min'] : ['秒', '分钟']
+  const { second, minute } = languages[locale].units
   const age = seconds < 120 ? `${Math.round(seconds)} ${second}` : `${Math.round(seconds / 60)} ${minute}`
   return translate('stuck', key, { age, ...params })
 }

@@ -1,7 +1,17 @@
 import type { FindingRow } from '@steward/contracts'
-import { type Locale, localizeListSeparators, localizeParams, withCause, withJobName } from '@steward/messages'
-import { addStrings, createI18n, type StringTree } from '@steward/messages/i18n'
+import {
+  type Locale,
+  localizeListSeparators,
+  localizeParams,
+  withCause,
+  withJobName,
+  formatString,
+  mergeStrings,
+  splitStringId,
+  type StringTree,
+} from '@steward/messages'
 import { toPrintableText } from '../../runtime/printable-text.ts'
+import { problemStringLoaders } from './messages/loaders.ts'
 
 export type RuleTranslator = (key: string, params?: FindingRow['params']) => string
 
@@ -10,16 +20,11 @@ export type RuleTranslator = (key: string, params?: FindingRow['params']) => str
  * them.
  */
 export async function createRuleTranslator(locale: Locale, more: StringTree = {}): Promise<RuleTranslator> {
-  const texts =
-    locale === 'en'
-      ? (await import('@steward/diagnostics/messages/en')).en
-      : (await import('@steward/diagnostics/messages/zh-CN')).zhCN
-  const instance = createI18n(() => undefined)
-  addStrings(instance, locale, texts)
-  addStrings(instance, locale, more)
-  const t = instance.getFixedT(locale)
-  return (key, params = {}) => {
-    const text = String(t(key, { ...clean(withJobName(params), locale), ...localizeParams(params, locale) }))
+  const tree = mergeStrings(await problemStringLoaders[locale](), more)
+  return (id, params = {}) => {
+    const [area, key] = splitStringId(id)
+    const values = { ...clean(withJobName(params), locale), ...localizeParams(params, locale) }
+    const text = formatString(tree[area] ?? {}, key, values, locale)
     return toPrintableText(key.endsWith('.says') ? withCause(text, params, locale) : text, 1000)
   }
 }

@@ -1,6 +1,6 @@
-import type { GuestCause, LocalizedText, StuckReply, SymptomResult } from '@steward/contracts'
+import type { GuestCause, StuckReply, SymptomResult } from '@steward/contracts'
 import type { StuckVerdict } from '@steward/diagnostics'
-import { stuckText, translatorFor } from '../problems/catalogues.ts'
+import { stuckText, writeInEachLanguage } from '../problems/catalogues.ts'
 import { toPrintableText } from '../../runtime/printable-text.ts'
 
 /** A task that is doing its work is no fault. */
@@ -20,18 +20,15 @@ export async function describeStuck(
   const result = { symptom: 'stuck', summary: null, checks: [] } satisfies Partial<SymptomResult>
   if (!stuck) return { result: { ...result, state: isComplete ? 'not-checked' : 'checking' }, causes: [] }
   const { verdict, params, stations, missing, repairs } = stuck
-  const inBoth = async (key: string): Promise<LocalizedText> => ({
-    en: await stuckText(key, params, { locale: 'en', translate: translatorFor('en') }),
-    'zh-CN': await stuckText(key, params, { locale: 'zh-CN', translate: translatorFor('zh-CN') }),
-  })
-  const title = await inBoth(`verdict-${verdict}`)
+  const write = (key: string) => writeInEachLanguage((language) => stuckText(key, params, language))
+  const title = await write(`verdict-${verdict}`)
   const state = withoutCause.get(verdict)
   if (state)
     return {
       result: { ...result, state, summary: verdict === 'not-stuck' ? null : title },
       causes: [],
     }
-  const detail = await inBoth(`more-${verdict}`)
+  const detail = await write(`more-${verdict}`)
   const blockers = stations.filter((station) => station.state === 'cause')
   const cause: GuestCause = {
     id: verdict,

@@ -1,5 +1,6 @@
-import { explain, toParams } from '@steward/causes'
+import { explain } from '@steward/causes'
 import type { FindingRow } from '@steward/contracts'
+import { toParams } from '@steward/messages'
 import { expect, test } from 'vitest'
 import { composeNotification, composeTestMessage } from './compose.ts'
 

@@ -1,7 +1,7 @@
 import type { FindingRow, TargetSettings } from '@steward/contracts'
-import type { Locale } from '@steward/messages'
+import { type Locale, languages } from '@steward/messages'
 import { createRuleTranslator, type RuleTranslator } from '../../health/problems/translator.ts'
-import { notificationStrings } from './strings.ts'
+import { notificationStrings } from './messages/index.ts'
 
 const translators = new Map<Locale, Promise<RuleTranslator>>()
 
@@ -61,7 +61,7 @@ export async function createPhrases(
     },
     // The server's time zone is often not the reader's, so it is always named.
     timeOf: (at) =>
-      new Intl.DateTimeFormat(locale === 'en' ? 'en-GB' : locale, {
+      new Intl.DateTimeFormat(languages[locale].intlLocale, {
         ...(now - at > recentSec && { month: 'short', day: 'numeric' }),
         hour: '2-digit',
         minute: '2-digit',

@@ -2,7 +2,7 @@ import type { ClusterStatus, FindingRow, GuestRow, NodeRow, NotificationFilter, 
 import type { Locale } from '@steward/messages'
 import { isStorageMeasured, nodeVerdict } from '@steward/verdicts'
 import { toPrintableText } from '../../runtime/printable-text.ts'
-import { sensorNames } from './strings.ts'
+import { notificationStrings } from './messages/index.ts'
 
 /** One message to an MQTT broker, which keeps the last one of each topic for later clients. */
 export type MqttMessage = { topic: string; payload: string }
@@ -92,7 +92,7 @@ function sensorsOf(
   source: SensorSource,
   { route: { tags }, locale }: { route: NotificationFilter; locale: Locale },
 ): Sensor[] {
-  const strings = sensorNames[locale]
+  const strings = notificationStrings[locale].sensors
   const open = source.findings.filter(({ state, snooze, onPurpose }) => state === 'open' && !snooze && !onPurpose)
   const grave = open.filter(({ severity }) => severity !== 'notice')
   const guests = source.guests
@@ -128,7 +128,7 @@ function sensorsOf(
   ]
 }
 
-function ofNode(node: NodeRow, strings: (typeof sensorNames)[Locale]): Sensor[] {
+function ofNode(node: NodeRow, strings: (typeof notificationStrings)[Locale]['sensors']): Sensor[] {
   const { name, cpu, memory, memoryMax } = node
   const load = cpu === null ? null : Math.round(cpu * 100)
   return [

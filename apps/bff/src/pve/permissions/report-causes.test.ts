@@ -1,5 +1,5 @@
 import type { FindingRow } from '@steward/contracts'
-import { toParams } from '@steward/causes'
+import { toParams } from '@steward/messages'
 import { expect, test } from 'vitest'
 import { accessFilterOf, withoutPastSecrets } from './visibility.ts'
 

@@ -147,8 +147,7 @@ function Findings() {
 const useMinute = () => Math.floor(useNow() / 60) * 60
 
 // The area comes from the server; server and strings are from the same release and share the list.
-// oxlint-disable-next-line typescript/no-unsafe-type-assertion
-export const areaLabel = (t: T, area: string) => (t as unknown as (key: string) => string)(`findings:area-${area}`)
+export const areaLabel = (t: T, area: string) => t.byId(`findings:area-${area}`)
 
 type Search = { q?: string; severity?: string; state?: string; area?: string; id?: string }
 

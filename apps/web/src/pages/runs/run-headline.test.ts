@@ -3,8 +3,12 @@ import { expect, test } from 'vitest'
 import type { T } from '../../messages/index.ts'
 import { runHeadlineOf, runSubtitlesOf } from './run-headline.ts'
 
-// oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the names of the texts are what is compared
-const t = ((key: string) => key) as unknown as T
+// The IDs of the strings are what is compared.
+const t: T = Object.assign((id: string, _values?: object) => id, {
+  byId: String,
+  has: () => true,
+  locale: 'en',
+} as const)
 const run = {
   pausedFor: null,
   steps: [],
@@ -19,7 +23,8 @@ const run = {
 }
 
 test('the headline says what a child run waits for, with the number of finished ones below', () => {
-  const said = ((key: string, params: object) => `${key} ${JSON.stringify(params)}`) as unknown as T
+  const withValues = (id: string, values?: object) => `${id} ${JSON.stringify(values)}`
+  const said: T = Object.assign(withValues, { byId: withValues, has: t.has, locale: t.locale })
   const childRun = { state: 'paused', pausedFor: 'person', waitsOn: 'attic', user: 'lena@pve', told: null } as RunRow
   const many = {
     ...run,

@@ -1,7 +1,14 @@
 import type { SpaceReport } from '@steward/contracts'
 import { expect, test } from 'vitest'
+import type { T } from '../../messages/index.ts'
 import { leadOf } from './lead.ts'
 
+// The IDs of the strings are what is compared.
+const t: T = Object.assign((id: string, _values?: object) => id, {
+  byId: String,
+  has: () => true,
+  locale: 'en',
+} as const)
 const calm: SpaceReport = {
   used: 80,
   free: 20,
@@ -28,5 +35,5 @@ test.each<[Partial<SpaceReport>, string]>([
   [grownBy('space.grown-rest-why'), 'space:leadGrowth'],
   [{ used: 0, parts: [] }, 'space:leadEmpty'],
 ])('a report with %j leads with %s', (change, key) => {
-  expect(leadOf(((name: string) => name) as never, { ...calm, ...change })).toBe(key)
+  expect(leadOf(t, { ...calm, ...change })).toBe(key)
 })

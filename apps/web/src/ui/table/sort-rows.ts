@@ -1,7 +1,9 @@
+import { locales } from '@steward/messages'
+
 export type Sort = { column: string; descending: boolean }
 export type SortValue = string | number | null
 
-const collator = new Intl.Collator(['en', 'zh-CN'], { numeric: true, sensitivity: 'base' })
+const collator = new Intl.Collator(locales, { numeric: true, sensitivity: 'base' })
 
 /** A sorted copy. Unknown values come last in both directions, so that they never look like the smallest. */
 export function sortRows<Row>(rows: readonly Row[], valueOf: (row: Row) => SortValue, descending: boolean): Row[] {

@@ -40,7 +40,7 @@ export const containerSetup: readonly CauseDefinition[] = [
       '根磁盘为空、未挂载，或其中的系统与配置不符。',
       '请检查磁盘或模板。对于特殊系统，请将操作系统类型设为“unmanaged”。',
     ],
-    repairs: [startWith(['Start as unmanaged', '以 unmanaged 类型启动'], { ostype: 'unmanaged' }), restoreBackup],
+    repairs: [startWith('start-as-unmanaged', { ostype: 'unmanaged' }), restoreBackup],
     examples: [
       'unable to create CT 210 - unable to detect OS distribution',
       "no such OS type 'plan9'",

@@ -28,7 +28,7 @@ function withOnlyGpu(context: Context): Values | null {
 }
 
 const useDevice = changeAndStart(
-  ['Use {{device}} and start', '改用 {{device}} 并启动'],
+  'use-and-start',
   (config, { values }) => {
     const key = String(values['key'])
     const line = config[key]
@@ -42,7 +42,7 @@ const useOnlyBridge = withValues(
     const others = bridges.filter((bridge) => bridge !== values['bridge'])
     return { other: others.length === 1 ? others[0] : undefined }
   },
-  changeAndStart(['Use {{other}} and start', '改用 {{other}} 并启动'], (config, context) =>
+  changeAndStart('use-other-and-start', (config, context) =>
     Object.fromEntries(
       keysUsing(context, context.values['bridge']).map((key) => [
         key,
@@ -158,7 +158,7 @@ export const guestSettings: readonly CauseDefinition[] = [
       '请弹出镜像；如果客户机仍需要它，请重新上传。',
     ],
     repairs: [
-      changeAndStart(['Eject and start', '弹出并启动'], (_, context) =>
+      changeAndStart('eject-and-start', (_, context) =>
         Object.fromEntries(keysUsing(context, context.values['volume']).map((key) => [key, 'none,media=cdrom'])),
       ),
       editHardware,
@@ -200,7 +200,7 @@ export const guestSettings: readonly CauseDefinition[] = [
       '{{key}} 位于存储 {{storage}} 上，而节点当时未挂载该存储。',
       '请检查 NAS 是否已开机。共享恢复后即可启动容器。',
     ],
-    repairs: [page(['Show storage', '查看存储'], 'storage/{{node}}/{{storage}}')],
+    repairs: [page('show-storage', 'storage/{{node}}/{{storage}}')],
     examples: [
       "pre-start produced output: directory '/mnt/pve/nas/films' does not exist",
       'run_buffer: 571 Script exited with status 2',
@@ -227,11 +227,7 @@ export const guestSettings: readonly CauseDefinition[] = [
       '节点上没有目录 {{path}}。',
       '如果该目录位于磁盘或共享上，请先挂载。否则请创建该目录，或移除此挂载点。',
     ],
-    repairs: [
-      prepareAndStart(['Create directory and start', '创建目录并启动'], 'create-directory', 'key'),
-      chooseAgain,
-      startWithout,
-    ],
+    repairs: [prepareAndStart('create-directory-and-start', 'create-directory', 'key'), chooseAgain, startWithout],
     examples: [
       "DEBUG    utils - run_buffer:560 - Script exec /usr/share/lxc/hooks/lxc-pve-prestart-hook 145 lxc pre-start produced output: directory '/srv/photos' does not exist",
       {

@@ -110,7 +110,7 @@ export const hostDevices: readonly CauseDefinition[] = [
       'Use /dev/urandom as the source.',
     ],
     zh: ['缺少随机数源', '节点上没有可用的硬件随机数生成器。', '请使用 /dev/urandom 作为来源。'],
-    repairs: [startWith(['Use /dev/urandom and start', '改用 /dev/urandom 并启动'], { rng0: 'source=/dev/urandom' })],
+    repairs: [startWith('use-dev-urandom-and-start', { rng0: 'source=/dev/urandom' })],
     examples: [
       "cannot create VirtIO RNG device: source file '/dev/hwrng' doesn't exist",
       "Cannot start VM with passed-through RNG device: '/dev/hwrng' exists, but …",

@@ -13,7 +13,7 @@ import { hasNo, withOnlyKey } from '../../settings.ts'
 
 export const pci = /^hostpci\d+$/
 
-const startWithoutPci = changeAndStart(['Remove PCI devices and start', '移除 PCI 设备并启动'], (config) =>
+const startWithoutPci = changeAndStart('remove-pci-devices-and-start', (config) =>
   Object.fromEntries(
     Object.keys(config)
       .filter((key) => pci.test(key))
@@ -75,7 +75,7 @@ export const pciPassthrough: readonly CauseDefinition[] = [
       '虚拟机 {{other}} 正在使用 {{device}}。',
       '请关闭占用该设备的虚拟机，或从此虚拟机中移除该设备。',
     ],
-    repairs: [page(['Show VM {{other}}', '查看虚拟机 {{other}}'], 'guests/{{other}}'), startWithout],
+    repairs: [page('show-vm', 'guests/{{other}}'), startWithout],
     examples: [
       "PCI device '0000:03:00.0' already in use by VMID '211'",
       "PCI device '0000:03:00.0' is currently reserved for use by VMID '211'",
@@ -182,7 +182,7 @@ export const pciPassthrough: readonly CauseDefinition[] = [
     ],
     zh: ['该卡不能作为主 GPU', 'x-vga 选项需要传统 VGA，而该设备不提供。', '请关闭该设备的“主 GPU”选项。'],
     repairs: [
-      changeAndStart(['Turn off x-vga and start', '关闭 x-vga 并启动'], (config, { values: { key = '' } }) =>
+      changeAndStart('turn-off-x-vga-and-start', (config, { values: { key = '' } }) =>
         config[key] === undefined ? null : { [key]: withOption(config[key], 'x-vga', null) },
       ),
       editHardware,

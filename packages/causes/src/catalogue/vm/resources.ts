@@ -195,7 +195,7 @@ export const vmResources: readonly CauseDefinition[] = [
       '请启用 NUMA 并调整大小，或禁用内存热插拔。',
     ],
     repairs: [
-      changeAndStart(['Disable memory hotplug and start', '禁用内存热插拔并启动'], ({ hotplug }) =>
+      changeAndStart('disable-memory-hotplug-and-start', ({ hotplug }) =>
         hotplug === undefined
           ? null
           : {
@@ -320,7 +320,7 @@ export const vmResources: readonly CauseDefinition[] = [
       'PCI Express 和 Intel vIOMMU 不能用于 i440fx。',
       '请禁用该选项，或将机器类型改为 q35。客户机的网卡名称可能随之改变。',
     ],
-    repairs: [startWith(['Use q35 and start', '改用 q35 并启动'], { machine: 'q35' }), editHardware],
+    repairs: [startWith('use-q35-and-start', { machine: 'q35' }), editHardware],
     examples: [
       'q35 machine model is not enabled at PCI.pm line 500.',
       'to use Intel vIOMMU please set the machine type to q35',

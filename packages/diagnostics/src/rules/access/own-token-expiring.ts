@@ -13,7 +13,7 @@ export const ownTokenExpiring = defineRule({
   settings: { ahead: { unit: 'days', home: 14, production: 14, min: 1, max: 365 } },
   onlyInTests: 'tokens only expire under a token policy, which would apply to every test of the scenario',
   fix: 'extend-token',
-  repairs: [page(['Show tokens', '查看令牌'], 'cluster/users')],
+  repairs: [page('show-tokens', 'cluster/users')],
   check: ({ users }, { now, settings }) =>
     users.value.flatMap(({ userid, tokens = [] }) =>
       tokens.flatMap(({ tokenid, expire = 0 }) => {

@@ -11,10 +11,7 @@ export const readingAccountSeesNothing = defineRule({
   needs: ['nodes', 'guests', 'storages'],
   lasting: false,
   fix: 'grant-reading',
-  repairs: [
-    plan(['Give read access', '授予读取权限'], 'reading-access', () => ({})),
-    page(['Check permissions', '查看权限'], 'permissions'),
-  ],
+  repairs: [plan('give-read-access', 'reading-access', () => ({})), page('check-permissions', 'permissions')],
   check: ({ nodes, guests, storages }) => {
     if (nodes.value.length === 0 || guests.value.length > 0 || storages.value.length > 0) return []
     return [

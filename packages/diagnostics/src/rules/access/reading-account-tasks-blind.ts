@@ -16,10 +16,7 @@ export const readingAccountTasksBlind = defineRule({
   needs: ['nodes', 'tasks'],
   confirmSec: 60,
   fix: 'grant-reading',
-  repairs: [
-    plan(['Give read access', '授予读取权限'], 'reading-access', () => ({})),
-    page(['Check permissions', '查看权限'], 'permissions'),
-  ],
+  repairs: [plan('give-read-access', 'reading-access', () => ({})), page('check-permissions', 'permissions')],
   check: ({ nodes, tasks }) => {
     const blind = onlineNodesOf(nodes).filter((node) => node.unknown === 'no-right')
     if (blind.length === 0) return []

@@ -11,8 +11,8 @@ export const userEnabledButExpired = defineRule({
   needs: ['users'],
   fix: 'clean-users',
   repairs: [
-    plan(['Disable user', '禁用用户'], 'user-edit', (context) => ({ userid: valueOf(context, 'user'), enable: false })),
-    page(['Show users', '查看用户'], 'cluster/users'),
+    plan('disable-user', 'user-edit', (context) => ({ userid: valueOf(context, 'user'), enable: false })),
+    page('show-users', 'cluster/users'),
   ],
   check: ({ users }, { now }) =>
     users.value.flatMap((user) => {

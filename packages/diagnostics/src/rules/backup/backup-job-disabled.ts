@@ -11,9 +11,7 @@ export const backupJobDisabled = defineRule({
   causedBy: ['backup-jobs'],
   needs: ['backupJobs'],
   fix: 'mend-backup-job',
-  repairs: [
-    plan(['Enable job', '启用作业'], 'backup-job-pause', (context) => ({ id: valueOf(context, 'job'), paused: false })),
-  ],
+  repairs: [plan('enable-job', 'backup-job-pause', (context) => ({ id: valueOf(context, 'job'), paused: false }))],
   check: ({ backupJobs }) =>
     backupJobs.value
       .filter((job) => job.enabled === 0)

@@ -16,7 +16,7 @@ export const backupJobMissing = defineRule({
   effects: { optOut: { from: 'all', reason: 'a plan that can lose data checks the backup of its own guest' } },
   needs: ['backupJobs', 'guests'],
   fix: 'make-backup-job',
-  repairs: [page(['Set up backups', '设置备份'], 'backups/setup', 'backup-job-create')],
+  repairs: [page('set-up-backups', 'backups/setup', 'backup-job-create')],
   check: ({ backupJobs, guests }) => {
     const count = guests.value.filter((guest) => !guest.template).length
     if (backupJobs.value.length > 0 || count === 0) return []

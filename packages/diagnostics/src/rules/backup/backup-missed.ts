@@ -16,7 +16,7 @@ export const backupMissed = defineRule({
   wants: ['backupJobs'],
   onlyInTests: 'a job has to be watched from before its time until after it',
   fix: 'run-missed-backup',
-  repairs: [plan(['Run now', '立即运行'], 'backup-job-run', (context) => ({ id: valueOf(context, 'job') })), showJobs],
+  repairs: [plan('run-now', 'backup-job-run', (context) => ({ id: valueOf(context, 'job') })), showJobs],
   alsoRepairedBy: ['guest-backup', 'backup-job-edit'],
   check: ({ guests, backupResults, backupJobs }) => {
     const names = new Map(guests.value.map(({ id, name }) => [id, name]))

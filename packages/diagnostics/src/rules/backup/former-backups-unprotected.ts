@@ -18,7 +18,7 @@ export const formerBackupsUnprotected = defineRule({
   needs: ['guests', 'newestBackups'],
   onlyInTests: 'backups are hidden from the token that reads the simulated worlds',
   fix: 'protect-former-backups',
-  repairs: [plan(['Protect backups', '保护备份'], 'backup-protect-former', ({ vmid }) => ({ vmid }))],
+  repairs: [plan('protect-backups', 'backup-protect-former', ({ vmid }) => ({ vmid }))],
   check: ({ guests, newestBackups }) => {
     const all = [...newestBackups.read.values()].flatMap((reading) =>
       reading.value.flatMap(({ vmid, takenAt, former }) => (former ? [{ ...former, vmid, takenAt, reading }] : [])),

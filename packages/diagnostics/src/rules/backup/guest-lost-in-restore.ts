@@ -17,7 +17,7 @@ export const guestLostInRestore = defineRule({
   onlyInTests: 'a simulated world has no changes of Steward',
   impact: 'outage',
   fix: 'restore-other-backup',
-  repairs: [page(['Open backups', '打开备份'], 'backups/removed')],
+  repairs: [page('open-backups', 'backups/removed')],
   alsoRepairedBy: ['guest-restore', 'backup-restore'],
   check: ({ removedGuests }) =>
     removedGuests.value

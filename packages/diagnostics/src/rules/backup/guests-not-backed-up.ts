@@ -16,7 +16,7 @@ export const guestsNotBackedUp = defineRule({
   effects: { optOut: { from: 'all', reason: 'a plan that can lose data checks the backup of its own guest' } },
   needs: ['backupJobs', 'notBackedUp', 'guests'],
   fix: 'make-backup-job',
-  repairs: [form(['Create backup job', '创建备份作业'], 'backup-job-create')],
+  repairs: [form('create-backup-job', 'backup-job-create')],
   check: ({ backupJobs, notBackedUp, guests }, { profile }) => {
     if (backupJobs.value.length === 0) return []
     const templates = new Set(guests.value.filter((guest) => guest.template).map((guest) => guest.vmid))

@@ -14,7 +14,7 @@ export const restoreTestFailed = defineRule({
   atOnce: true,
   onlyInTests: 'a simulated world has no restore tests of Steward',
   fix: 'replace-untestable-backup',
-  repairs: [page(['Show tests', '查看测试'], 'backups/tests')],
+  repairs: [page('show-tests', 'backups/tests')],
   alsoRepairedBy: ['guest-backup', 'backup-job-run', 'backup-job-edit', 'restore-test'],
   check: ({ guests, restoreTests }) =>
     restoreTests.value.failed.flatMap(({ vmid, run, volume, reason }) => {

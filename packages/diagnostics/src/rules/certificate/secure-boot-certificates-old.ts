@@ -17,6 +17,6 @@ export const secureBootCertificatesOld = defineRule({
   causedBy: [],
   needs: ['guests', 'guestConfigs'],
   fix: 'enroll-certificates',
-  repairs: [plan(['Update certificates', '更新证书'], 'guest-secure-boot-certificates', ({ vmid }) => ({ vmid }))],
+  repairs: [plan('update-certificates', 'guest-secure-boot-certificates', ({ vmid }) => ({ vmid }))],
   check: (facts) => outdated(facts).map(({ item }) => guestMatch(item, ['efidisk0'])),
 })

@@ -17,7 +17,7 @@ export const cloudInitChangesPending = defineRule({
   causedBy: ['cloud-init', 'guest-network', 'guest-name'],
   needs: ['guests', 'guestConfigs', 'cloudInit'],
   fix: 'regenerate-cloud-init',
-  repairs: [plan(['Regenerate', '重新生成'], 'guest-cloudinit', ({ vmid }) => ({ vmid }))],
+  repairs: [plan('regenerate', 'guest-cloudinit', ({ vmid }) => ({ vmid }))],
   learnMore: 'https://pve.proxmox.com/wiki/Cloud-Init_Support',
   check: (facts) =>
     cloudInitVmsOf(facts)

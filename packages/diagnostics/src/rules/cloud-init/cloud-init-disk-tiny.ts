@@ -20,7 +20,7 @@ export const cloudInitDiskTiny = defineRule({
   needs: ['guests', 'guestConfigs'],
   impact: 'advice',
   fix: 'grow-cloud-disk',
-  repairs: [form(['Resize disk', '扩容磁盘'], 'guest-disk-grow', { vmid: 'vmid', disk: 'disk' })],
+  repairs: [form('resize-disk', 'guest-disk-grow', { vmid: 'vmid', disk: 'disk' })],
   check: (facts) =>
     cloudInitVmsOf(facts).flatMap((item) => {
       const disks = dataDisksOf(item.config).filter((disk) => disk.storage !== null)

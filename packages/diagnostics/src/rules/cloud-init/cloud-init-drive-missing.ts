@@ -31,7 +31,7 @@ export const cloudInitDriveMissing = defineRule({
   repairs: [
     withValues(
       () => ({ drive: 'cloudinit' }),
-      form(['Add drive', '添加驱动器'], 'guest-system-drive', { vmid: 'vmid', drive: 'drive' }),
+      form('add-drive', 'guest-system-drive', { vmid: 'vmid', drive: 'drive' }),
     ),
   ],
   check: (facts) =>

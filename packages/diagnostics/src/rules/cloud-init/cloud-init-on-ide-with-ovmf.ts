@@ -13,7 +13,7 @@ export const cloudInitOnIdeWithOvmf = defineRule({
   impact: 'advice',
   templates: 'too',
   fix: 'move-cloud-init-drive',
-  repairs: [plan(['Fix', '修复'], 'guest-cloudinit-move', ({ vmid }) => ({ vmid }))],
+  repairs: [plan('fix', 'guest-cloudinit-move', ({ vmid }) => ({ vmid }))],
   check: (facts) =>
     cloudInitVmsOf(facts)
       .filter(({ config, drive }) => drive.bus === 'ide' && config.values['bios'] === 'ovmf')

@@ -13,7 +13,7 @@ export const templateAgentOff = defineRule({
   needs: ['guests', 'guestConfigs'],
   templates: 'only',
   fix: 'install-agent-in-clones',
-  repairs: [plan(['Set up agent', '设置 Agent'], 'guest-cloudinit-custom', ({ vmid }) => ({ vmid, agent: true }))],
+  repairs: [plan('set-up-agent', 'guest-cloudinit-custom', ({ vmid }) => ({ vmid, agent: true }))],
   check: (facts) =>
     cloudInitVmsOf(facts)
       .filter((item) => isLinux(item) && !agentEnabled(item.config))

@@ -16,7 +16,7 @@ export const applicationFailing = defineRule({
   atOnce: true,
   onlyInTests: 'a user has to turn on the applications of a guest first',
   fix: 'repair-application',
-  repairs: [page(['Show application', '查看应用'], 'guests/{{vmid}}?application={{application}}')],
+  repairs: [page('show-application', 'guests/{{vmid}}?application={{application}}')],
   alsoRepairedBy: ['application-restart', 'application-update', 'application-rollback'],
   whenAbsent: ({ guest }) => (guest ? endOfOutage(guest) : 'obsolete'),
   check: ({ guests, guestUpdates }) =>

@@ -26,7 +26,7 @@ export const cloneUnlikeTemplate = defineRule({
   wants: ['agents'],
   onlyInTests: 'clones are made with the hardware of their template',
   fix: 'make-like-template',
-  repairs: [plan(['Fix', '修复'], 'guest-like-template', ({ vmid }) => ({ vmid }))],
+  repairs: [plan('fix', 'guest-like-template', ({ vmid }) => ({ vmid }))],
   check(facts, { passed }) {
     const suspects = possibleClones(facts).filter(({ item: { guest }, held }) => {
       if (held === 'linked') return true

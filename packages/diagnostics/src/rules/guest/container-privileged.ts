@@ -20,7 +20,7 @@ export const containerPrivileged = defineRule({
   causedBy: [],
   needs: ['guests', 'guestConfigs'],
   fix: 'make-container-unprivileged',
-  repairs: [form(['Make unprivileged', '转为非特权容器'], 'container-unprivileged', { vmid: 'vmid' })],
+  repairs: [form('make-unprivileged', 'container-unprivileged', { vmid: 'vmid' })],
   learnMore: 'https://pve.proxmox.com/wiki/Unprivileged_LXC_containers',
   check: (facts) =>
     unshifted(facts)

@@ -18,7 +18,7 @@ export const containerStartsWithoutShare = defineRule({
   needs: ['guests', 'guestConfigs', 'storageConfig'],
   onlyInTests: 'no scenario has a share that was attached without the check',
   fix: 'attach-share-again',
-  repairs: [page(['Attach it again', '重新添加'], 'guests/{{vmid}}/attach?replace={{key}}', 'guest-attach')],
+  repairs: [page('attach-it-again', 'guests/{{vmid}}/attach?replace={{key}}', 'guest-attach')],
   check: (inputs) =>
     withWholeShare(inputs).flatMap(({ item, held }) =>
       unguardedShares(held, inputs.storageConfig.value)

@@ -18,7 +18,7 @@ export const guestAttachmentLost = defineRule({
   fix: 'restore-attachment',
   repairs: [
     when(({ values }) => values['context'] === 'outdated', rebootGuest),
-    page(['Diagnose', '诊断'], 'guests/{{vmid}}/diagnose?symptom=attachment'),
+    page('diagnose', 'guests/{{vmid}}/diagnose?symptom=attachment'),
   ],
   alsoRepairedBy: ['guest-attach', 'guest-container-device', 'guest-device-remove', 'guest-disk-detach'],
   check: (inputs) =>

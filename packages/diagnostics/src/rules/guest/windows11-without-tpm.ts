@@ -16,10 +16,7 @@ export const windows11WithoutTpm = defineRule({
   needs: ['guests', 'guestConfigs'],
   fix: 'add-firmware-disks',
   repairs: [
-    withValues(
-      () => ({ drive: 'tpm' }),
-      form(['Add TPM', '添加 TPM'], 'guest-system-drive', { vmid: 'vmid', drive: 'drive' }),
-    ),
+    withValues(() => ({ drive: 'tpm' }), form('add-tpm', 'guest-system-drive', { vmid: 'vmid', drive: 'drive' })),
   ],
   learnMore: 'https://pve.proxmox.com/wiki/QEMU/KVM_Virtual_Machines#qm_tpm',
   check: (facts) => without(facts).map(({ item }) => guestMatch(item, ['ostype', 'tpmstate0', 'bios'])),

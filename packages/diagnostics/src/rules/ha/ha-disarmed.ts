@@ -23,7 +23,7 @@ export const haDisarmed = defineRule({
   // HA is disarmed on purpose for maintenance, so this is only a problem once it seems forgotten.
   confirmSec: 3600,
   fix: 'arm-ha',
-  repairs: [plan(['Arm HA', '启用 HA'], 'ha-arm', () => ({}))],
+  repairs: [plan('arm-ha', 'ha-arm', () => ({}))],
   check: ({ ha, guests: rows }) => {
     const row = ha.value.find((item) => item.type === 'fencing')
     if (!isHaDisarmed(ha.value)) return []

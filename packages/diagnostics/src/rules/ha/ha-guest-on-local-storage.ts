@@ -17,7 +17,7 @@ export const haGuestOnLocalStorage = defineRule({
   needs: ['ha', 'guests', 'guestConfigs', 'storages', 'nodeReplication'],
   lasting: true,
   fix: 'share-ha-disks',
-  repairs: [moveDisk, form(['Set up replication', '设置复制'], 'replication-create', { vmid: 'vmid' })],
+  repairs: [moveDisk, form('set-up-replication', 'replication-create', { vmid: 'vmid' })],
   alsoRepairedBy: ['guest-disk-move', 'guest-disk-detach', 'guest-cd'],
   learnMore: 'https://pve.proxmox.com/wiki/High_Availability#_requirements',
   check: ({ ha, guests, guestConfigs, storages, nodeReplication }) => {

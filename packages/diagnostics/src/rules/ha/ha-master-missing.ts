@@ -17,12 +17,7 @@ export const haMasterMissing = defineRule({
   needs: ['ha', 'nodes'],
   confirmSec: 180,
   fix: 'restart-lrm',
-  repairs: [
-    withValues(
-      ({ values }) => ({ node: values['master'] }),
-      page(['Show services', '查看服务'], 'nodes/{{node}}/system'),
-    ),
-  ],
+  repairs: [withValues(({ values }) => ({ node: values['master'] }), page('show-services', 'nodes/{{node}}/system'))],
   alsoRepairedBy: ['node-start-service'],
   check: ({ ha, nodes }, { passed }) => {
     const quorate = ha.value.find((row) => row.type === 'quorum')?.quorate

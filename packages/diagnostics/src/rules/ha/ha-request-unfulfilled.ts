@@ -18,7 +18,7 @@ export const haRequestUnfulfilled = defineRule({
   fix: 'unstick-ha',
   repairs: [
     showHa,
-    plan(['Let HA ignore it', '让 HA 忽略'], 'ha-edit', (context) => ({
+    plan('let-ha-ignore-it', 'ha-edit', (context) => ({
       sid: valueOf(context, 'sid'),
       state: 'ignored',
     })),

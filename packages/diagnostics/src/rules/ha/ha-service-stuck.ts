@@ -20,7 +20,7 @@ export const haServiceStuck = defineRule({
   fix: 'unstick-ha',
   repairs: [
     showHa,
-    plan(['Disable in HA', '在 HA 中禁用'], 'ha-edit', (context) =>
+    plan('disable-in-ha', 'ha-edit', (context) =>
       context.values['state'] === 'recovery' ? { sid: valueOf(context, 'sid'), state: 'disabled' } : null,
     ),
   ],

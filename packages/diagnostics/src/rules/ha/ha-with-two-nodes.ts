@@ -15,7 +15,7 @@ export const haWithTwoNodes = defineRule({
   needs: ['ha', 'quorum'],
   confirmSec: 300,
   fix: 'add-qdevice',
-  repairs: [form(['Add QDevice', '添加 QDevice'], 'qdevice-setup'), repairQuorum],
+  repairs: [form('add-qdevice', 'qdevice-setup'), repairQuorum],
   alsoRepairedBy: ['qdevice-remove', 'cluster-join'],
   learnMore: 'https://pve.proxmox.com/wiki/High_Availability#_requirements',
   check: ({ ha, quorum }) => {

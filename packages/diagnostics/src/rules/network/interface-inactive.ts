@@ -19,7 +19,7 @@ export const interfaceInactive = defineRule({
   lasting: false,
   fix: 'bring-interface-up',
   repairs: [
-    plan(['Bring up', '启用'], 'network-interface-up', (context) => ({
+    plan('bring-up', 'network-interface-up', (context) => ({
       node: context.node,
       name: valueOf(context, 'iface'),
     })),

@@ -14,8 +14,8 @@ export const networkChangesPending = defineRule({
   atOnce: true,
   fix: 'apply-network',
   repairs: [
-    plan(['Apply', '应用'], 'network-apply', ({ node }) => ({ node })),
-    plan(['Discard', '丢弃'], 'network-discard', ({ node }) => ({ node })),
+    plan('apply', 'network-apply', ({ node }) => ({ node })),
+    plan('discard', 'network-discard', ({ node }) => ({ node })),
   ],
   check: ({ nodes, nodeNetwork }) =>
     readingsOfOnlineNodes(nodeNetwork, nodes).flatMap(({ node, part }) => {

@@ -19,7 +19,7 @@ export const portWithoutLink = defineRule({
   needs: ['nodes', 'nodeNetwork', 'nodeLinks', 'guests', 'guestConfigs'],
   wants: ['nodeJournals'],
   fix: 'check-cable',
-  repairs: [page(['Show ports', '查看端口'], 'nodes/{{node}}/network')],
+  repairs: [page('show-ports', 'nodes/{{node}}/network')],
   alsoRepairedBy: ['network-edit', 'network-remove', 'network-apply', 'network-put-back'],
   whenAbsent({ subject, inputs }) {
     const [node = '', port] = subject.id.split('/')

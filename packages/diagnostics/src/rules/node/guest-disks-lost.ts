@@ -15,7 +15,7 @@ export const guestDisksLost = defineRule({
   fix: 'replace-lost-disks',
   repairs: [
     when(({ values }) => values['context'] === 'all', removeGuest),
-    page(['Open rebuild', '打开重建'], 'nodes/{{node}}/rebuild'),
+    page('open-rebuild', 'nodes/{{node}}/rebuild'),
   ],
   check: ({ installations }) =>
     installations.value.flatMap(({ node, lostDisks = [] }) =>

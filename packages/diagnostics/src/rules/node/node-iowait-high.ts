@@ -20,11 +20,7 @@ export const nodeIowaitHigh = defineRule({
   confirmSec: 600,
   impact: 'advice',
   fix: 'relieve-disks',
-  repairs: [
-    page(['Show task', '查看任务'], 'activity/{{copying}}'),
-    page(['Open guest', '打开客户机'], 'guests/{{busiest}}'),
-    showNodeLoad,
-  ],
+  repairs: [page('show-task', 'activity/{{copying}}'), page('open-guest', 'guests/{{busiest}}'), showNodeLoad],
   check: ({ nodeUsage, tasks, guestUsage }, { settings }) =>
     onlineNodesOf(nodeUsage).flatMap(({ name, ioWait }) => {
       const percent = ioWait === null ? null : ioWait * 100

@@ -13,7 +13,7 @@ export const nodeMaintenanceLong = defineRule({
   needs: ['nodes'],
   confirmSec: 24 * 3600,
   fix: 'end-maintenance',
-  repairs: [plan(['End maintenance', '结束维护'], 'node-maintenance', ({ node }) => ({ node, on: false }))],
+  repairs: [plan('end-maintenance', 'node-maintenance', ({ node }) => ({ node, on: false }))],
   check: ({ nodes }) =>
     nodes.value
       .filter((node) => node.maintenance && reachOf(node).isMember)

@@ -22,8 +22,8 @@ export const nodeReinstalled = defineRule({
   onlyInTests: 'it needs settings that were saved before',
   fix: 'rebuild-node',
   repairs: [
-    when(({ values }) => values['context'] === 'alone', page(['Connect again', '重新连接'], 'reinstalled')),
-    when(({ values }) => values['context'] !== 'alone', page(['Rebuild', '重建'], 'nodes/{{node}}/rebuild')),
+    when(({ values }) => values['context'] === 'alone', page('connect-again', 'reinstalled')),
+    when(({ values }) => values['context'] !== 'alone', page('rebuild', 'nodes/{{node}}/rebuild')),
   ],
   check: ({ installations, nodes, ...rest }, { passed }) =>
     installations.value.flatMap(({ node, reinstalledAt, isReadable, isMember }) => {

@@ -35,7 +35,7 @@ export const nodeStatisticsStalled = defineRule({
   confirmSec: 5,
   incident: 'begins',
   fix: 'find-dead-storage',
-  repairs: [startNamedService, page(['Show storages', '查看存储'], 'storage')],
+  repairs: [startNamedService, page('show-storages', 'storage')],
   alsoRepairedBy: ['storage-edit', 'storage-remove', 'settings-put-back'],
   check: ({ nodes, guests, storages, pvestatd, quorum }, { now, passed, settings }) =>
     nodes.value.flatMap(({ name, state, unknown, stalledSince }) => {

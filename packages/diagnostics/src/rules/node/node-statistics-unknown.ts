@@ -23,7 +23,7 @@ export const nodeStatisticsUnknown = defineRule({
   confirmSec: 30,
   incident: 'begins',
   fix: 'find-dead-storage',
-  repairs: [startNamedService, page(['Show storages', '查看存储'], 'storage')],
+  repairs: [startNamedService, page('show-storages', 'storage')],
   alsoRepairedBy: ['storage-edit', 'storage-remove', 'settings-put-back'],
   check: ({ nodes, guests, storages, pvestatd }) =>
     nodes.value

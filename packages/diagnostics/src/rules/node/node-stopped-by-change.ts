@@ -7,9 +7,7 @@ import { guestSubjectsOnNode, nodeSubject, storageSubjectsOnNode } from '../../h
 /** A node that begins to stop this soon after a run's call does so because of it. */
 const obeysWithinSec = 60
 
-const wake = plan(['Wake {{node}}', '唤醒 {{node}}'], 'node-wake', ({ node, values }) =>
-  values['context'] === 'by' ? { node } : null,
-)
+const wake = plan('wake-node', 'node-wake', ({ node, values }) => (values['context'] === 'by' ? { node } : null))
 
 /**
  * Reports a node that is being shut down in order, through Steward or otherwise. Its services stop one after another,

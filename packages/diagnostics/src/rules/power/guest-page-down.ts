@@ -11,7 +11,7 @@ import { pageEvidence, pageParams } from '../../helpers/web-pages.ts'
 /** The problem, and so its notification, waits this long for the diagnosis. */
 const diagnosisSec = 10
 
-const reboot = plan(['Reboot', '重启'], 'guest-power', ({ vmid }) => ({ vmid, action: 'reboot', awaitPage: true }))
+const reboot = plan('reboot', 'guest-power', ({ vmid }) => ({ vmid, action: 'reboot', awaitPage: true }))
 
 /** A web server answers so if the application behind it has stopped. */
 const rebootStoppedApplication = when(

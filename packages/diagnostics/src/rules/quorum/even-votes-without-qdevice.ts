@@ -15,7 +15,7 @@ export const evenVotesWithoutQdevice = defineRule({
   needs: ['quorum'],
   confirmSec: 300,
   fix: 'add-qdevice',
-  repairs: [form(['Add QDevice', '添加 QDevice'], 'qdevice-setup'), repairQuorum],
+  repairs: [form('add-qdevice', 'qdevice-setup'), repairQuorum],
   check: ({ quorum }) => {
     const { state, votes, qdevice } = quorum.value
     const sum = votes.reduce((total, vote) => total + vote.votes, 0)

@@ -14,7 +14,7 @@ export const qdeviceWithOddNodes = defineRule({
   causedBy: ['corosync'],
   needs: ['quorum'],
   fix: 'remove-qdevice',
-  repairs: [plan(['Remove QDevice', '移除 QDevice'], 'qdevice-remove', () => ({})), repairQuorum],
+  repairs: [plan('remove-qdevice', 'qdevice-remove', () => ({})), repairQuorum],
   alsoRepairedBy: ['qdevice-setup', 'cluster-join'],
   learnMore: 'https://pve.proxmox.com/wiki/Cluster_Manager#_corosync_external_vote_support',
   check: ({ quorum }) => {

@@ -13,7 +13,7 @@ export const twoNodesWithoutQdevice = defineRule({
   // The QDevice is read less often than the nodes.
   confirmSec: 300,
   fix: 'add-qdevice',
-  repairs: [form(['Add QDevice', '添加 QDevice'], 'qdevice-setup'), repairQuorum],
+  repairs: [form('add-qdevice', 'qdevice-setup'), repairQuorum],
   alsoRepairedBy: ['qdevice-remove', 'cluster-join'],
   learnMore: 'https://pve.proxmox.com/wiki/Cluster_Manager#_corosync_external_vote_support',
   check: ({ quorum }) => {

@@ -11,9 +11,7 @@ export const replicationDisabled = defineRule({
   needs: ['nodes', 'nodeReplication'],
   confirmSec: 3600,
   fix: 'repair-replication',
-  repairs: [
-    plan(['Enable job', '启用作业'], 'replication-edit', (context) => ({ id: valueOf(context, 'job'), enabled: true })),
-  ],
+  repairs: [plan('enable-job', 'replication-edit', (context) => ({ id: valueOf(context, 'job'), enabled: true }))],
   check: ({ nodes, nodeReplication }) =>
     replicationJobsOf(nodeReplication, nodes)
       .filter(({ job }) => Boolean(job.disable))

@@ -12,7 +12,7 @@ export const replicationTargetGone = defineRule({
   needs: ['nodes', 'nodeReplication'],
   confirmSec: 120,
   fix: 'remove-replication',
-  repairs: [plan(['Remove job', '删除作业'], 'replication-remove', (context) => ({ id: valueOf(context, 'job') }))],
+  repairs: [plan('remove-job', 'replication-remove', (context) => ({ id: valueOf(context, 'job') }))],
   alsoRepairedBy: ['replication-run', 'replication-edit'],
   check: ({ nodes, nodeReplication }) =>
     replicationJobsOf(nodeReplication, nodes)

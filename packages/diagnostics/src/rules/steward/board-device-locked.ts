@@ -18,7 +18,7 @@ export const boardDeviceLocked = defineRule({
   atOnce: true,
   onlyInTests: 'a simulated world has no household boards',
   fix: 'pair-device-again',
-  repairs: [page(['Open settings', '打开设置'], '/settings/boards')],
+  repairs: [page('open-settings', '/settings/boards')],
   check: ({ lockedDevices }) =>
     lockedDevices.value.map(({ id, name }) => ({
       subject: { kind: 'steward', id: `boards/${id}` },

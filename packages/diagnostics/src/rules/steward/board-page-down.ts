@@ -16,7 +16,7 @@ export const boardPageDown = defineRule({
   onlyInTests: 'a simulated world has no household boards',
   impact: 'outage',
   fix: 'check-tile-page',
-  repairs: [page(['Open settings', '打开设置'], '/settings/boards')],
+  repairs: [page('open-settings', '/settings/boards')],
   check: ({ tilePages }) =>
     tilePages.value
       .filter(({ check, isOff }) => check.state === 'down' && !isOff)

@@ -1,13 +1,12 @@
-import { toParams } from '@steward/causes'
 import { diagnoseGuest, page, when } from '@steward/causes/repairs'
+import { toParams } from '@steward/messages'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 import { isMissingInput } from '../../engine/rule-input.ts'
 import { explanationOf } from '../../helpers/guest-causes.ts'
 import { reportSubject } from '../../helpers/tile-reports.ts'
+import { phrase } from '../../messages/phrases.ts'
 
-const noCause = { en: 'no cause was found', 'zh-CN': '未发现原因' }
-const notChecked = { en: 'the cause could not be checked', 'zh-CN': '无法检查原因' }
 const slowPage = 'guests/{{vmid}}/diagnose?symptom=slow'
 
 /** The household notices what no check does, such as a film that stutters. */
@@ -27,12 +26,9 @@ export const boardTileReported = defineRule({
   fix: 'check-tile-report',
   repairs: [
     when(({ values: { context } }) => context !== 'slow', diagnoseGuest),
-    when(({ values: { context } }) => context === 'slow', page(['Diagnose', '诊断'], slowPage)),
-    when(
-      ({ values: { context } }) => context === 'slow',
-      page(['Diagnose that minute', '诊断当时的情况'], `${slowPage}&at={{reported}}`),
-    ),
-    when(({ vmid }) => vmid === undefined, page(['Open settings', '打开设置'], '/settings/boards')),
+    when(({ values: { context } }) => context === 'slow', page('diagnose', slowPage)),
+    when(({ values: { context } }) => context === 'slow', page('diagnose-that-minute', `${slowPage}&at={{reported}}`)),
+    when(({ vmid }) => vmid === undefined, page('open-settings', '/settings/boards')),
   ],
   check: ({ tileReports }) =>
     tileReports.value
@@ -46,7 +42,8 @@ export const boardTileReported = defineRule({
           device: deviceName,
           reported: at,
           ...(complaint === 'slow' && { context: 'slow' }),
-          ...(!cause && toParams('because', diagnosis === 'complete' ? noCause : notChecked)),
+          ...(!cause &&
+            toParams('because', phrase(diagnosis === 'complete' ? 'cause-not-found' : 'cause-not-checked'))),
         },
         evidence: [
           evidenceFrom({ ...tileReports, readAt: at }, 'report', complaint),

@@ -13,7 +13,7 @@ export const browserNotificationsExpired = defineRule({
   atOnce: true,
   onlyInTests: 'a simulated world has no notification targets',
   fix: 'allow-browser-again',
-  repairs: [page(['Open settings', '打开设置'], '/settings/notifications/{{part}}')],
+  repairs: [page('open-settings', '/settings/notifications/{{part}}')],
   check: ({ failingTargets }) =>
     failingTargets.value
       .filter(({ isExpired }) => isExpired)

@@ -18,7 +18,7 @@ export const guestRollbackTurnedOff = defineRule({
   pastEvent: 'expires',
   onlyInTests: 'only the data of an earlier release has it',
   fix: 'choose-automatic-rollback',
-  repairs: [page(['Open updates', '打开更新'], 'updates')],
+  repairs: [page('open-updates', 'updates')],
   whenAbsent: () => 'obsolete',
   check({ guestUpdates }, { passed }) {
     const times = guestUpdates.value.rollbacksWithdrawnAt ?? []

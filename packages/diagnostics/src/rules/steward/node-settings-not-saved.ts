@@ -16,7 +16,7 @@ export const nodeSettingsNotSaved = defineRule({
   needs: ['installations', 'nodes'],
   onlyInTests: 'a simulated world has no saved settings',
   fix: 'save-node-settings',
-  repairs: [page(['Show saved settings', '查看已保存的设置'], 'nodes/{{node}}/system')],
+  repairs: [page('show-saved-settings', 'nodes/{{node}}/system')],
   check: ({ installations, nodes }, { passed }) =>
     installations.value.flatMap(({ node, failure }) => {
       const isOnline = nodes.value.some((row) => row.name === node && reachOf(row).isMember)

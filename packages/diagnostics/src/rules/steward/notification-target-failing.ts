@@ -14,7 +14,7 @@ export const notificationTargetFailing = defineRule({
   atOnce: true,
   onlyInTests: 'a simulated world has no notification targets',
   fix: 'mend-notification-target',
-  repairs: [page(['Open settings', '打开设置'], '/settings/notifications/{{part}}')],
+  repairs: [page('open-settings', '/settings/notifications/{{part}}')],
   check: ({ failingTargets }, { settings }) =>
     failingTargets.value
       .filter(({ tries, isExpired }) => !isExpired && tries >= settings.failures)

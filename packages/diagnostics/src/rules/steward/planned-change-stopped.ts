@@ -1,4 +1,5 @@
 import { page } from '@steward/causes/repairs'
+import { toParams } from '@steward/messages'
 import { defineRule } from '../../engine/define-rule.ts'
 import { evidenceFrom } from '../../engine/evidence.ts'
 
@@ -16,14 +17,13 @@ export const plannedChangeStopped = defineRule({
   atOnce: true,
   onlyInTests: 'a simulated world has no changes of Steward',
   fix: 'continue-planned-change',
-  repairs: [page(['Open change', '打开操作'], 'runs/{{part}}')],
+  repairs: [page('open-change', 'runs/{{part}}')],
   check: ({ plannedChanges }) =>
     plannedChanges.value.map(({ id, state, title, share }) => ({
       subject: { kind: 'steward', id: `runs/${id}` },
       params: {
         id,
-        because: title.en,
-        'because.zh-CN': title['zh-CN'],
+        ...toParams('because', title),
         ...(context[state] && { context: context[state] }),
         ...(share && { ...share, context: 'share' }),
       },

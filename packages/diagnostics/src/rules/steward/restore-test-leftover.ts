@@ -14,7 +14,7 @@ export const restoreTestLeftover = defineRule({
   confirmSec: 90,
   onlyInTests: 'a simulated world has no restore tests of Steward',
   fix: 'remove-test-copy',
-  repairs: [page(['Show tests', '查看测试'], 'backups/tests')],
+  repairs: [page('show-tests', 'backups/tests')],
   check: ({ restoreTests }) =>
     restoreTests.value.leftovers.map((vmid) => ({
       subject: { kind: 'steward', id: `restore-tests/${vmid}` },

@@ -13,6 +13,6 @@ export const scheduleStopped = defineRule({
   atOnce: true,
   onlyInTests: 'a simulated world has no schedules of Steward',
   fix: 'fix-schedule',
-  repairs: [page(['Show schedules', '查看计划任务'], 'schedules')],
+  repairs: [page('show-schedules', 'schedules')],
   check: ({ schedules }) => scheduleFindings(schedules, 'stopped'),
 })

@@ -12,7 +12,7 @@ export const sshAccessUnfinished = defineRule({
   atOnce: true,
   onlyInTests: 'a simulated world has no SSH access',
   fix: 'finish-ssh-access',
-  repairs: [page(['Open SSH access', '打开 SSH 访问'], 'ssh-access')],
+  repairs: [page('open-ssh-access', 'ssh-access')],
   check: ({ unfinishedSetup }) =>
     Object.entries(unfinishedSetup.value.sshNodes)
       .filter(([action, nodes]) => action !== 'outdated' && nodes.length > 0)

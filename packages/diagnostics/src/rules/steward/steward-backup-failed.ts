@@ -14,7 +14,7 @@ export const stewardBackupFailed = defineRule({
   atOnce: true,
   onlyInTests: 'a simulated world has no backups of Steward',
   fix: 'fix-steward-backup',
-  repairs: [page(['Open settings', '打开设置'], '/settings/backup')],
+  repairs: [page('open-settings', '/settings/backup')],
   check: ({ ownData }) => {
     const { backupFailure } = ownData.value
     if (backupFailure === null) return []

@@ -13,7 +13,7 @@ export const stewardBackupOnNode = defineRule({
   atOnce: true,
   onlyInTests: 'Steward does not run on a simulated node',
   fix: 'copy-steward-backup',
-  repairs: [page(['Download a backup', '下载备份'], 'nodes/{{node}}/recovery')],
+  repairs: [page('download-backup', 'nodes/{{node}}/recovery')],
   check: ({ settingsCopy }) => {
     if (settingsCopy.value === null) return []
     const { node, state } = settingsCopy.value

@@ -12,7 +12,7 @@ export const stewardDataRolledBack = defineRule({
   atOnce: true,
   onlyInTests: 'a simulated world cannot roll back Steward',
   fix: 'review-steward-rollback',
-  repairs: [page(['Open settings', '打开设置'], '/settings/backup')],
+  repairs: [page('open-settings', '/settings/backup')],
   check: ({ ownData }) => {
     const { rolledBackAt } = ownData.value
     if (rolledBackAt === null) return []

@@ -12,7 +12,7 @@ export const stewardUpdateUnfinished = defineRule({
   atOnce: true,
   onlyInTests: 'a simulated world has no earlier release of Steward',
   fix: 'finish-steward-update',
-  repairs: [page(['Finish the update', '完成更新'], 'finish-update')],
+  repairs: [page('finish-update', 'finish-update')],
   check({ unfinishedSetup }) {
     const { updateTasks } = unfinishedSetup.value
     if (updateTasks.length === 0) return []

@@ -34,7 +34,7 @@ export const storageLateAtBoot = defineRule({
   onlyInTests: 'needs a reboot during which a storage returns',
   fix: 'delay-guest-starts',
   repairs: [
-    plan(['Add delay and start', '添加延迟并启动'], 'node-start-delay', (context) => ({
+    plan('add-delay-and-start', 'node-start-delay', (context) => ({
       node: context.node,
       vmids: valueOf(context, 'guests')?.split(', ').map(Number),
     })),

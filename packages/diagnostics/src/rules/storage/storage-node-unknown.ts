@@ -13,7 +13,7 @@ export const storageNodeUnknown = defineRule({
   fix: 'mend-storage-nodes',
   repairs: [
     // Without a remaining node there is no plan: an empty list would mean all nodes.
-    plan(['Remove from its nodes', '从节点列表中移除'], 'storage-edit', (context) => ({
+    plan('remove-from-its-nodes', 'storage-edit', (context) => ({
       storage: valueOf(context, 'storage'),
       nodes: valueOf(context, 'remaining')?.split(','),
     })),

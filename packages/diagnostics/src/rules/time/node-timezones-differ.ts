@@ -14,11 +14,11 @@ export const nodeTimezonesDiffer = defineRule({
   lasting: true,
   fix: 'set-timezone',
   repairs: [
-    plan(['Match time zone', '统一时区'], 'node-time-zone', (context) => ({
+    plan('match-time-zone', 'node-time-zone', (context) => ({
       node: valueOf(context, 'outlier'),
       timezone: valueOf(context, 'usual'),
     })),
-    page(['Choose time zone', '选择时区'], 'nodes/{{outlier}}/system', 'node-time-zone'),
+    page('choose-time-zone', 'nodes/{{outlier}}/system', 'node-time-zone'),
   ],
   check: ({ nodes, nodeTime }) => {
     const zones = readingsOfOnlineNodes(nodeTime, nodes).filter(({ part }) => part.value.timezone !== '')

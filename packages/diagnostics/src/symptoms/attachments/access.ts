@@ -25,17 +25,16 @@ import {
   type Outcome,
   type Strength,
 } from '../result.ts'
-import { fill, text } from '../text.ts'
+import { text, localize } from '../text.ts'
 import { accessTo, type AttachmentFacts, type UserAccess } from './facts.ts'
 import { grantAccess } from './repairs.ts'
 
 export function describeOwner({ uid, gid, mode }: FileInfo): LocalizedText {
   const bits = mode.toString(8).padStart(4, '0')
-  return text(`owner ${uid}:${gid}, mode ${bits}`, `所有者 ${uid}:${gid}，权限 ${bits}`)
+  return localize('owner-mode', { uid, gid, bits })
 }
 
-export const asUser = ({ user }: UserAccess): LocalizedText =>
-  text(`as ${userLabel(user)}`, `以 ${userLabel(user)} 身份`)
+export const asUser = ({ user }: UserAccess): LocalizedText => localize('as-user', { user: userLabel(user) })
 
 /** A test runs outside the service's sandbox, so its success says nothing about that. */
 export function withSandbox(passed: Outcome, path: string, access: UserAccess, facts: AttachmentFacts): Outcome {
@@ -49,7 +48,7 @@ export function withSandbox(passed: Outcome, path: string, access: UserAccess, f
     { repairs: repairsFor(guest, [openConsole]) },
   )
   return isService
-    ? { ...failed(text('not in its sandbox', '沙箱中不允许'), found), note: asUser(access) }
+    ? { ...failed(localize('not-in-its-sandbox'), found), note: asUser(access) }
     : { ...passed, causes: [...(passed.causes ?? []), found] }
 }
 
@@ -63,12 +62,7 @@ function denialCause(denial: Denial, attachment: Attachment | null, facts: Attac
   const isBound = attachment?.kind === 'directory'
   const idOutside = (type: 'u' | 'g', id: number) => (isBound ? containerIdOnNode(guest.config, type, id) : null) ?? id
   const values = {
-    denied: fill(
-      step === 'read'
-        ? ['{{user}} cannot read {{path}}', '{{user}} 无法读取 {{path}}']
-        : ['{{user}} can read {{path}}, but not write', '{{user}} 可以读取 {{path}}，但无法写入'],
-      { user: userLabel(user), path },
-    ),
+    denied: localize(step === 'read' ? 'cannot-read' : 'can-read-but-not-write', { user: userLabel(user), path }),
     path,
     error,
     source: attachment?.source ?? mount?.source ?? path,
@@ -84,9 +78,7 @@ function denialCause(denial: Denial, attachment: Attachment | null, facts: Attac
   ]
   const found = (id: Parameters<typeof cause>[0] & DenialId, repairs: Cause['repairs'] = []) =>
     cause(id, strength, values, { evidence, repairs })
-  const chooseAgain = isBound
-    ? openAttachWizard(['Set it up again', '重新设置'], guest.vmid, `replace=${attachment.key}`)
-    : []
+  const chooseAgain = isBound ? openAttachWizard('set-it-up-again', guest.vmid, `replace=${attachment.key}`) : []
   const type = mount?.type ?? ''
   if (/Read-only/.test(error) || (step === 'write' && mount?.isReadOnly)) return found('source-read-only')
   if (/No space|quota/.test(error)) return found('source-full')
@@ -132,7 +124,7 @@ function checkStep(
   if (step === 'write' && isSetReadOnly) {
     const setting = attachment ? settingOf(attachment) : 'ro'
     const found = cause('mount-read-only', 'setting', { path, setting }, { repairs: repairsFor(guest, [editHardware]) })
-    return { ...notInUse(text('read-only', '只读')), causes: [found] }
+    return { ...notInUse(localize('read-only')), causes: [found] }
   }
   const isAllowed = step === 'read' ? rights.canRead : rights.canWrite
   const error = test ? test[step] : isAllowed ? null : 'Permission denied'
@@ -142,7 +134,7 @@ function checkStep(
     const strength = test || (step === 'read' && attachment?.kind !== 'volume') ? 'certain' : 'aside'
     const found = denialCause({ ...access, path, step, error, strength }, attachment, facts)
     const shown = fileInfoOf(facts.node?.files[attachment?.source ?? '']) ?? file
-    return { ...failed(test ? text(error) : text('not allowed', '不允许'), found), note: shown && describeOwner(shown) }
+    return { ...failed(test ? text(error) : localize('not-allowed'), found), note: shown && describeOwner(shown) }
   }
   const passed = describeSuccess(step, { ...access, path }, attachment, facts)
   const isAffected = rights.sandbox?.state === (step === 'read' ? 'hidden' : 'read-only')
@@ -163,7 +155,7 @@ function describeSuccess(
     const { entries, closedEntries: count } = rights
     const isNotable = count > 0 && attachment?.kind !== 'volume'
     return {
-      ...ok(text(`${entries} ${entries === 1 ? 'entry' : 'entries'}`, `${entries} 项`), note),
+      ...ok(localize('entries', { entries }), note),
       causes: isNotable ? [cause('entries-closed', 'aside', { ...values, count, uid })] : [],
     }
   }
@@ -174,16 +166,14 @@ function describeSuccess(
     )
   if (!test && file?.freeBytes === 0)
     return failed(
-      text('full', '已满'),
+      localize('full'),
       denialCause({ ...access, path, step, error: 'No space', strength: 'certain' }, attachment, facts),
     )
-  const result = test
-    ? text('test file written and removed', '已写入并删除测试文件')
-    : text('allowed, not tried', '允许，未实际尝试')
+  const result = test ? localize('test-file-written-and-removed') : localize('allowed-not-tried')
   const count = attachment?.kind === 'volume' ? 0 : rights.unwritableDirectories
   if (count === 0) return ok(result, note)
   return {
-    ...ok(result, fill(['{{note}}, but not in all subdirectories', '{{note}}，但部分子目录不可写'], { note })),
+    ...ok(result, localize('not-in-all-subdirectories', { note })),
     causes: [cause('subdirectories-unwritable', 'aside', { ...values, count, uid })],
   }
 }

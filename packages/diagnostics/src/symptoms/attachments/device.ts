@@ -33,12 +33,12 @@ import {
   type Checks,
   type Outcome,
 } from '../result.ts'
-import { nameOf, text } from '../text.ts'
+import { nameOf, text, localize } from '../text.ts'
 import { asUser, describeOwner, withSandbox } from './access.ts'
 import { accessTo, type AttachmentFacts } from './facts.ts'
 import { grantAccess, rebootAffected, repairMissing } from './repairs.ts'
 
-const missing = text('missing', '不存在')
+const missing = localize('missing')
 
 const runningVmWith = (matches: (attachment: Attachment) => boolean, { guest, topology }: AttachmentFacts) =>
   topology.guests.find(
@@ -51,7 +51,7 @@ const runningVmWith = (matches: (attachment: Attachment) => boolean, { guest, to
 
 const taken = (attachment: Attachment, other: TopologyGuest, { guest }: AttachmentFacts): Outcome =>
   failed(
-    text('in another VM', '在另一台虚拟机中'),
+    localize('in-another-vm'),
     cause(
       'device-taken',
       'likely',
@@ -79,8 +79,8 @@ function checkOpening(path: string | undefined, attachment: Attachment | null, f
   if (error === undefined) return notChecked(note)
   // A service may open its serial port exclusively.
   if (error === null || (isAllowed && error.includes('busy'))) {
-    const tried = error ? text('in use', '使用中') : text('opened', '已打开')
-    return withSandbox(ok(test ? tried : text('allowed, not tried', '允许，未实际尝试'), note), path, access, facts)
+    const tried = error ? localize('in-use') : localize('opened')
+    return withSandbox(ok(test ? tried : localize('allowed-not-tried'), note), path, access, facts)
   }
   const values = { user: userLabel(user), path, number: file.number, owner: describeOwner(file) }
   const source = attachment && `${attachment.source}${path.slice(attachment.path?.length)}`
@@ -95,7 +95,7 @@ function checkOpening(path: string | undefined, attachment: Attachment | null, f
   }
   const denial = () => {
     if (!/denied|not permitted/.test(error)) {
-      const denied = text(`${values.user} cannot open ${path}`, `${values.user} 无法打开 ${path}`)
+      const denied = localize('cannot-open', { user: values.user, path })
       return cause('access-failed', 'certain', { denied, error }, { impact: 'device' })
     }
     const group = inside.groups.find(({ gid }) => gid === file.gid)?.name ?? file.gid
@@ -108,7 +108,7 @@ function checkOpening(path: string | undefined, attachment: Attachment | null, f
       more,
     )
   }
-  return { ...failed(test ? text(error) : text('not allowed', '不允许'), denial()), note: values.owner }
+  return { ...failed(test ? text(error) : localize('not-allowed'), denial()), note: values.owner }
 }
 
 const devicesIn = (directory: string, inside: GuestAttachments | undefined): string[] =>
@@ -153,7 +153,7 @@ export function checkContainerDevice(attachment: Attachment, facts: AttachmentFa
     { path },
     { evidence, repairs: rebootAffected(attachment, facts) },
   )
-  const addGpu = openAttachWizard(['Add the GPU', '添加 GPU'], guest.vmid, 'kind=pci')
+  const addGpu = openAttachWizard('add-gpu', guest.vmid, 'kind=pci')
   const causes =
     loss === 'missing'
       ? []
@@ -230,7 +230,7 @@ export function checkVmDevice(attachment: Attachment, facts: AttachmentFacts): C
     return failedOr(ids.length > 1 ? [twin] : [], ok(text(source)))
   }
   const noDriver = failed(
-    text('no driver', '没有驱动'),
+    localize('no-driver'),
     cause('device-without-driver', 'certain', { source }, { evidence, repairs: repairsFor(guest, [openConsole]) }),
   )
   const withinVm = () => {
@@ -248,9 +248,6 @@ export function checkVmDevice(attachment: Attachment, facts: AttachmentFacts): C
   return [
     ['node', onNode()],
     ['inside', withinVm()],
-    [
-      'open',
-      isWithoutFile ? notInUse(text('no device file', '没有设备文件')) : checkOpening(device?.files[0], null, facts),
-    ],
+    ['open', isWithoutFile ? notInUse(localize('no-device-file')) : checkOpening(device?.files[0], null, facts)],
   ]
 }

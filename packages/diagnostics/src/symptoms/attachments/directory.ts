@@ -26,17 +26,17 @@ import {
   type Checks,
   type Outcome,
 } from '../result.ts'
-import { text } from '../text.ts'
+import { text, localize } from '../text.ts'
 import { checkAccess } from './access.ts'
 import type { AttachmentFacts } from './facts.ts'
 import { rebootAffected, repairMissing } from './repairs.ts'
 
-const showStorage = page(['Show storage', '查看存储'], 'storage/{{node}}/{{storage}}')
-const addShare = (vmid: number, search: string) => openAttachWizard(['Add the share', '添加共享'], vmid, search)
+const showStorage = page('show-storage', 'storage/{{node}}/{{storage}}')
+const addShare = (vmid: number, search: string) => openAttachWizard('add-share', vmid, search)
 const protocolOf = (type: string): string => (isSmb(type) ? 'SMB' : isNfs(type) ? 'NFS' : type)
-const silent = text('no answer', '无响应')
-const broken = text('broken', '已失效')
-const unmounted = text('not mounted', '未挂载')
+const silent = localize('no-answer')
+const broken = localize('broken')
+const unmounted = localize('not-mounted')
 
 /** Null for a directory that is not on a share. */
 function checkShare(attachment: Attachment, facts: AttachmentFacts): Outcome | null {
@@ -62,10 +62,7 @@ function checkShare(attachment: Attachment, facts: AttachmentFacts): Outcome | n
   const isSilent = node?.files[source]?.type === 'hangs' && lossOf(attachment, guest.vmid, node) === 'silent'
   // The node's answer is newer than PVE's state of the storage.
   if (node ? !isMounted || (isSilent && state === 'failed') : state === 'failed')
-    return failed(
-      text('not available', '不可用'),
-      cause('share-offline', 'certain', { path, share, node: guest.node }, more),
-    )
+    return failed(localize('not-available'), cause('share-offline', 'certain', { path, share, node: guest.node }, more))
   if (isSilent) return failed(silent, cause('share-silent', 'certain', { path, share }, more))
   if (!node && state !== 'ok') return notChecked(text(share))
   return ok(
@@ -86,7 +83,7 @@ function hiddenMountCauses({ source, path, line }: Attachment, { guest, node, in
     .slice(0, 3)
     .map((values) => {
       const input = { vmid: guest.vmid, kind: 'directory', source: values.mount, path: values.inside } as const
-      const repairs = attachTo(['Add {{mount}}', '添加 {{mount}}'], input, values)
+      const repairs = attachTo('add-mount', input, values)
       return cause('nested-mount-hidden', 'aside', values, { repairs })
     })
 }
@@ -106,7 +103,7 @@ function checkNode(attachment: Attachment, facts: AttachmentFacts): Outcome {
   }
   if (loss === 'missing')
     return failed(
-      text('missing', '不存在'),
+      localize('missing'),
       cause('source-missing', 'certain', values, { evidence, repairs: repairMissing(attachment, facts) }),
     )
   if (node.files[source]?.type === 'stale') return failed(broken, cause('mount-stale', 'certain', values, { evidence }))
@@ -122,8 +119,8 @@ function checkNode(attachment: Attachment, facts: AttachmentFacts): Outcome {
       ...hiddenMountCauses(attachment, facts),
     ],
     ok(
-      isShare(mount?.type ?? '') ? text('mounted', '已挂载') : text(source),
-      free ? text(`${free} free`, `可用 ${free}`) : undefined,
+      isShare(mount?.type ?? '') ? localize('mounted') : text(source),
+      free ? localize('size-free', { free }) : undefined,
     ),
   )
 }
@@ -139,7 +136,7 @@ function checkInside(attachment: Attachment, facts: AttachmentFacts): Outcome {
   const evidence = [settingOf(attachment), ...(mount ? [`${path}: ${mount.type} ${mount.source}`] : [])]
   if (kind === 'directory' && isOutdated)
     return failed(
-      text('outdated', '已过时'),
+      localize('outdated'),
       cause('mount-outdated', 'certain', { path, source }, { evidence, repairs: rebootAffected(attachment, facts) }),
     )
   if (status === 'hangs')

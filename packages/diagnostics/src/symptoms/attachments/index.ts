@@ -1,5 +1,6 @@
 import { rebootGuests, testAttachment } from '@steward/causes/repairs'
 import type { Repair } from '@steward/contracts'
+import { inEachLanguage } from '@steward/messages'
 import { attachmentsOf, isShare, isSpareEntry, lossOf, settingOf, type Attachment } from '@steward/verdicts/attachments'
 import {
   cause,
@@ -11,8 +12,8 @@ import {
   type Checks,
   type Outcome,
 } from '../result.ts'
-import { text } from '../text.ts'
-import type { CheckId } from '../texts/index.ts'
+import { printable, localize } from '../text.ts'
+import type { CheckId } from '../impacts.ts'
 import { checkContainerDevice, checkVmDevice } from './device.ts'
 import { checkDirectory, checkOwnMount } from './directory.ts'
 import { accessTo, type AttachmentFacts } from './facts.ts'
@@ -20,7 +21,7 @@ import { accessTo, type AttachmentFacts } from './facts.ts'
 function checkPending(attachment: Attachment, { guest }: AttachmentFacts): Checks {
   const values = { thing: attachment.path ?? attachment.source, key: attachment.key }
   const more = { evidence: [settingOf(attachment)], repairs: rebootGuests([guest.vmid]) }
-  return [['inside', failed(text('pending', '待生效'), cause('attachment-pending', 'certain', values, more))]]
+  return [['inside', failed(localize('pending'), cause('attachment-pending', 'certain', values, more))]]
 }
 
 /** The path of one attachment, from where it is kept to the service's user. */
@@ -67,11 +68,13 @@ function mergePaths(paths: readonly Checks[]): Checks {
     const passed = outcomes.filter(({ state }) => state === 'ok')
     const [first] = outcomes
     if (!first) return []
-    const joined = (language: 'en' | 'zh-CN') => [...new Set(passed.map(({ result }) => result[language]))].join(', ')
+    const joined = inEachLanguage((locale) =>
+      printable([...new Set(passed.map(({ result }) => result[locale]))].join(', ')),
+    )
     const merged: Outcome = outcomes.some(({ state }) => state === 'not-checked')
       ? notChecked()
       : passed.length > 1
-        ? { ...first, state: 'ok', result: text(joined('en'), joined('zh-CN')), note: undefined }
+        ? { ...first, state: 'ok', result: joined, note: undefined }
         : (passed[0] ?? first)
     return [[id, merged] as const]
   })
@@ -86,7 +89,7 @@ export function checkAttachments(facts: AttachmentFacts): Checks {
     ...ownSharesOf(facts).map((share) => withoutConsequences(checkOwnMount(share, facts))),
   ]
   const [only, second] = paths
-  if (!only) return [['inside', notInUse(text('none configured', '未配置'))]]
+  if (!only) return [['inside', notInUse(localize('none-configured'))]]
   const causesOf = (path: Checks) => path.flatMap(([, { causes }]) => causes)
   const worst =
     paths.find((path) => causesOf(path).some(isExplanation)) ??

@@ -47,7 +47,7 @@ export const grantAccess = (
   { uid, gid }: GuestUser,
   { guest }: AttachmentFacts,
 ): Repair[] =>
-  attachTo(['Give it access', '授予访问权限'], {
+  attachTo('give-it-access', {
     vmid: guest.vmid,
     key,
     source,

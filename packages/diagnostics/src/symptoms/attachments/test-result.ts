@@ -1,8 +1,7 @@
 import type { AttachmentTestResult } from '@steward/contracts'
 import { attachmentsOf } from '@steward/verdicts/attachments'
 import { isExplanation, withoutConsequences, type Checks } from '../result.ts'
-import { text } from '../text.ts'
-import { checkLabels } from '../texts/index.ts'
+import { localize } from '../text.ts'
 import { hardwareOf } from './device.ts'
 import { checkOwnMount } from './directory.ts'
 import type { AttachmentFacts } from './facts.ts'
@@ -54,7 +53,7 @@ export function judgeAttachmentTest(target: TestTarget, facts: AttachmentFacts):
       : null,
     checks: checks.map(([id, { state, result, note = null }]) => ({
       id,
-      label: text(...checkLabels[id]),
+      label: localize(`check.${id}`),
       state: state === 'failed' && id !== fault?.id ? 'affected' : state,
       result,
       note,

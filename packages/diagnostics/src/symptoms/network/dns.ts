@@ -14,7 +14,7 @@ import {
   type Cause,
   type Outcome,
 } from '../result.ts'
-import { nameOf, text } from '../text.ts'
+import { nameOf, text, localize } from '../text.ts'
 import { isOwnPage, settingCauses, type NetworkFacts } from './observations.ts'
 import { nameserverRepairs } from './setting-faults.ts'
 
@@ -81,5 +81,5 @@ export function checkDns(facts: NetworkFacts): Outcome {
     )
   causes.push(...firstServerCauses(facts))
   const note = provider && !provider.isHidden ? nameOf(provider) : address ? text(address) : undefined
-  return failedOr(causes, dnsAnswers ? ok(text('answers', '有响应'), note) : notChecked(note))
+  return failedOr(causes, dnsAnswers ? ok(localize('answers'), note) : notChecked(note))
 }

@@ -23,7 +23,7 @@ import {
   type Cause,
   type Outcome,
 } from '../result.ts'
-import { text } from '../text.ts'
+import { text, localize } from '../text.ts'
 import { firewallCauses } from './firewall.ts'
 import { settingCauses, type NetworkFacts } from './observations.ts'
 import { segmentName } from './setting-faults.ts'
@@ -79,7 +79,7 @@ export function checkCard(facts: NetworkFacts): Outcome {
   )
   return failedOr(
     [...disconnected, ...driverCauses(facts), ...firewallCauses(facts)],
-    ok(text('connected', '已连接'), text(facts.card.key)),
+    ok(localize('connected'), text(facts.card.key)),
   )
 }
 
@@ -180,7 +180,7 @@ export function checkUplink(facts: NetworkFacts): Outcome {
       .filter(({ gateway }) => [bridge.cidr, bridge.cidr6].some((own) => own && isSameAddress(gateway, own)))
       .flatMap((ip) => forwardingCauses(facts, ip))
       .map((found) => ({ ...found, ...more }))
-    return failedOr(causes, notInUse(text('none', '无')))
+    return failedOr(causes, notInUse(localize('none')))
   }
   const ports = physicalCardsOf(bridge.iface, interfacesOf(facts))
   const hang = facts.problems?.find((problem) => isHangOf(problem, ports))
@@ -197,10 +197,7 @@ export function checkUplink(facts: NetworkFacts): Outcome {
   else if (!passesPackets && ports.every((port) => port.startsWith('wl')))
     causes.push(cause('uplink-wireless', 'likely', values, more))
   const speed = uplinkSpeedOf(facts, card)
-  const note = text(`${uplink.id} on ${guest.node}`, `${guest.node} 的 ${uplink.id}`)
+  const note = localize('uplink-on-node', { uplink: uplink.id, node: guest.node })
   const hasLink = uplink.state === 'ok' && (isFresh || passesPackets)
-  return failedOr(
-    causes,
-    hasLink ? ok(speed ? text(formatSpeed(speed)) : text('link up', '链路正常'), note) : notChecked(note),
-  )
+  return failedOr(causes, hasLink ? ok(speed ? text(formatSpeed(speed)) : localize('link-up'), note) : notChecked(note))
 }

@@ -14,7 +14,7 @@ import {
   type Cause,
   type Outcome,
 } from '../result.ts'
-import { nameOf, text } from '../text.ts'
+import { nameOf, text, localize } from '../text.ts'
 import { guestsOnSegment, hasFreshReport } from './link.ts'
 import { settingCauses, type NetworkFacts } from './observations.ts'
 import { editAddress, gatewayRepairs } from './setting-faults.ts'
@@ -50,7 +50,7 @@ function missingAddressCause(facts: NetworkFacts): Cause | null {
       { evidence, repairs: repairsFor(guest, [openConsole]) },
     )
   if (cidr) {
-    const actual = addresses.length > 0 ? addresses.join(', ') : text('no address', '无地址')
+    const actual = addresses.length > 0 ? addresses.join(', ') : localize('no-address')
     const canApply = guest.kind === 'lxc' || !['absent', 'disabled'].includes(inside?.cloudInit?.state ?? '')
     const more = { evidence, repairs: repairsFor(guest, canApply ? [rebootGuest, openConsole] : [openConsole]) }
     const strength = lacksAddress || facts.passesPackets === false ? 'certain' : 'aside'
@@ -104,7 +104,7 @@ export function checkAddress(facts: NetworkFacts): Outcome {
   ]
   const configured = card.ip[0].cidr ?? card.ip[1].cidr
   const known = addresses[0] ?? (facts.isReached ? guest.addresses[0] : undefined)
-  if (known) return failedOr(causes, ok(text(known), configured ? text('static', '静态') : undefined))
+  if (known) return failedOr(causes, ok(text(known), configured ? localize('static') : undefined))
   return failedOr(causes, notChecked(configured ? text(configured) : undefined))
 }
 
@@ -154,17 +154,17 @@ export function checkGateway(facts: NetworkFacts): Outcome {
     causes.push(cause('gateway-silent', 'certain', { gateway }, { evidence, repairs }))
   }
   const note = provider && !provider.isHidden ? nameOf(provider) : gateway ? text(gateway) : undefined
-  return failedOr(causes, gatewayAnswers ? ok(text('answers', '有响应'), note) : notChecked(note))
+  return failedOr(causes, gatewayAnswers ? ok(localize('answers'), note) : notChecked(note))
 }
 
 export function checkInternet({ inside, gatewayAnswers, dnsAnswers }: NetworkFacts): Outcome {
   if (!inside?.internet) return notChecked()
   const { target, result } = inside.internet
-  if (result === 'connected') return ok(text('connected', '已连接'), text(target))
+  if (result === 'connected') return ok(localize('connected'), text(target))
   const more = { evidence: [`${target}: ${result}`] }
   const found =
     result === 'name-not-found'
       ? dnsAnswers && cause('dns-no-result', 'likely', { host: target.replace(/:\d+$/, '') }, more)
       : gatewayAnswers && cause('internet-unreachable', 'likely', { target }, more)
-  return failedOr(found ? [found] : [], failed(text('unreachable', '不可达')))
+  return failedOr(found ? [found] : [], failed(localize('unreachable')))
 }

@@ -2,8 +2,8 @@ import type { LocalizedText, SlownessChart } from '@steward/contracts'
 import type { RrdPoint } from '@steward/pve-format'
 import type { Metrics, SymptomFacts } from '../facts.ts'
 import type { Cause } from '../result.ts'
-import { text } from '../text.ts'
-import type { CheckId } from '../texts/index.ts'
+import { localize } from '../text.ts'
+import type { CheckId } from '../impacts.ts'
 import { hasDiskCounters } from './disk.ts'
 import {
   coresUsedOf,
@@ -22,7 +22,6 @@ type Series = SlownessChart['series'][number]
 type Found = Pick<Cause, 'id' | 'source'> & { check: CheckId }
 
 const resources = ['memory', 'disk', 'cpu'] as const
-const names = { memory: ['memory', '内存'], disk: ['disk', '磁盘'], cpu: ['CPU', ' CPU'] } as const
 const hundredfold = (share: number | undefined) => (share === undefined ? undefined : share * 100)
 
 /** Without a cause, the chart shows the resource for which the guest has waited most. */
@@ -75,8 +74,8 @@ function usageOf(facts: SymptomFacts, resource: Resource): SlownessChart['usage'
     .toSorted((a, b) => (b.value ?? 0) - (a.value ?? 0))
     .slice(0, 5)
   return resource === 'cpu'
-    ? { label: text(`CPU on ${guest.node}`, `${guest.node} 的 CPU`), unit: 'percent', guests }
-    : { label: text(`Disk IO on ${guest.node}`, `${guest.node} 的磁盘 IO`), unit: 'bytes-per-second', guests }
+    ? { label: localize('cpu-on-node', { node: guest.node }), unit: 'percent', guests }
+    : { label: localize('disk-io-on-node', { node: guest.node }), unit: 'bytes-per-second', guests }
 }
 
 export function chartOf(facts: SymptomFacts, metrics: Metrics, found: Found | undefined): SlownessChart {
@@ -96,30 +95,27 @@ export function chartOf(facts: SymptomFacts, metrics: Metrics, found: Found | un
       values: times.map((time) => (byTime.get(time) === undefined ? null : Number(byTime.get(time)))),
     }
   }
-  const [en, zh] = names[resource]
   const waiting = metrics.guest.some((point) => pressureOf(point, resource) !== undefined)
-    ? series(text(`${guest.name} waits for ${en}`, `${guest.name} 等待${zh}`), 'percent', metrics.guest, (load) =>
+    ? series(localize(`guest-waits-for-${resource}`, { name: guest.name }), 'percent', metrics.guest, (load) =>
         pressureOf(load, resource),
       )
-    : series(text(`IO delay of ${guest.node}`, `${guest.node} 的 IO 延迟`), 'percent', metrics.node, ({ iowait }) =>
+    : series(localize('io-delay-of-node', { node: guest.node }), 'percent', metrics.node, ({ iowait }) =>
         hundredfold(iowait),
       )
   const { guest: owner, points } = metrics.neighbors.find(
     (other) => other.guest.vmid === found?.source && other.points.length > 0,
   ) ?? { guest, points: metrics.guest }
   const use = {
-    memory: () => series(text('memory used', '已用内存'), 'bytes', points, ({ mem }) => mem),
+    memory: () => series(localize('memory-used'), 'bytes', points, ({ mem }) => mem),
     disk: () =>
       series(
-        text(`disk IO of ${owner.name}`, `${owner.name} 的磁盘 IO`),
+        localize('disk-io-of-guest', { name: owner.name }),
         'bytes-per-second',
         hasDiskCounters(owner, topology) ? points : [],
         diskRateOf,
       ),
     cpu: () =>
-      series(text(`CPU use of ${owner.name}`, `${owner.name} 的 CPU 使用率`), 'percent', points, ({ cpu }) =>
-        hundredfold(cpu),
-      ),
+      series(localize('cpu-use-of-guest', { name: owner.name }), 'percent', points, ({ cpu }) => hundredfold(cpu)),
   }[resource]()
   return {
     timeframe: metrics.timeframe,

@@ -12,7 +12,7 @@ import {
   type Cause,
   type Outcome,
 } from '../result.ts'
-import { nameOf, percentOf, text } from '../text.ts'
+import { nameOf, percentOf, localize } from '../text.ts'
 import {
   coresUsedOf,
   loadLines,
@@ -39,7 +39,7 @@ function nodeCause(facts: SlowFacts): Cause | null {
   const running = ofGuests < cpu / 2 && findCopyingTask(facts)
   if (running) {
     const { type, ...more } = running
-    const task = type === 'vzdump' ? text('a backup', '备份') : text(`the task ${type}`, `任务 ${type} `)
+    const task = type === 'vzdump' ? localize('backup') : localize('task', { type })
     return cause('task-cpu-load', 'likely', { task, used: percentOf(cpu), waiting }, more)
   }
   if (!top || top.guest.isHidden || share < 0.4)
@@ -53,7 +53,7 @@ function nodeCause(facts: SlowFacts): Cause | null {
   const input = { vmid, limit: String(Math.max(0.5, Math.floor(share * threads) / 2)) }
   const limit: Repair = {
     kind: 'plan',
-    label: text(`Limit ${name}`, `限制 ${name}`),
+    label: localize('limit-guest', { name }),
     runbook: 'guest-cpu-limit',
     input,
   }
@@ -98,9 +98,6 @@ export function checkCpu(facts: SlowFacts): Outcome {
       { evidence: [`journal: ${new Date(hotAt * 1000).toISOString()}`] },
     )
   const causes = [heat, ownCause(facts) ?? nodeCause(facts)].flatMap((found) => found || [])
-  const use = text(
-    `${percentOf(cpu)} % of ${maxcpu} ${maxcpu === 1 ? 'core' : 'cores'}`,
-    `${maxcpu} 核的 ${percentOf(cpu)} %`,
-  )
-  return failedOr(causes, waitsFor(load, 'cpu') ? failed(text('waits for CPU', '在等待 CPU')) : ok(use))
+  const use = localize('share-of-cores', { percent: percentOf(cpu), cores: maxcpu ?? '?' })
+  return failedOr(causes, waitsFor(load, 'cpu') ? failed(localize('waits-for-cpu')) : ok(use))
 }

@@ -4,7 +4,7 @@ import { isDataDisk, isZfsStorage, parseDisks, type Disk, type StorageConfig } f
 import type { Topology, TopologyGuest } from '@steward/verdicts/dependencies'
 import { busyBytesPerSec, hasUncountedDisks } from '../../helpers/disk-load.ts'
 import { cause, diagnoseOther, failed, notChecked, ok, repairsFor, type Cause, type Outcome } from '../result.ts'
-import { formatRate, mib, nameOf, text } from '../text.ts'
+import { formatRate, mib, nameOf, localize } from '../text.ts'
 import {
   diskRateOf,
   driveLoadOf,
@@ -67,7 +67,7 @@ function neighborCause(
     other.kind === 'qemu' && disk && !other.isHidden
       ? limitDisk(other.vmid, other.name, disk.key, Math.ceil((rate / mib) * 0.035) * 10)
       : []
-  const values = { other: nameOf(other), waiting, rate: other.isHidden ? text('high', '较高') : formatRate(rate) }
+  const values = { other: nameOf(other), waiting, rate: other.isHidden ? localize('high') : formatRate(rate) }
   const strength = risesTogether && shared.length > 0 ? 'certain' : 'likely'
   return cause('neighbor-disk-load', strength, values, {
     repairs: [...limit, ...diagnoseOther(other)],
@@ -114,17 +114,17 @@ export function checkDisk(facts: SlowFacts): Outcome {
   const hasPressure = pressure === undefined ? (delay ?? 0) >= 0.1 : waitsFor(load, 'disk')
   const percent = Math.round(pressure ?? (delay ?? 0) * 100)
   const waiting = slowest
-    ? text(`${slowest.ms} ms per request`, `每个请求 ${slowest.ms} ms`)
+    ? localize('ms-per-request', { ms: slowest.ms })
     : pressure === undefined
-      ? text(`IO delay ${percent} %`, `IO 延迟 ${percent} %`)
-      : text(`${percent} % of the time`, `${percent} % 的时间`)
+      ? localize('io-delay', { percent })
+      : localize('share-of-time', { percent })
   if (!slowest && pressure === undefined && delay === undefined) return notChecked(notMeasured)
   const limitMs = hasPressure ? slowSsdMs : slowMs
   // Samples of one load differ this much, so a value just below the limit must not pass for a repair's success.
   if (slowest && slowest.ms < limitMs && slowest.ms >= limitMs / 2) return notChecked(waiting)
   if (slowest ? slowest.ms < limitMs : !hasPressure)
-    return ok(slowest || pressure === undefined ? waiting : text(`waits ${percent} %`, `等待 ${percent} %`))
-  if (!slowest && guest.kind === 'qemu' && rate === 0) return ok(text('idle', '空闲'))
+    return ok(slowest || pressure === undefined ? waiting : localize('waits-percent', { percent }))
+  if (!slowest && guest.kind === 'qemu' && rate === 0) return ok(localize('idle'))
   const repairs = repairsFor(guest, [moveDisk, openConsole])
   const found =
     taskCause(facts, waiting) ??
@@ -135,7 +135,7 @@ export function checkDisk(facts: SlowFacts): Outcome {
       : slowest &&
         knowsNeighbors(facts) &&
         cause('storage-slow', 'likely', { storage: slowest.storage, waiting }, { repairs }))
-  const result = slowest || pressure === undefined ? waiting : text(`waits ${percent} %`, `等待 ${percent} %`)
+  const result = slowest || pressure === undefined ? waiting : localize('waits-percent', { percent })
   if (!found) return guest.kind === 'qemu' && !slowest ? notChecked(result) : failed(result)
   return failed(result, {
     ...found,

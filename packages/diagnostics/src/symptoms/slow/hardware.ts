@@ -15,7 +15,7 @@ import {
   type Cause,
   type Outcome,
 } from '../result.ts'
-import { percentOf, text } from '../text.ts'
+import { percentOf, text, localize } from '../text.ts'
 import { storagesOf } from './disk.ts'
 import { saturated, type Load, type SlowFacts } from './load.ts'
 
@@ -25,7 +25,7 @@ export function checkLink(facts: SlowFacts): Outcome {
   const { guest, load, nodeLoad, topology } = facts
   const card = mainCardOf(addressedCardsOf(guest.config))
   const mbit = card && uplinkSpeedOf(facts, card)
-  if (!card || !mbit) return notChecked(text('link speed not known', '链路速率未知'))
+  if (!card || !mbit) return notChecked(localize('link-speed-not-known'))
   const speed = formatSpeed(mbit)
   // Traffic between guests of one node does not use the link, and the node's figure adds up all its cards.
   const share = (trafficOf(nodeLoad) * 8) / (mbit * 1e6)
@@ -38,14 +38,14 @@ export function checkLink(facts: SlowFacts): Outcome {
       ? [cause('link-slow', isFull ? 'likely' : 'hint', values, { evidence: [`Speed: ${speed}`] })]
       : []
   if (nodeLoad['netin'] === undefined) return failedOr(causes, notChecked(text(speed)))
-  return failedOr(causes, ok(text(`${percentOf(share)} % of ${speed}`, `${speed} 的 ${percentOf(share)} %`)))
+  return failedOr(causes, ok(localize('share-of-speed', { percent: percentOf(share), speed })))
 }
 
 /** No measurement shows what these cost, so they come after all that does. */
 export function checkSettings(facts: SlowFacts): Outcome {
   const { guest, nodeCpu } = facts
   const { vmid, config } = guest
-  if (guest.kind === 'lxc') return notInUse(text('container', '容器'))
+  if (guest.kind === 'lxc') return notInUse(localize('container'))
   const causes: Cause[] = []
   const type = cpuTypeOf(facts)
   const ofCpu = { evidence: [`cpu: ${type}`], repairs: genericCpuRepairs(facts, true) }

@@ -1,7 +1,7 @@
 import { removeCpuLimit, removeDiskLimits, removeRateLimit } from '@steward/causes/repairs'
 import { isDataDisk, parseDisks, parseNetworks, type Disk } from '@steward/pve-format'
 import { cause, failedOr, isExplanation, ok, settingLines, type Cause, type Outcome } from '../result.ts'
-import { formatRate, mib, text } from '../text.ts'
+import { formatRate, mib, localize } from '../text.ts'
 import { coresUsedOf, driveLoadOf, notMeasured, saturated, waitsFor, type SlowFacts } from './load.ts'
 
 /** Use far above a limit means that the limit is newer than the measurement. */
@@ -73,9 +73,9 @@ const limitCauses = (facts: SlowFacts): Cause[] => [
 export function checkLimits(facts: SlowFacts): Outcome {
   const { guest, formerConfigs } = facts
   const lines = settingLines(guest, ...Object.keys(guest.config))
-  const remedy = text('This setting has been changed since.', '此设置之后已被更改。')
+  const remedy = localize('changed-since')
   const former = formerConfigs
     ?.flatMap((config) => limitCauses({ ...facts, guest: { ...guest, config } }).filter(isExplanation))
     .map((found) => (lines.includes(found.evidence[0] ?? '') ? found : { ...found, remedy, repairs: [] }))
-  return failedOr(former ?? limitCauses(facts), ok(text('none set', '未设置')))
+  return failedOr(former ?? limitCauses(facts), ok(localize('none-set')))
 }

@@ -1,7 +1,7 @@
 import type { GuestRow, LocalizedText } from '@steward/contracts'
 import { formatDisplaySize, type RrdPoint } from '@steward/pve-format'
 import type { NeighborMetrics, SymptomFacts } from '../facts.ts'
-import { text } from '../text.ts'
+import { text, localize } from '../text.ts'
 
 /** Values by their names in PVE's charts. */
 export type Load = Readonly<Record<string, number | undefined>>
@@ -26,7 +26,7 @@ export const diskRateOf = ({ diskread, diskwrite }: Load): number | undefined =>
 export const coresUsedOf = ({ cpu, maxcpu }: Load): number | undefined =>
   cpu === undefined || maxcpu === undefined ? undefined : cpu * maxcpu
 
-export const notMeasured = text('not measured', '未测量')
+export const notMeasured = localize('not-measured')
 export const percentText = (percent: number | undefined): LocalizedText =>
   percent === undefined ? notMeasured : text(`${Math.round(percent)} %`)
 

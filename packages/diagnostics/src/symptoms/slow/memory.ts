@@ -3,7 +3,7 @@ import type { Repair } from '@steward/contracts'
 import { configuredMemoryMib, formatDisplaySize } from '@steward/pve-format'
 import type { SymptomFacts } from '../facts.ts'
 import { cause, failed, failedOr, notChecked, ok, repairsFor, type Cause, type Outcome } from '../result.ts'
-import { formatRate, mib, percentOf, text } from '../text.ts'
+import { formatRate, mib, percentOf, localize } from '../text.ts'
 import { loadLines, percentText, pressureOf, waitsFor, type SlowFacts } from './load.ts'
 
 /** Twice the memory that it had, unless it has got that since. A container takes it while it runs. */
@@ -92,19 +92,19 @@ function vmCause(facts: SlowFacts): Cause | null {
 function describeUse(facts: SlowFacts): Outcome {
   const { guest, load, inside } = facts
   const { mem, maxmem } = load
-  if (waitsFor(load, 'memory')) return failed(text('waits for memory', '在等待内存'))
+  if (waitsFor(load, 'memory')) return failed(localize('waits-for-memory'))
   // Without a balloon driver PVE reports QEMU's whole process, which can be larger than the VM.
   if (!mem || !maxmem || (mem > maxmem && !inside?.memory)) return notChecked()
   const used = Math.min(100, percentOf(mem / maxmem))
   // PVE keeps no history of swapping or of the balloon, and copying files looks the same.
   if (guest.kind === 'qemu' && facts.at !== undefined && Math.min(load['diskread'] ?? 0, load['diskwrite'] ?? 0) >= mib)
-    return (used < 85 ? notChecked : failed)(text(`${used} % used, perhaps swapping`, `已用 ${used} %，可能在使用交换`))
-  if (guest.kind === 'lxc' || used < 85) return ok(text(`${used} % used`, `已用 ${used} %`))
-  const withCache = text(`${used} % used, including cache`, `已用 ${used} %，含缓存`)
+    return (used < 85 ? notChecked : failed)(localize('percent-used-perhaps-swapping', { used }))
+  if (guest.kind === 'lxc' || used < 85) return ok(localize('percent-used', { used }))
+  const withCache = localize('percent-used-with-cache', { used })
   if (!inside?.memory)
-    return swapRateOf(facts) === undefined ? notChecked(withCache) : ok(text('no swapping', '未使用交换'), withCache)
+    return swapRateOf(facts) === undefined ? notChecked(withCache) : ok(localize('no-swapping'), withCache)
   const available = formatDisplaySize(inside.memory.availableBytes)
-  return ok(text(`${available} available`, `可用 ${available}`), withCache)
+  return ok(localize('size-available', { available }), withCache)
 }
 
 export function checkMemory(facts: SlowFacts): Outcome {

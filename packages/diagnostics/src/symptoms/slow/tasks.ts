@@ -13,6 +13,6 @@ export function findCopyingTask(facts: SlowFacts): ({ type: string } & Pick<Caus
   )
   if (!task) return null
   const [job, second] = task.type === 'vzdump' ? backupJobs : []
-  const show = repairsFor(guest, [page(['Show tasks', '查看任务'], 'activity')])
+  const show = repairsFor(guest, [page('show-tasks', 'activity')])
   return { type: task.type, evidence: [task.id], repairs: job && !second ? [...limitBackupJob(job), ...show] : show }
 }

@@ -1,5 +1,5 @@
-import { toParams } from '@steward/causes'
 import type { PlannedGuest, RunCheck } from '@steward/contracts'
+import { toParams } from '@steward/messages'
 import type { ConfigValues } from '@steward/pve-format'
 import { addressedCardsOf, type NetworkFault } from '@steward/verdicts/dependencies'
 import { warn } from '../../define-runbook.ts'

@@ -11,13 +11,14 @@ import {
   type Verdict,
 } from '@steward/verdicts/firewall'
 import { block, listChecks, ok, warn } from '../../define-runbook.ts'
+import { firewallPhrase as phrase } from '../../messages/firewall-phrases.ts'
 import type { PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import { listNames } from '../list-names.ts'
 import { offerRule } from './offer-rule.ts'
 import { readNftablesVersions, readScopes, type ClusterFirewall } from './read-model.ts'
 import { readRequiredConnections, type Purpose, type RequiredConnection } from './required-connections.ts'
-import { describeScopeIn, describeVerdict, phrase, sayWith } from './wording.ts'
+import { describeScopeIn, describeVerdict, sayWith } from './wording.ts'
 
 /** Without one of these, the change could not be undone from here. */
 const essential: ReadonlySet<Purpose> = new Set(['corosync', 'steward', 'browser', 'console', 'nodes'])

@@ -1,48 +1,30 @@
+import { toParams, type LocalizedText, type TextValue } from '@steward/messages'
 import { findGuest, parseScope, type FirewallEntry, type FirewallModel, type Verdict } from '@steward/verdicts/firewall'
-import { firewallPhrases as english } from '../../messages/en/firewall-phrases.ts'
-import { firewallPhrases as chinese } from '../../messages/zh-CN/firewall-phrases.ts'
+import { firewallPhrase as phrase } from '../../messages/firewall-phrases.ts'
 import { say, type Message, type RunMessageKey } from '../../say.ts'
 
-/** A part of a sentence in both languages. */
-export type Phrase = { en: string; 'zh-CN': string }
-type Values = Readonly<Record<string, string | number | Phrase>>
-
-export function phrase(key: keyof typeof english, values: Values = {}): Phrase {
-  const fill = (template: string, locale: keyof Phrase) =>
-    template.replaceAll(/\{\{(\w+)\}\}/g, (_, name: string) => {
-      const value = values[name] ?? ''
-      return typeof value === 'object' ? value[locale] : String(value)
-    })
-  // The spaces around a value are only for one in Latin letters.
-  const inChinese = fill(chinese[key], 'zh-CN').replaceAll(/(?<=\p{Script=Han}) (?=\p{Script=Han})/gu, '')
-  return { en: fill(english[key], 'en'), 'zh-CN': inChinese }
-}
+type Values = Readonly<Record<string, TextValue>>
 
 export const sayWith = <Key extends RunMessageKey>(key: Key, values: Values): Message<Key> =>
   say(
     key,
     Object.fromEntries(
       Object.entries(values).flatMap(([name, value]) =>
-        typeof value === 'object'
-          ? [
-              [name, value.en],
-              [`${name}.zh-CN`, value['zh-CN']],
-            ]
-          : [[name, value]],
+        typeof value === 'object' ? Object.entries(toParams(name, value)) : [[name, value]],
       ),
     ),
   )
 
-export function describeScope(scope: string, name?: string): Phrase {
+export function describeScope(scope: string, name?: string): LocalizedText {
   const { level, id } = parseScope(scope)
   return phrase(`scope-${level}`, { name: name || id })
 }
 
-export const describeScopeIn = (model: FirewallModel, scope: string): Phrase =>
+export const describeScopeIn = (model: FirewallModel, scope: string): LocalizedText =>
   describeScope(scope, findGuest(model, scope)?.name)
 
 /** Why a connection gets its answer, such as "rule 2 of guest web drops it". */
-export function describeVerdict(model: FirewallModel, { answer, by, action, direction }: Verdict): Phrase {
+export function describeVerdict(model: FirewallModel, { answer, by, action, direction }: Verdict): LocalizedText {
   const scope = describeScopeIn(model, by.scope)
   const effect = phrase(
     answer === 'unknown' ? 'may-decide' : action === 'ACCEPT' ? 'allows' : action === 'REJECT' ? 'rejects' : 'drops',
@@ -51,7 +33,16 @@ export function describeVerdict(model: FirewallModel, { answer, by, action, dire
   return phrase(by.kind === 'policy' ? `by-policy-${direction}` : `by-${by.kind}`, { scope, effect })
 }
 
-export function describeRule({ type, action = '', macro, proto, dport, source, dest, ...rule }: FirewallEntry): Phrase {
+export function describeRule({
+  type,
+  action = '',
+  macro,
+  proto,
+  dport,
+  source,
+  dest,
+  ...rule
+}: FirewallEntry): LocalizedText {
   if (type === 'group') return phrase('rule-group', { name: action })
   const ports = rule.sport ? `${rule.sport} → ${dport ?? '*'}` : (dport ?? rule['icmp-type'] ?? '')
   return phrase(type === 'in' && !dest ? 'rule-in' : type === 'out' && !source ? 'rule-out' : 'rule-both', {

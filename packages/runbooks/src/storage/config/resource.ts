@@ -7,7 +7,7 @@ import { say } from '../../say.ts'
 export const storageResource = defineResource({
   kind: 'storage',
   source: 'pve-storage: src/PVE/API2/Storage/Config.pm, with the hooks of each plugin',
-  noun: { en: 'storage', plural: 'storages', 'zh-CN': '存储' },
+  noun: 'storage',
   path: '/storage',
   entryPath: '/storage/{storage}',
   idKey: 'storage',

@@ -1,6 +1,6 @@
 import { traitsOf, runbookIds } from '@steward/contracts'
 import { hasRunEnded, type RunRecord } from '@steward/runbooks'
-import { translatorFor } from '../../../health/problems/catalogues.ts'
+import { writeInEachLanguage } from '../../../health/problems/catalogues.ts'
 import { unixSeconds, type Clock } from '../../../runtime/clock.ts'
 import { createStableInputs } from '../stable-inputs.ts'
 import { previewRunOf } from './next-run.ts'
@@ -24,16 +24,8 @@ const endingAccess = runbookIds.filter((id) => traitsOf(id).endsAccess)
 const waitsForUser = new Set<RunRecord['pausedFor']>(['person', 'confirmation', 'sign-in', 'root-sign-in'])
 const failures = new Set<RunRecord['state']>(['failed', 'partly'])
 
-async function titleOf({
-  plan: {
-    title: { key, params },
-  },
-}: StoredRun) {
-  return {
-    en: await translatorFor('en')('runs', key, params),
-    'zh-CN': await translatorFor('zh-CN')('runs', key, params),
-  }
-}
+const titleOf = ({ plan: { title } }: StoredRun) =>
+  writeInEachLanguage(({ translate }) => translate('runs', title.key, title.params))
 
 export function createScheduleProblems(
   clock: Clock,

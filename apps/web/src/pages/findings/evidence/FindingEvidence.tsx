@@ -3,7 +3,7 @@ import { useState } from 'react'
 import { useNow } from '../../../api/index.ts'
 import { useCluster } from '../../../cluster/index.ts'
 import { formatClock, formatDateTime } from '../../../format/index.ts'
-import { evidenceInChinese, loadHelpStrings, useLocale } from '../../../messages/index.ts'
+import { evidenceLabels, loadHelpStrings, useLocale } from '../../../messages/index.ts'
 import { Button, CheckField, KeyValues, UntrustedText, saveAs } from '../../../ui/index.ts'
 import { evidenceAsJson, evidenceAsText } from './evidence-export.ts'
 
@@ -21,7 +21,7 @@ export function FindingEvidence({ row }: { row: FindingRow }) {
       <div className="mt-1 mb-3">
         <KeyValues
           rows={row.evidence.map(({ what, value, call, readAt }) => ({
-            label: locale === 'zh-CN' ? evidenceInChinese(what) : what,
+            label: evidenceLabels[locale](what),
             value: (
               <>
                 <UntrustedText

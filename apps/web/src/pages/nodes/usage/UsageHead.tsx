@@ -1,3 +1,4 @@
+import { languages } from '@steward/messages'
 import { serverNow } from '../../../api/index.ts'
 import { daysBetween, formatClock, formatDateTime } from '../../../format/index.ts'
 import { useLocale } from '../../../messages/index.ts'
@@ -24,7 +25,7 @@ export function UsageHead({ usage, nameOf }: { usage: NodeUsage; nameOf: (vmid: 
     const first = point && guests.data && sharesAt(guests.data, metric, point.time)?.[0]
     return first ? [{ id: first.id, what: t(`node:metric-${metric}`) }] : []
   })
-  const list = locale === 'en' ? new Intl.ListFormat('en-GB') : new Intl.ListFormat(locale, { style: 'narrow' })
+  const list = new Intl.ListFormat(languages[locale].intlLocale, { style: languages[locale].listStyle })
   const clauses = [...Map.groupBy(leaders, ({ id }) => id)].map(([id, metrics], index) =>
     t(index === 0 ? 'node:usedMost' : 'node:usedMostToo', {
       name: nameOf(id),

@@ -1,4 +1,5 @@
 import type { CreatedGuest, GuestAccess, GuestRow } from '@steward/contracts'
+import { languages } from '@steward/messages'
 import { localeOf, type T } from '../../../messages/index.ts'
 import { sanitizeInlineName } from '../../../ui/index.ts'
 
@@ -38,6 +39,6 @@ export function namesOf(things: readonly { name: string }[], t: T): { names: str
   const count = things.length
   const shown = things.slice(0, count > namedUpTo ? 2 : count).map(({ name }) => sanitizeInlineName(name, 63))
   const last = count > namedUpTo ? t('run:othersCount', { count: count - 2 }) : (shown.pop() ?? '')
-  const first = shown.join(localeOf(t) === 'zh-CN' ? '、' : ', ')
+  const first = shown.join(languages[localeOf(t)].listSeparator)
   return { names: first === '' ? last : t('run:listAnd', { first, last }), count }
 }

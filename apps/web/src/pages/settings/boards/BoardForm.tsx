@@ -1,4 +1,5 @@
 import type { Board, BoardTile } from '@steward/contracts'
+import { chooseLocale, languages, locales } from '@steward/messages'
 import { useNavigate, useSearch } from '@tanstack/react-router'
 import { type FormEvent, useState } from 'react'
 import { api, invalidate, apiQuery, queryClient, useSubmit } from '../../../api/index.ts'
@@ -199,10 +200,13 @@ function OwnFields({ board, onChange, pin, onPin }: OwnFieldsProps) {
       <SelectField
         label={t('boards:language')}
         value={board.locale}
-        onChange={({ target: { value } }) => onChange({ locale: value === 'zh-CN' ? 'zh-CN' : 'en' })}
+        onChange={({ target: { value } }) => onChange({ locale: chooseLocale([value]) })}
       >
-        <option value="en">English</option>
-        <option value="zh-CN">简体中文</option>
+        {locales.map((value) => (
+          <option key={value} value={value}>
+            {languages[value].name}
+          </option>
+        ))}
       </SelectField>
       {pin !== null && (
         <TextField

@@ -1,6 +1,6 @@
 import type { BoardPreview, BoardTile, TileSubject } from '@steward/contracts'
 import { Link, type LinkOptions } from '@tanstack/react-router'
-import { boardStringsFor } from '../../../board/index.ts'
+import { boardTranslator } from '../../../board/index.ts'
 import { useLocale } from '../../../messages/index.ts'
 import { paths } from '../../../routes/index.ts'
 import { sanitizeInlineName, StatusLabel } from '../../../ui/index.ts'
@@ -49,7 +49,7 @@ export function TileStatus({ tile: { id, watches }, choices, preview }: Props) {
   return (
     <div className="flex flex-wrap items-baseline gap-x-3 text-sm wrap-anywhere max-md:order-last max-md:col-span-3 max-md:col-start-2 md:grid md:grid-cols-[minmax(0,4fr)_8rem_minmax(0,5fr)]">
       <span className="text-ink-2">{watches.map(nameOf).join(t('comma'))}</span>
-      <span>{state && <StatusLabel {...appearances[state]}>{boardStringsFor(locale)[state]}</StatusLabel>}</span>
+      <span>{state && <StatusLabel {...appearances[state]}>{boardTranslator(locale)(state)}</StatusLabel>}</span>
       <span>
         {page ? (
           <Link {...page} className="link tap">

@@ -1,4 +1,5 @@
 import type { TargetSettings } from '@steward/contracts'
+import { chooseLocale, languages, locales } from '@steward/messages'
 import { useT } from '../../../messages/index.ts'
 import { CheckField, SelectField, TextField } from '../../../ui/index.ts'
 import { ProblemFilterFields } from './ProblemFilterFields.tsx'
@@ -70,10 +71,13 @@ export function DeliveryFields({
       <SelectField
         label={t('notifications:language')}
         value={locale}
-        onChange={({ target: { value } }) => onChange({ locale: value === 'zh-CN' ? 'zh-CN' : 'en' })}
+        onChange={({ target: { value } }) => onChange({ locale: chooseLocale([value]) })}
       >
-        <option value="en">English</option>
-        <option value="zh-CN">简体中文</option>
+        {locales.map((value) => (
+          <option key={value} value={value}>
+            {languages[value].name}
+          </option>
+        ))}
       </SelectField>
     </>
   )

@@ -5,14 +5,10 @@ import {
   type TargetSettings,
   type TargetField,
 } from '@steward/contracts'
-import { type T, useT } from '../../../messages/index.ts'
+import { useT } from '../../../messages/index.ts'
 import { CheckField, SelectField, TextField } from '../../../ui/index.ts'
 import { PushFields } from './PushFields.tsx'
 import { targetFieldsOf, targetFieldValue } from './target-choices.ts'
-
-/** The label of a field or choice of `targetFields`. A test checks that each exists. */
-// oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the keys are made from data that `t` cannot list
-const sayer = (t: T) => t as unknown as (key: string) => string
 
 type Secrets = Readonly<Record<string, string>>
 type Props = {
@@ -91,7 +87,8 @@ type ServiceFieldProps = { field: TargetField; isKept: boolean; value: string; o
 
 function ServiceField({ field: { name, secret, optional, choices }, isKept, value, onValue }: ServiceFieldProps) {
   const t = useT()
-  const say = sayer(t)
+  // The IDs are made from `targetFields`. A test checks that each exists.
+  const say = t.byId
   const label = say(`notifications:field-${name}`)
   if (choices)
     return (

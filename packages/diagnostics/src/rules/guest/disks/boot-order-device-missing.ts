@@ -21,7 +21,7 @@ export const bootOrderDeviceMissing = defineRule({
   needs: ['guests', 'guestConfigs'],
   templates: 'too',
   fix: 'mend-boot-order',
-  repairs: [plan(['Fix', '修复'], 'guest-boot-order', ({ vmid }) => ({ vmid }))],
+  repairs: [plan('fix', 'guest-boot-order', ({ vmid }) => ({ vmid }))],
   check: (facts) =>
     gone(facts).map(({ item, held: { missing, boots } }) =>
       guestMatch(item, ['boot', ...missing], {

@@ -22,7 +22,7 @@ export const bootOrderWithoutDisk = defineRule({
   needs: ['guests', 'guestConfigs'],
   templates: 'too',
   fix: 'mend-boot-order',
-  repairs: [plan(['Fix', '修复'], 'guest-boot-order', ({ vmid }) => ({ vmid }))],
+  repairs: [plan('fix', 'guest-boot-order', ({ vmid }) => ({ vmid }))],
   check: (facts) =>
     disksPassedOver(facts).map(({ item, held: keys }) =>
       guestMatch(item, ['boot', ...keys], { params: { disks: joinSorted(keys) } }),

@@ -18,10 +18,7 @@ export const efiDiskMissing = defineRule({
   impact: 'advice',
   fix: 'add-firmware-disks',
   repairs: [
-    withValues(
-      () => ({ drive: 'efi' }),
-      form(['Add EFI disk', '添加 EFI 磁盘'], 'guest-system-drive', { vmid: 'vmid', drive: 'drive' }),
-    ),
+    withValues(() => ({ drive: 'efi' }), form('add-efi-disk', 'guest-system-drive', { vmid: 'vmid', drive: 'drive' })),
   ],
   learnMore: 'https://pve.proxmox.com/wiki/QEMU/KVM_Virtual_Machines#qm_bios_and_uefi',
   check: (facts) => without(facts).map(({ item }) => guestMatch(item, ['bios', 'efidisk0'])),

@@ -17,7 +17,7 @@ export const guestSecurityFixesWaiting = defineRule({
   lasting: true,
   onlyInTests: 'a simulated world has no checks for updates by Steward',
   fix: 'update-guest',
-  repairs: [plan(['Update', '更新'], 'guest-update', ({ vmid }) => ({ vmid }))],
+  repairs: [plan('update', 'guest-update', ({ vmid }) => ({ vmid }))],
   check: ({ guests, guestUpdates }, { passed, settings }) =>
     guestUpdates.value.securityFixes.flatMap(({ vmid, since, count, packages }) => {
       const guest = guests.value.find((candidate) => candidate.vmid === vmid)

@@ -14,7 +14,7 @@ export const guestUpdateBackupLeft = defineRule({
   lasting: true,
   onlyInTests: 'a simulated world has no updates by Steward',
   fix: 'remove-update-backup',
-  repairs: [page(['Open backups', '打开备份'], 'guests/{{vmid}}/backups')],
+  repairs: [page('open-backups', 'guests/{{vmid}}/backups')],
   check: ({ guests, guestUpdates }) =>
     (guestUpdates.value.leftBackups ?? []).flatMap(({ vmid, volid }) => {
       const guest = guests.value.find((candidate) => candidate.vmid === vmid)

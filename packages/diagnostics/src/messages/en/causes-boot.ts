@@ -1,0 +1,62 @@
+/** The causes that the diagnosis of a guest can find: its boot. */
+export const bootCauses = {
+  'guest-stopped.title': 'the guest is stopped',
+  'guest-stopped.detail': 'Only its settings could be checked.',
+  'guest-stopped.remedy': 'Starts the guest.',
+  'start-failed.title': 'the last start failed: {{reason}}',
+  'start-failed.detail': 'The guest has been stopped since.',
+  'start-failed.remedy': 'The log is with its problem.',
+  'boot-disk-missing.title': 'no disk is attached',
+  'boot-disk-missing.detail': 'The VM has no disk to boot from. An imported disk stays unused until it is attached.',
+  'boot-disk-missing.remedy': 'Attach a disk, and add it to the boot order.',
+  'boot-order.title': '{{disk}} is not in the boot order',
+  'boot-order.detail': 'The firmware only tries: {{order}}.',
+  'boot-order.remedy': 'Stops the VM, puts the disk first, and starts it.',
+  'boot-from-other-device.title': '{{device}} comes before {{disk}} in the boot order',
+  'boot-from-other-device.detail': 'The VM has not loaded a system from its disk.',
+  'boot-from-other-device.remedy': 'Stops the VM, puts the disk first, and starts it.',
+  'boot-disk-empty.title': '{{disk}} is empty',
+  'boot-disk-empty.detail': 'The disk holds only {{used}}, which is too little for a system.',
+  'boot-disk-empty.remedy': 'Install a system from an ISO image, or import a disk image.',
+  'boot-unlike-template.title': 'its {{setting}} differs from that of its template',
+  'boot-unlike-template.detail': '{{template}} has {{wanted}}, and this clone has {{own}}.',
+  'boot-unlike-template.remedy': 'Use the template’s setting, then stop and start the VM.',
+  'boot-secure-boot.title': 'Secure Boot refuses its boot loader',
+  'boot-secure-boot.detail': 'Secure Boot keys are enrolled, and many images are not signed with them.',
+  'boot-secure-boot.remedy': 'Stops the VM, adds an EFI disk without keys, and starts it. The old EFI disk is kept.',
+  'boot-firmware.title': '{{firmware}} finds no boot loader on {{disk}}',
+  'boot-firmware.detail': 'The system was installed for {{other}}, or its boot loader is missing or damaged.',
+  'boot-firmware.remedy': 'Try {{other}}. If the VM has booted with {{firmware}} before, restore it instead.',
+  'boot-controller.title': 'no driver for its disk controller',
+  'boot-controller.detail':
+    'The system does not find {{disk}} on {{controller}}. If it did before an update, try an older kernel: the new one may lack its initramfs.',
+  'boot-controller.remedy': 'Stops the VM, changes the controller, and starts it.',
+  'boot-root-not-mounted.title': 'its kernel has not mounted {{disk}}',
+  'boot-root-not-mounted.detail':
+    'The kernel was loaded, but no system writes to the disk. It may lack its initramfs or a driver, or wait for a passphrase.',
+  'boot-root-not-mounted.remedy':
+    'The screen shows which. After an update, choose an older kernel in the boot menu, or restore a backup.',
+  'boot-memory.title': 'only {{memory}} MiB of memory',
+  'boot-memory.detail': 'The boot has begun, and has stopped. Most systems need more memory to unpack their kernel.',
+  'boot-memory.remedy': 'Give the VM more memory.',
+  'boot-cpu-type.title': 'the CPU type {{type}} is too old',
+  'boot-cpu-type.detail': 'The kernel was loaded, and has stopped. Recent systems need x86-64-v2 or v3.',
+  'boot-cpu-type.remedy': 'Use a newer CPU type, if the node supports one.',
+  'boot-emergency.title': 'its system waits in emergency mode',
+  'boot-emergency.detail': 'Usually a disk or share in /etc/fstab is missing, or a file system needs a check.',
+  'boot-emergency.remedy':
+    'In the console, journalctl -xb names the mount. Attach it again, or add nofail to its line.',
+  'boot-incomplete.title': 'neither its network nor its agent has started',
+  'boot-incomplete.detail':
+    'The system has begun to boot, but has not sent a packet. It may wait in emergency mode, or for a passphrase.',
+  'boot-incomplete.remedy':
+    'The screen shows what it waits for. If it shows a login, check the network settings inside.',
+  'cloud-init-failed.title': 'cloud-init has failed',
+  'cloud-init-failed.detail': 'First error: {{message}}',
+  'cloud-init-failed.remedy':
+    'Correct its settings, then reboot. The guest has the full log in /var/log/cloud-init.log.',
+  'cloud-init-inactive.title': 'cloud-init does not run',
+  'cloud-init-inactive.detail':
+    'The VM has a cloud-init drive, but cloud-init is missing or disabled inside, so its settings have no effect.',
+  'cloud-init-inactive.remedy': 'Enable cloud-init, or use an image that has it. Debian’s “nocloud” images do not.',
+} as const

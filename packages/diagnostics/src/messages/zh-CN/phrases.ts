@@ -1,0 +1,32 @@
+import { translationOf } from '@steward/messages'
+import type { phrases as english } from '../en/phrases.ts'
+
+export const phrases = translationOf<typeof english>()({
+  'cause-unknown': '原因未知',
+  'cause-gone': '{{title}}（现已消除）',
+  'cause-likely': '{{title}}（可能）',
+  'cause-not-found': '未发现原因',
+  'cause-not-checked': '无法检查原因',
+  'task.start': '启动',
+  'task.stop': '停止',
+  'task.shutdown': '关机',
+  'task.reboot': '重启',
+  'task.reset': '重置',
+  'task.suspension': '挂起',
+  'task.resumption': '恢复运行',
+  'task.migration': '迁移',
+  'task.snapshot': '快照',
+  'task.snapshot-removal': '快照删除',
+  'task.rollback': '回滚',
+  'task.cloning': '克隆',
+  'task.creation': '创建',
+  'task.restore': '还原',
+  'task.removal': '删除',
+  'task.configuration': '配置',
+  'task.disk-move': '磁盘移动',
+  'task.disk-resize': '磁盘扩容',
+  'task.backup': '备份',
+  'task.package-list-refresh': '软件包列表刷新',
+  'task.certificate-renewal': '证书续订',
+  'task.download': '下载',
+})

@@ -1,0 +1,8 @@
+import { localizerOf } from '@steward/messages'
+import { phrases as en } from './en/phrases.ts'
+import { phrases as zhCN } from './zh-CN/phrases.ts'
+
+export const phrase = localizerOf({ en, 'zh-CN': zhCN })
+
+type NounOf<Key> = Key extends `noun.${infer Noun}_other` ? Noun : never
+export type ResourceNoun = NounOf<keyof typeof en>
