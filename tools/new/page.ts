@@ -18,7 +18,7 @@ import { type T, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { type Column, DataTable, PageHead, UntrustedText, Section } from '../../ui/index.ts'
 
-/** The question that this page answers. */
+/** The question that this page answers. For a query of its own, use QueryBoundary in place of ClusterFrame. */
 export function ${Name}Page() {
   const t = useT()
   const cluster = useClusterId()
@@ -26,7 +26,7 @@ export function ${Name}Page() {
   return (
     <>
       <PageHead title={t('${name}:title')} />
-      <ClusterFrame source={nodes}>
+      <ClusterFrame source={nodes} rows={4}>
         <Section label={t('${name}:title')} heavy>
           <DataTable label={t('${name}:title')} columns={columnsOf(t, cluster)} rows={nodes.rows} keyOf={(node) => node.id} />
         </Section>

@@ -1,9 +1,9 @@
 import type { GuestRow } from '@steward/contracts'
 import { useState } from 'react'
 import { api, useIsClusterAdmin, useSubmit } from '../api/index.ts'
-import { FormError, useClusterId } from '../cluster/index.ts'
+import { useClusterId, DialogForm } from '../cluster/index.ts'
 import { useT } from '../messages/index.ts'
-import { Button, Dialog, UntrustedText } from '../ui/index.ts'
+import { UntrustedText } from '../ui/index.ts'
 
 /** Says when a guest's web page is not checked, and lets an administrator approve its address. */
 export function PageCheckNote({ guest: { id, webPage, pageCheck } }: { guest: GuestRow }) {
@@ -32,17 +32,16 @@ function ApprovalDialog({ vmid, url, onClose }: { vmid: string; url: string; onC
     onClose()
   })
   return (
-    <Dialog open onClose={onClose} title={t('webPage:approve')} lead={t('webPage:approveLead')}>
+    <DialogForm
+      onClose={onClose}
+      title={t('webPage:approve')}
+      lead={t('webPage:approveLead')}
+      submit={submit}
+      action={t('webPage:approve')}
+    >
       <p className="wrap-anywhere">
         <UntrustedText text={url} max={500} mono />
       </p>
-      <FormError error={submit.error} />
-      <div className="flex gap-2 max-sm:grid">
-        <Button variant="primary" busy={submit.busy} onClick={() => submit.run()}>
-          {t('webPage:approve')}
-        </Button>
-        <Button onClick={onClose}>{t('cancel')}</Button>
-      </div>
-    </Dialog>
+    </DialogForm>
   )
 }

@@ -4,7 +4,7 @@ import { useSubmit } from '../api/index.ts'
 import { useClusterId } from '../cluster/index.ts'
 import { useT } from '../messages/index.ts'
 import { confirmRun, followRun, startIfHarmless } from '../runs/index.ts'
-import { Dialog, sanitizeInlineName } from '../ui/index.ts'
+import { sanitizeInlineName } from '../ui/index.ts'
 import { WebPageForm } from './WebPageForm.tsx'
 
 /** Adds, confirms, changes or removes the link to a guest's web page. */
@@ -21,15 +21,15 @@ export function WebPageDialog({ guest, onClose }: { guest: GuestRow; onClose: ()
     else followRun(cluster, id)
   })
   return (
-    <Dialog open onClose={onClose} title={title} lead={proposal === null ? undefined : t('webPage:proposed')}>
-      <WebPageForm
-        confirmed={guest.webPage}
-        proposals={proposal === null ? [] : [proposal]}
-        hint={t('webPage:hint')}
-        placeholder={guest.address && !guest.address.text.includes(':') ? `http://${guest.address.text}` : 'https://'}
-        submit={submit}
-        onClose={onClose}
-      />
-    </Dialog>
+    <WebPageForm
+      title={title}
+      lead={proposal === null ? undefined : t('webPage:proposed')}
+      confirmed={guest.webPage}
+      proposals={proposal === null ? [] : [proposal]}
+      hint={t('webPage:hint')}
+      placeholder={guest.address && !guest.address.text.includes(':') ? `http://${guest.address.text}` : 'https://'}
+      submit={submit}
+      onClose={onClose}
+    />
   )
 }

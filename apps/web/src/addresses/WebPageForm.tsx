@@ -1,7 +1,7 @@
 import { normalizeWebPageUrl } from '@steward/pve-format'
-import { type SyntheticEvent, useState } from 'react'
+import { useState } from 'react'
 import type { ApiError } from '../api/index.ts'
-import { FormError } from '../cluster/index.ts'
+import { DialogForm } from '../cluster/index.ts'
 import { useT } from '../messages/index.ts'
 import { Button, RadioField, TextField, UntrustedText } from '../ui/index.ts'
 
@@ -10,6 +10,8 @@ const withScheme = (typed: string): string =>
   /^[a-z][a-z\d+.-]*:(?!\d+(\/|$))/i.test(typed) ? typed : `http://${typed}`
 
 type Props = {
+  title: string
+  lead: string | undefined
   confirmed: string | null
   /** The likeliest first. */
   proposals: readonly string[]
@@ -20,19 +22,31 @@ type Props = {
   onClose: () => void
 }
 
-/** The address of a web page, which is shown in full before a user confirms it. */
-export function WebPageForm({ confirmed, proposals, hint, placeholder, submit, onClose }: Props) {
+/** A dialog for the address of a web page, which is shown in full before a user confirms it. */
+export function WebPageForm({ confirmed, proposals, hint, placeholder, submit, ...dialog }: Props) {
   const t = useT()
   const [typed, setTyped] = useState(confirmed ?? proposals[0] ?? '')
   const [isInvalid, setInvalid] = useState(false)
-  const save = (event: SyntheticEvent) => {
-    event.preventDefault()
+  const run = () => {
     const url = normalizeWebPageUrl(withScheme(typed.trim()))
     setInvalid(url === null)
     if (url !== null) submit.run(url)
   }
   return (
-    <form className="grid grid-cols-1 gap-4" onSubmit={save}>
+    <DialogForm
+      {...dialog}
+      submit={{ ...submit, run }}
+      action={t(proposals.includes(typed) ? 'webPage:confirm' : 'save')}
+      aside={
+        confirmed !== null && (
+          <span className="ms-auto">
+            <Button variant="quiet" onClick={() => !submit.busy && submit.run(null)}>
+              {t('webPage:remove')}
+            </Button>
+          </span>
+        )
+      }
+    >
       {proposals.length > 1 && (
         <fieldset className="text-sm">
           <legend className="font-medium">{t('webPage:proposals')}</legend>
@@ -59,20 +73,6 @@ export function WebPageForm({ confirmed, proposals, hint, placeholder, submit, o
         value={typed}
         onChange={(event) => setTyped(event.target.value)}
       />
-      <FormError error={submit.error} />
-      <div className="flex flex-wrap gap-2">
-        <Button type="submit" variant="primary" busy={submit.busy}>
-          {t(proposals.includes(typed) ? 'webPage:confirm' : 'save')}
-        </Button>
-        <Button onClick={onClose}>{t('cancel')}</Button>
-        {confirmed !== null && (
-          <span className="ms-auto">
-            <Button variant="quiet" onClick={() => !submit.busy && submit.run(null)}>
-              {t('webPage:remove')}
-            </Button>
-          </span>
-        )}
-      </div>
-    </form>
+    </DialogForm>
   )
 }

@@ -1,34 +1,9 @@
 import type { ReactNode } from 'react'
-import { type ApiError, useNow, useSession } from '../api/index.ts'
+import { type ApiError, useNow } from '../api/index.ts'
 import { formatAge, formatClock } from '../format/index.ts'
-import { useLocale, useT } from '../messages/index.ts'
-import { PveErrorNotice, Forbidden, Icon, Loading } from '../ui/index.ts'
-import { formatApiError } from './error-message.ts'
-import { SignInLink } from './SignInLink.tsx'
-import { SlowCallsPausedNotice } from './SlowCallsPausedNotice.tsx'
-
-/** Shows an API error in the user's language, with PVE's own message and the call. */
-export function ErrorNotice({ error, onAgain }: { error: ApiError; onAgain?: () => void }) {
-  const t = useT()
-  const mode = useSession()?.session?.mode
-  const said = formatApiError(error, t)
-  // The banner gives the reason. A section that has nothing but this line is hidden.
-  if (error.code === 'signed-out' && (mode === 'known' || mode === 'terminal'))
-    return (
-      <p className="text-sm" data-signed-out>
-        <SignInLink>{t('shell:signInToSee')}</SignInLink>
-      </p>
-    )
-  const resting = error.body?.node
-  if (resting !== undefined && onAgain) return <SlowCallsPausedNotice node={resting} onAgain={onAgain} />
-  if (error.code === 'forbidden' || error.code === 'pve-refused') return <Forbidden>{said}</Forbidden>
-  const call = error.body?.pve ? `${error.body.pve.status ?? ''} · ${error.body.pve.path}` : error.call
-  return (
-    <PveErrorNotice call={call} said={error.body?.pve?.message ?? null} {...(onAgain ? { onAgain } : {})}>
-      {said}
-    </PveErrorNotice>
-  )
-}
+import { useLocale } from '../messages/index.ts'
+import { Icon } from '../ui/index.ts'
+import { QueryBoundary } from './QueryBoundary.tsx'
 
 /** The last values, dimmed, with their age. */
 export function StaleNote({ readAt }: { readAt: number }) {
@@ -51,9 +26,9 @@ type Shown = {
 }
 
 /** Renders the loading, error and stale states of a cluster list, and the children once there is data. */
-export function ClusterFrame({ source, children }: { source: Shown; children: ReactNode }) {
-  if (source.error) return <ErrorNotice error={source.error} onAgain={source.again} />
-  if (source.isLoading) return <Loading />
+export function ClusterFrame({ source, rows = 3, children }: { source: Shown; rows?: number; children: ReactNode }) {
+  if (source.error || source.isLoading)
+    return <QueryBoundary query={{ data: undefined, error: source.error, refetch: source.again }} rows={rows} />
   if (!source.isStale || !source.readAt) return children
   return (
     <>

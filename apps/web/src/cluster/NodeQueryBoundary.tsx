@@ -4,7 +4,7 @@ import type { ReactNode } from 'react'
 import { toApiError } from '../api/index.ts'
 import { useT } from '../messages/index.ts'
 import { Loading } from '../ui/index.ts'
-import { ErrorNotice } from './ClusterFrame.tsx'
+import { ErrorNotice } from './ErrorNotice.tsx'
 import { MissingPermission, type RequiredPermission } from './MissingPermission.tsx'
 import { SlowCallsPausedNotice } from './SlowCallsPausedNotice.tsx'
 

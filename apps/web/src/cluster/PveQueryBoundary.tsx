@@ -3,9 +3,8 @@ import type { UseQueryResult } from '@tanstack/react-query'
 import type { ReactNode } from 'react'
 import { toApiError } from '../api/index.ts'
 import { useT } from '../messages/index.ts'
-import { Loading } from '../ui/index.ts'
-import { ErrorNotice } from './ClusterFrame.tsx'
 import { MissingPermission, type RequiredPermission } from './MissingPermission.tsx'
+import { QueryBoundary } from './QueryBoundary.tsx'
 
 type Props<Data> = {
   query: UseQueryResult<{ data: Data }>
@@ -17,10 +16,8 @@ type Props<Data> = {
 export function PveQueryBoundary<Data>({ query, right, children }: Props<Data>) {
   const t = useT()
   if (query.data) return children(query.data.data)
-  if (!query.error) return <Loading />
-  const error = toApiError(query.error)
-  if (error.code !== 'forbidden' && error.code !== 'pve-refused')
-    return <ErrorNotice error={error} onAgain={() => void query.refetch()} />
+  const error = query.error && toApiError(query.error)
+  if (error?.code !== 'forbidden' && error?.code !== 'pve-refused') return <QueryBoundary query={query} />
   // PVE may demand more than the call's own permission, such as for a container with `env`.
   const missing = error.message.includes(right.privilege) ? right : (parsePermissionError(error.message) ?? right)
   return <MissingPermission right={missing}>{t('guest:right', missing)}</MissingPermission>

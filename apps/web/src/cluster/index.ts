@@ -6,7 +6,11 @@ export {
   useCurrentClusterId,
 } from './cluster-context.ts'
 export { formatApiError } from './error-message.ts'
-export { ErrorNotice, ClusterFrame, StaleNote } from './ClusterFrame.tsx'
+export { ClusterFrame, StaleNote } from './ClusterFrame.tsx'
+export { DialogForm } from './DialogForm.tsx'
+export { ErrorNotice } from './ErrorNotice.tsx'
+export { Form } from './Form.tsx'
+export { allOf, QueryBoundary } from './QueryBoundary.tsx'
 export {
   badgeKindBySeverity,
   guideLines,

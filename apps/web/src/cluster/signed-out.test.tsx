@@ -6,7 +6,7 @@ import type { ReactNode } from 'react'
 import { afterEach, expect, test, vi } from 'vitest'
 import { ApiError, apiQuery, queryClient, useLiveStream, useSession } from '../api/index.ts'
 import { loadStartupStrings, LocaleProvider } from '../messages/index.ts'
-import { ErrorNotice } from './ClusterFrame.tsx'
+import { ErrorNotice } from './ErrorNotice.tsx'
 import { FormError } from './FormError.tsx'
 
 afterEach(() => {

@@ -1,7 +1,7 @@
 import type { HistoryKind, ObjectHistory } from '@steward/contracts'
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
-import { apiQuery, toApiError, useNow } from '../api/index.ts'
-import { ErrorNotice, useClusterId } from '../cluster/index.ts'
+import { apiQuery, useNow } from '../api/index.ts'
+import { useClusterId, QueryBoundary } from '../cluster/index.ts'
 import { formatDateTime } from '../format/index.ts'
 import { loadHistoryStrings, useLocale, useT } from '../messages/index.ts'
 import { useUrlSearch } from '../routes/index.ts'
@@ -43,23 +43,28 @@ function OnePast({ kind, id }: Props) {
   const options = periods.map((value) => ({ value, label: t(`history:span-${value}`) }))
   return (
     <Section label={t('history:title')} small={t('history:small')}>
-      {past.error ? (
-        <ErrorNotice error={toApiError(past.error)} onAgain={() => void past.refetch()} />
-      ) : past.data === undefined ? (
-        <Loading rows={4} />
-      ) : past.data === null ? (
-        <p className="text-sm text-ink-2">
-          {t('history:never')}. {t('history:neverWhy')}.
-        </p>
-      ) : (
-        <div className="grid grid-cols-1 gap-6">
-          <Segmented label={t('history:span')} value={period} options={options} onChange={(days) => change({ days })} />
-          <Removed past={past.data} />
-          <Uptime kind={kind} past={past.data} />
-          <HistoryCharts series={past.data.series} days={Number(period)} />
-          <HistoryEventList past={past.data} />
-        </div>
-      )}
+      <QueryBoundary query={past} rows={4}>
+        {(data) =>
+          data === null ? (
+            <p className="text-sm text-ink-2">
+              {t('history:never')}. {t('history:neverWhy')}.
+            </p>
+          ) : (
+            <div className="grid grid-cols-1 gap-6">
+              <Segmented
+                label={t('history:span')}
+                value={period}
+                options={options}
+                onChange={(days) => change({ days })}
+              />
+              <Removed past={data} />
+              <Uptime kind={kind} past={data} />
+              <HistoryCharts series={data.series} days={Number(period)} />
+              <HistoryEventList past={data} />
+            </div>
+          )
+        }
+      </QueryBoundary>
     </Section>
   )
 }

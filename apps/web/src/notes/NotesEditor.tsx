@@ -2,11 +2,11 @@ import type { RunRequest } from '@steward/contracts'
 import { useRouter } from '@tanstack/react-router'
 import { useState } from 'react'
 import { api, invalidate, useSubmit } from '../api/index.ts'
-import { FormError, useClusterId } from '../cluster/index.ts'
+import { useClusterId, Form } from '../cluster/index.ts'
 import { useT } from '../messages/index.ts'
 import { paths } from '../routes/index.ts'
 import { isHarmless, isRunFinished, newIdempotencyKey, toPlanSearch } from '../runs/index.ts'
-import { TextAreaField, Button, Notice, UntrustedText } from '../ui/index.ts'
+import { TextAreaField, Notice, UntrustedText } from '../ui/index.ts'
 import type { NotesOwner } from './NotesSection.tsx'
 
 type Props = { of: NotesOwner; notes: string; onClose: () => void; onChanged: () => void }
@@ -53,13 +53,7 @@ export function NotesEditor({ of, notes, onClose, onChanged }: Props) {
     setOther(false)
   }
   return (
-    <form
-      className="grid max-w-[74ch] gap-3"
-      onSubmit={(event) => {
-        event.preventDefault()
-        if (!submit.busy) submit.run()
-      }}
-    >
+    <Form submit={submit} action={t('save')} onCancel={onClose} width="prose">
       <TextAreaField
         label={t('guest:notes')}
         hint={t('guest:notesHint')}
@@ -83,13 +77,6 @@ export function NotesEditor({ of, notes, onClose, onChanged }: Props) {
           </button>
         </Notice>
       )}
-      <FormError error={submit.error} />
-      <div className="flex flex-wrap gap-2">
-        <Button variant="primary" type="submit" busy={submit.busy}>
-          {t('save')}
-        </Button>
-        <Button onClick={onClose}>{t('cancel')}</Button>
-      </div>
-    </form>
+    </Form>
   )
 }

@@ -1,10 +1,10 @@
 import type { MissingKey } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
-import { type FormEvent, useState } from 'react'
+import { useState } from 'react'
 import { api, apiQuery, useSubmit } from '../api/index.ts'
-import { FormError } from '../cluster/index.ts'
+import { Form } from '../cluster/index.ts'
 import { useT } from '../messages/index.ts'
-import { AddressLine, Button, PageHead, Section, TextField } from '../ui/index.ts'
+import { AddressLine, PageHead, Section, TextField } from '../ui/index.ts'
 import { PlainPage } from './PlainPage.tsx'
 
 /** Replaces every page while Steward cannot decrypt its secrets, and disappears when it can. */
@@ -17,10 +17,6 @@ export function MissingKeyPage({ missing: { file, problem } }: { missing: Missin
     await api.replaceKey({ body: { code } })
     setReplaced(true)
   })
-  const onSubmit = (event: FormEvent) => {
-    event.preventDefault()
-    if (!replace.busy && !isReplaced) replace.run()
-  }
   return (
     <PlainPage>
       <PageHead title={t(`ownData:key-${problem}`)} size="headline" lead={t('ownData:keyLead')} />
@@ -32,7 +28,12 @@ export function MissingKeyPage({ missing: { file, problem } }: { missing: Missin
         </div>
       </Section>
       <Section label={t('ownData:keyLost')}>
-        <form onSubmit={onSubmit} className="grid max-w-[68ch] content-start justify-items-start gap-4">
+        <Form
+          submit={{ ...replace, busy: replace.busy || isReplaced }}
+          action={t('ownData:keyCreate')}
+          variant="plain"
+          width="prose"
+        >
           <p>{t('ownData:keyLostWhy')}</p>
           <TextField
             label={t('ownData:keyCode')}
@@ -43,11 +44,7 @@ export function MissingKeyPage({ missing: { file, problem } }: { missing: Missin
             value={code}
             onChange={({ target }) => setCode(target.value)}
           />
-          <FormError error={replace.error} />
-          <Button type="submit" busy={replace.busy || isReplaced}>
-            {t('ownData:keyCreate')}
-          </Button>
-        </form>
+        </Form>
       </Section>
     </PlainPage>
   )

@@ -1,10 +1,10 @@
 import type { ReleaseCheck } from '@steward/contracts'
-import { type FormEvent, useState } from 'react'
+import { useState } from 'react'
 import { api, invalidate, useNow, useSubmit } from '../../api/index.ts'
-import { FormError } from '../../cluster/index.ts'
+import { Form } from '../../cluster/index.ts'
 import { formatDay, formatDateTime } from '../../format/index.ts'
 import { useLocale, useT } from '../../messages/index.ts'
-import { Button, CheckField, StatusIcon, UntrustedText, Section, TextField } from '../../ui/index.ts'
+import { CheckField, StatusIcon, UntrustedText, Section, TextField } from '../../ui/index.ts'
 
 /** The settings of the update check, which is off until it is switched on here. */
 export function ReleaseSection({ news }: { news: ReleaseCheck }) {
@@ -14,13 +14,9 @@ export function ReleaseSection({ news }: { news: ReleaseCheck }) {
     await api.saveReleaseFeed({ body: feed })
     await invalidate('readAbout')
   })
-  const onSubmit = (event: FormEvent) => {
-    event.preventDefault()
-    if (!save.busy) save.run()
-  }
   return (
     <Section label={t('about:releases')}>
-      <form onSubmit={onSubmit} className="grid max-w-136 content-start gap-4">
+      <Form submit={save} action={t('about:releasesSave')} variant="plain" width="wide">
         {news.isOn && news.askedAt !== null && <Newest news={news} askedAt={news.askedAt} />}
         <CheckField
           label={t('about:releasesOn')}
@@ -41,13 +37,7 @@ export function ReleaseSection({ news }: { news: ReleaseCheck }) {
           checked={feed.isPrivate}
           onChange={(event) => setFeed({ ...feed, isPrivate: event.target.checked })}
         />
-        <FormError error={save.error} />
-        <div>
-          <Button type="submit" busy={save.busy}>
-            {t('about:releasesSave')}
-          </Button>
-        </div>
-      </form>
+      </Form>
     </Section>
   )
 }

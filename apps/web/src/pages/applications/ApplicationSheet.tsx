@@ -1,14 +1,12 @@
 import type { ApplicationDetails, ApplicationService, RollbackCoverage } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { GuestWebLink } from '../../addresses/index.ts'
-import { toApiError } from '../../api/index.ts'
-import { ErrorNotice, FormError, useClusterId } from '../../cluster/index.ts'
+import { FormError, useClusterId, QueryBoundary } from '../../cluster/index.ts'
 import { formatDateTime } from '../../format/index.ts'
 import { useLocale, useT } from '../../messages/index.ts'
 import {
   Button,
   ButtonLink,
-  Loading,
   ResultColumn,
   Section,
   Sheet,
@@ -50,22 +48,20 @@ export function ApplicationSheet({ line, onClose }: { line: ApplicationLine; onC
         <GuestWebLink guest={line} variant="accent" />
       </div>
       {coverage && <OnFailureSetting line={line} method={coverage.method} />}
-      {query.data ? (
-        <div>
-          <Services services={query.data.services} />
-          {coverage && (
-            <>
-              <ResultColumn label={t('applications:covers')} lines={coveredLines(coverage, guestName, t)} />
-              <ResultColumn label={t('applications:notCovered')} lines={outsideLines(coverage, guestName, t)} />
-            </>
-          )}
-          <History history={query.data.history} />
-        </div>
-      ) : query.error ? (
-        <ErrorNotice error={toApiError(query.error)} onAgain={() => void query.refetch()} />
-      ) : (
-        <Loading rows={5} />
-      )}
+      <QueryBoundary query={query} rows={5} keepsContent>
+        {({ services, history }) => (
+          <div>
+            <Services services={services} />
+            {coverage && (
+              <>
+                <ResultColumn label={t('applications:covers')} lines={coveredLines(coverage, guestName, t)} />
+                <ResultColumn label={t('applications:notCovered')} lines={outsideLines(coverage, guestName, t)} />
+              </>
+            )}
+            <History history={history} />
+          </div>
+        )}
+      </QueryBoundary>
     </Sheet>
   )
 }

@@ -1,7 +1,6 @@
 import type { ApplicationRow } from '@steward/contracts'
 import { WebPageForm } from '../../addresses/index.ts'
 import { useT } from '../../messages/index.ts'
-import { Dialog } from '../../ui/index.ts'
 import { inline } from './names.ts'
 import { useSaveSettings } from './use-save-settings.ts'
 
@@ -11,20 +10,16 @@ export function PageDialog({ row, onClose }: { row: ApplicationRow; onClose: () 
   const submit = useSaveSettings(row, onClose)
   const isProposed = row.webPage === null && row.proposedPages.length > 0
   return (
-    <Dialog
-      open
-      onClose={onClose}
+    <WebPageForm
       title={t('webPage:title', { name: inline(row.name) })}
       lead={isProposed ? t('applications:pageProposed') : undefined}
-    >
-      <WebPageForm
-        confirmed={row.webPage}
-        proposals={row.proposedPages}
-        hint={t('applications:pageHint')}
-        placeholder="https://"
-        submit={{ ...submit, run: (webPage) => submit.run({ webPage }) }}
-        onClose={onClose}
-      />
-    </Dialog>
+
+      confirmed={row.webPage}
+      proposals={row.proposedPages}
+      hint={t('applications:pageHint')}
+      placeholder="https://"
+      submit={{ ...submit, run: (webPage) => submit.run({ webPage }) }}
+      onClose={onClose}
+    />
   )
 }

@@ -1,5 +1,5 @@
 import type { ClusterStatus } from '@steward/contracts'
-import { ErrorNotice, resourcesOn, useCluster, useClusterId, useNodes } from '../../cluster/index.ts'
+import { resourcesOn, useCluster, useClusterId, useNodes, QueryBoundary } from '../../cluster/index.ts'
 import { loadQuorumStrings, useT } from '../../messages/index.ts'
 import { type ClusterTab, clusterTabs, tabsOfCluster, useTab } from '../../routes/index.ts'
 import { WithLazyStrings, Loading, PageHead, PageTabs } from '../../ui/index.ts'
@@ -25,13 +25,11 @@ function Page({ tab }: { tab: ClusterTab }) {
   const { clusterStatus, error, again } = useCluster({ againMs: 15_000 })
   const [firstList] = resourcesOn(`cluster/${tab}`)
   if (!clusterStatus)
-    return error ? (
+    return (
       <>
-        <PageHead title={t('cluster:title')} />
-        <ErrorNotice error={error} onAgain={again} />
+        {error && <PageHead title={t('cluster:title')} />}
+        <QueryBoundary query={{ data: undefined, error, refetch: again }} rows={6} />
       </>
-    ) : (
-      <Loading rows={6} />
     )
   return (
     <WithLazyStrings load={loadQuorumStrings} fallback={<Loading rows={6} />}>

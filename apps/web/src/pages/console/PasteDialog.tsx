@@ -1,12 +1,24 @@
 import { useState } from 'react'
+import { DialogForm } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
-import { TextAreaField, Button, Dialog } from '../../ui/index.ts'
+import { TextAreaField } from '../../ui/index.ts'
 
 export function PasteDialog({ onClose, onText }: { onClose: () => void; onText: (text: string) => void }) {
   const t = useT()
   const [text, setText] = useState('')
+  const run = () => {
+    onClose()
+    onText(text)
+  }
   return (
-    <Dialog open onClose={onClose} title={t('console:paste')} lead={<p>{t('console:pasteWhy')}</p>}>
+    <DialogForm
+      onClose={onClose}
+      title={t('console:paste')}
+      lead={<p>{t('console:pasteWhy')}</p>}
+      submit={{ run }}
+      action={t('console:send')}
+      isCancelFirst
+    >
       <TextAreaField
         label={t('console:text')}
         mono
@@ -14,20 +26,6 @@ export function PasteDialog({ onClose, onText }: { onClose: () => void; onText: 
         value={text}
         onChange={(event) => setText(event.target.value)}
       />
-      <div className="flex flex-wrap items-center justify-end gap-2">
-        <Button variant="quiet" onClick={onClose}>
-          {t('cancel')}
-        </Button>
-        <Button
-          variant="primary"
-          onClick={() => {
-            onClose()
-            onText(text)
-          }}
-        >
-          {t('console:send')}
-        </Button>
-      </div>
-    </Dialog>
+    </DialogForm>
   )
 }

@@ -1,9 +1,9 @@
 import type { FindingRow } from '@steward/contracts'
 import { useState } from 'react'
 import { api, useSubmit } from '../../api/index.ts'
-import { FormError, useClusterId } from '../../cluster/index.ts'
+import { useClusterId, DialogForm } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
-import { Button, CodeLine, Dialog, sanitizeInlineName, TextField } from '../../ui/index.ts'
+import { CodeLine, sanitizeInlineName, TextField } from '../../ui/index.ts'
 
 /** Records where a Backup Server's encryption key is saved, which ends the problem for this key. */
 export function KeySavedDialog({ row, onClose }: { row: FindingRow; onClose: () => void }) {
@@ -17,37 +17,23 @@ export function KeySavedDialog({ row, onClose }: { row: FindingRow; onClose: () 
     onClose()
   })
   return (
-    <Dialog
-      open
+    <DialogForm
       onClose={onClose}
       title={t('findings:verb-keySaved')}
       lead={t('findings:keyLead', { storage, fingerprint })}
+      submit={submit}
+      action={t('findings:verb-keySaved')}
     >
       <CodeLine command={`cat /etc/pve/priv/storage/${storage}.enc`} />
-      <form
-        className="grid gap-4"
-        onSubmit={(event) => {
-          event.preventDefault()
-          submit.run()
-        }}
-      >
-        <TextField
-          label={t('findings:keyPlace')}
-          hint={t('findings:keyPlaceHint')}
-          required
-          // Too short for the key itself, which must not end up in the audit log.
-          maxLength={40}
-          value={place}
-          onChange={({ target }) => setPlace(target.value)}
-        />
-        <FormError error={submit.error} />
-        <div className="flex gap-2 max-sm:grid">
-          <Button type="submit" variant="primary" busy={submit.busy}>
-            {t('findings:verb-keySaved')}
-          </Button>
-          <Button onClick={onClose}>{t('cancel')}</Button>
-        </div>
-      </form>
-    </Dialog>
+      <TextField
+        label={t('findings:keyPlace')}
+        hint={t('findings:keyPlaceHint')}
+        required
+        // Too short for the key itself, which must not end up in the audit log.
+        maxLength={40}
+        value={place}
+        onChange={({ target }) => setPlace(target.value)}
+      />
+    </DialogForm>
   )
 }

@@ -1,9 +1,9 @@
 import type { FindingRow } from '@steward/contracts'
 import { useState } from 'react'
 import { api, serverNow, useSubmit } from '../../api/index.ts'
-import { FormError, useClusterId } from '../../cluster/index.ts'
+import { useClusterId, DialogForm } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
-import { Button, Dialog, SelectField, TextField } from '../../ui/index.ts'
+import { SelectField, TextField } from '../../ui/index.ts'
 
 const day = 86_400
 const spans = { snoozeDay: day, snoozeWeek: 7 * day, snoozeMonth: 30 * day } as const
@@ -29,48 +29,39 @@ export function SnoozeDialog({ choice, title, rows, onClose }: Props) {
     for (const { id } of rows) await send(id)
     onClose()
   })
+  const run = () => (choice !== 'reopen' && reason.trim() === '' ? setMissing(true) : submit.run())
   return (
-    <Dialog open onClose={onClose} title={t(`findings:${choice}`)} lead={title}>
-      <form
-        className="grid gap-4"
-        onSubmit={(event) => {
-          event.preventDefault()
-          if (choice !== 'reopen' && reason.trim() === '') setMissing(true)
-          else submit.run()
-        }}
-      >
-        {choice !== 'reopen' && (
-          <TextField
-            label={t('findings:reason')}
-            hint={t('findings:reasonHint')}
-            error={isMissing && reason.trim() === '' ? t('findings:reasonMissing') : undefined}
-            value={reason}
-            onChange={({ target }) => setReason(target.value)}
-          />
-        )}
-        {choice === 'snooze' && (
-          <SelectField
-            label={t('findings:snoozeUntil')}
-            value={span}
-            onChange={({ target }) => isSpan(target.value) && setSpan(target.value)}
-          >
-            {Object.keys(spans)
-              .filter(isSpan)
-              .map((name) => (
-                <option key={name} value={name}>
-                  {t(`findings:${name}`)}
-                </option>
-              ))}
-          </SelectField>
-        )}
-        <FormError error={submit.error} />
-        <div className="flex gap-2 max-sm:grid">
-          <Button type="submit" variant="primary" busy={submit.busy}>
-            {t(`findings:${choice}`)}
-          </Button>
-          <Button onClick={onClose}>{t('cancel')}</Button>
-        </div>
-      </form>
-    </Dialog>
+    <DialogForm
+      onClose={onClose}
+      title={t(`findings:${choice}`)}
+      lead={title}
+      submit={{ ...submit, run }}
+      action={t(`findings:${choice}`)}
+    >
+      {choice !== 'reopen' && (
+        <TextField
+          label={t('findings:reason')}
+          hint={t('findings:reasonHint')}
+          error={isMissing && reason.trim() === '' ? t('findings:reasonMissing') : undefined}
+          value={reason}
+          onChange={({ target }) => setReason(target.value)}
+        />
+      )}
+      {choice === 'snooze' && (
+        <SelectField
+          label={t('findings:snoozeUntil')}
+          value={span}
+          onChange={({ target }) => isSpan(target.value) && setSpan(target.value)}
+        >
+          {Object.keys(spans)
+            .filter(isSpan)
+            .map((name) => (
+              <option key={name} value={name}>
+                {t(`findings:${name}`)}
+              </option>
+            ))}
+        </SelectField>
+      )}
+    </DialogForm>
   )
 }

@@ -2,8 +2,8 @@ import type { CallResult, UpdateTask } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
 import { useState } from 'react'
-import { api, apiQuery, invalidate, toApiError, useIsClusterAdmin, useSession, useSubmit } from '../../api/index.ts'
-import { ErrorNotice, FormError, useClusterId } from '../../cluster/index.ts'
+import { api, apiQuery, invalidate, useIsClusterAdmin, useSession, useSubmit } from '../../api/index.ts'
+import { FormError, useClusterId, QueryBoundary } from '../../cluster/index.ts'
 import { loadSshAccessStrings, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import {
@@ -40,7 +40,8 @@ function Tasks() {
   const cluster = useClusterId()
   const params = { cluster }
   const isRoot = useSession()?.session?.user === 'root@pam'
-  const { data, error, refetch } = useQuery({ ...apiQuery('readUpdateTasks', { params }), gcTime: 0 })
+  const query = useQuery({ ...apiQuery('readUpdateTasks', { params }), gcTime: 0 })
+  const { data } = query
   const setup = useSshSetup(cluster, { action: 'install', onlyOutdated: true })
   // Finished tasks stay in the list.
   const [atStart, setAtStart] = useState<readonly UpdateTask[] | null>(null)
@@ -55,7 +56,7 @@ function Tasks() {
     return (
       <>
         <PageHead title={t('channel:finishTitle')} />
-        {error ? <ErrorNotice error={toApiError(error)} onAgain={() => void refetch()} /> : <Loading rows={4} />}
+        <QueryBoundary query={query} rows={4} />
       </>
     )
   const tasks = atStart ?? data.tasks

@@ -1,10 +1,9 @@
 import { uncheckedRequest, type FirewallAnswer, type FirewallStatus } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
-import { toApiError } from '../../api/index.ts'
-import { ErrorNotice, useClusterId, useGuests } from '../../cluster/index.ts'
+import { useClusterId, useGuests, QueryBoundary } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { confirmRun, joinSentences, translateRunMessage, useOfferedRunbooks } from '../../runs/index.ts'
-import { Button, cx, Loading, sanitizeInlineName, SelectField, TextField } from '../../ui/index.ts'
+import { Button, cx, sanitizeInlineName, SelectField, TextField } from '../../ui/index.ts'
 import { pageOfScope } from './scope.ts'
 import { protocols, type Question } from './use-question.ts'
 
@@ -97,10 +96,8 @@ export function QuestionBox({ scope, hosts, question: { fields, set, isInvalid, 
           <Answer scope={scope} answer={answer} />
         ) : !isComplete ? (
           <p className="text-sm text-ink-3">{t('firewall:incomplete')}</p>
-        ) : query.error ? (
-          <ErrorNotice error={toApiError(query.error)} onAgain={() => void query.refetch()} />
         ) : (
-          <Loading rows={1} />
+          <QueryBoundary query={query} rows={1} />
         )}
       </div>
     </section>

@@ -3,10 +3,10 @@ import { skipToken, useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
 import { type ReactNode, useState } from 'react'
 import { api, invalidate, toApiError, useSubmit } from '../../api/index.ts'
-import { FormError, useClusterId } from '../../cluster/index.ts'
+import { useClusterId, DialogForm } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { Checks, newIdempotencyKey, startOrConfirm, TokenDetails } from '../../runs/index.ts'
-import { Button, CheckField, Dialog, Disclosure, Notice, sanitizeInlineName } from '../../ui/index.ts'
+import { CheckField, Disclosure, Notice, sanitizeInlineName } from '../../ui/index.ts'
 import { type Checked, dailyCheckRequest, sshAccessLinks } from './daily-check.ts'
 import { useDailyCheck } from './use-daily-check.ts'
 
@@ -58,8 +58,17 @@ export function DailyCheckDialog({ of, guests, onSave, onClose, renderOptions }:
     await startOrConfirm(cluster, { runbook: 'guest-update-check', input: { vmids } }, t('guestUpdates:check'))
   })
   const off = chosen.length === 0 ? t('guestUpdates:chooseOne') : isTooMany ? t('guestUpdates:tooMany') : null
+  const busy = submit.busy || daily.isLoading || planned.isLoading
+  const error = submit.error ?? (planned.error && toApiError(planned.error))
   return (
-    <Dialog open onClose={onClose} title={t(`${of}:turnOn`)} lead={t(`${of}:turnOnLead`)}>
+    <DialogForm
+      onClose={onClose}
+      title={t(`${of}:turnOn`)}
+      lead={t(`${of}:turnOnLead`)}
+      submit={{ ...submit, busy, error }}
+      action={t('guestUpdates:turnOnAndCheck')}
+      off={off}
+    >
       {guests.length > 1 && (
         <fieldset className="grid max-h-56 grid-cols-2 gap-x-4 overflow-y-auto wrap-anywhere">
           <legend className="text-sm font-medium">{t('guestUpdates:guests')}</legend>
@@ -96,18 +105,6 @@ export function DailyCheckDialog({ of, guests, onSave, onClose, renderOptions }:
           <TokenDetails plan={plan.token} />
         </Disclosure>
       )}
-      <FormError error={submit.error ?? (planned.error && toApiError(planned.error))} />
-      <div className="flex flex-wrap gap-2">
-        <Button
-          variant="primary"
-          off={off}
-          busy={submit.busy || daily.isLoading || planned.isLoading}
-          onClick={() => submit.run()}
-        >
-          {t('guestUpdates:turnOnAndCheck')}
-        </Button>
-        <Button onClick={onClose}>{t('cancel')}</Button>
-      </div>
-    </Dialog>
+    </DialogForm>
   )
 }

@@ -2,8 +2,8 @@ import type { GuestRow, GuestUpdateDetails } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { usePerformAction } from '../../actions/index.ts'
-import { pveQuery, toApiError, useNow } from '../../api/index.ts'
-import { ErrorNotice, useClusterId } from '../../cluster/index.ts'
+import { pveQuery, useNow } from '../../api/index.ts'
+import { useClusterId, QueryBoundary } from '../../cluster/index.ts'
 import { formatAge, formatDateTime } from '../../format/index.ts'
 import { useLocale, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
@@ -33,12 +33,7 @@ type Props = { guest: GuestRow; details: GuestUpdateDetails }
 export function GuestUpdatesTab({ guest }: { guest: GuestRow }) {
   const query = useGuestUpdateDetails(guest.id)
   const details = query.data
-  if (!details)
-    return query.error ? (
-      <ErrorNotice error={toApiError(query.error)} onAgain={() => void query.refetch()} />
-    ) : (
-      <Loading rows={4} />
-    )
+  if (!details) return <QueryBoundary query={query} rows={4} />
   return (
     <WithRunStrings fallback={<Loading rows={4} />}>
       {details.settings ? <Waiting guest={guest} details={details} /> : <TurnedOff guest={guest} details={details} />}

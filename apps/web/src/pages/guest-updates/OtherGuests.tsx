@@ -1,6 +1,6 @@
 import { Link } from '@tanstack/react-router'
 import { type ReactNode, useState } from 'react'
-import { ErrorNotice, useClusterId } from '../../cluster/index.ts'
+import { useClusterId, ClusterFrame } from '../../cluster/index.ts'
 import { formatDateTime } from '../../format/index.ts'
 import { type T, useLocale, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
@@ -19,12 +19,12 @@ type Props = { list: GuestUpdateList; more: readonly ReasonRow[] }
 
 /** What the next update leaves out, with the reason. */
 export function OtherGuests({ list, more }: Props) {
-  if (list.error) return <ErrorNotice error={list.error} onAgain={list.again} />
-  if (list.isLoading) return <Loading rows={4} />
   return (
-    <WithRunStrings fallback={<Loading rows={4} />}>
-      <NotIncluded list={list} more={more} />
-    </WithRunStrings>
+    <ClusterFrame source={list} rows={4}>
+      <WithRunStrings fallback={<Loading rows={4} />}>
+        <NotIncluded list={list} more={more} />
+      </WithRunStrings>
+    </ClusterFrame>
   )
 }
 

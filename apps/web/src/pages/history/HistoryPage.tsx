@@ -1,7 +1,7 @@
 import type { RecentEvents } from '@steward/contracts'
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
-import { apiQuery, toApiError, useNow } from '../../api/index.ts'
-import { ErrorNotice, useClusterId } from '../../cluster/index.ts'
+import { apiQuery, useNow } from '../../api/index.ts'
+import { useClusterId, QueryBoundary } from '../../cluster/index.ts'
 import { formatDateTime } from '../../format/index.ts'
 import { loadHistoryStrings, loadVersionStrings, useLocale, useT } from '../../messages/index.ts'
 import { useUrlSearch } from '../../routes/index.ts'
@@ -48,13 +48,9 @@ function Loaded() {
           <Segmented label={t('history:span')} value={period} options={options} onChange={(days) => change({ days })} />
         }
       />
-      {changes.error ? (
-        <ErrorNotice error={toApiError(changes.error)} onAgain={() => void changes.refetch()} />
-      ) : changes.data ? (
-        <All found={changes.data} days={Number(period)} />
-      ) : (
-        <Loading rows={6} />
-      )}
+      <QueryBoundary query={changes} rows={6}>
+        {(found) => <All found={found} days={Number(period)} />}
+      </QueryBoundary>
     </>
   )
 }

@@ -2,13 +2,13 @@ import type { NodeLoss, NodeRow } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
 import { type ReactNode, useEffect } from 'react'
-import { currentAppPath, apiQuery, toApiError, useSession, openSignInDialog } from '../../api/index.ts'
-import { ErrorNotice, useCluster, useClusterId } from '../../cluster/index.ts'
+import { currentAppPath, apiQuery, useSession, openSignInDialog } from '../../api/index.ts'
+import { useCluster, useClusterId, QueryBoundary } from '../../cluster/index.ts'
 import { formatDateTime } from '../../format/index.ts'
 import { useLocale, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { confirmRun, toPlanSearch } from '../../runs/index.ts'
-import { Button, ButtonLink, sanitizeInlineName, Loading, Notice, Section, Step, Steps } from '../../ui/index.ts'
+import { Button, ButtonLink, sanitizeInlineName, Notice, Section, Step, Steps } from '../../ui/index.ts'
 import { useNetworkChange } from '../findings/index.ts'
 import { ChangesWhileOffline } from './ChangesWhileOffline.tsx'
 import { HaRecovery } from './HaRecovery.tsx'
@@ -23,13 +23,14 @@ export function LostNode({ node }: { node: NodeRow }) {
   const t = useT()
   const cluster = useClusterId()
   const signedIn = useSession()?.session?.mode === 'signed-in'
-  const { data, error, refetch } = useQuery({
+  const query = useQuery({
     ...apiQuery('readNodeLoss', { params: { cluster, node: node.name } }),
     enabled: signedIn,
     refetchInterval: 20_000,
     // The response of an earlier outage must not be shown for this one.
     gcTime: 0,
   })
+  const { data, error, refetch } = query
   const quorum = useCluster().clusterStatus?.quorum.state ?? 'unknown'
   const quorate = quorum === 'unknown' ? null : quorum !== 'lost'
   const isOutdated = data !== undefined && data.quorate !== quorate
@@ -55,13 +56,13 @@ export function LostNode({ node }: { node: NodeRow }) {
           node={node.name}
           loss={{ life: 'silent', since: node.downSince, quorate, unread: [], alive: [], guests: [] }}
         />
-        <ErrorNotice error={toApiError(error)} onAgain={() => void refetch()} />
+        <QueryBoundary query={query} />
       </>
     )
   if (!data)
     return (
       <Section label={t('node:lostTodo')}>
-        {error ? <ErrorNotice error={toApiError(error)} onAgain={() => void refetch()} /> : <Loading rows={4} />}
+        <QueryBoundary query={query} rows={4} />
       </Section>
     )
   const Recovery = node.ghost ? Leftover : WhatToDo

@@ -4,7 +4,6 @@ import { Link } from '@tanstack/react-router'
 import { lazy, Suspense, useMemo } from 'react'
 import { useTimeDerivedValue } from '../../api/index.ts'
 import {
-  ErrorNotice,
   openProblems,
   type ClusterData,
   useCluster,
@@ -13,6 +12,7 @@ import {
   useNodes,
   useStorages,
   useTasks,
+  QueryBoundary,
 } from '../../cluster/index.ts'
 import { useT, withPageStrings } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
@@ -54,7 +54,7 @@ export function OverviewPage() {
     return (
       <>
         <PageHead title={t('overview:title')} />
-        {error ? <ErrorNotice error={error} onAgain={again} /> : <Loading rows={6} />}
+        <QueryBoundary query={{ data: undefined, error, refetch: again }} rows={6} />
       </>
     )
   return <Known clusterData={clusterData} readAt={readAt} isStale={isStale} />

@@ -1,11 +1,11 @@
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
-import { apiQuery, toApiError, useIsClusterAdmin } from '../../api/index.ts'
-import { ErrorNotice, useClusterId } from '../../cluster/index.ts'
+import { apiQuery, useIsClusterAdmin } from '../../api/index.ts'
+import { useClusterId, QueryBoundary } from '../../cluster/index.ts'
 import { formatClock } from '../../format/index.ts'
 import { useT } from '../../messages/index.ts'
 import { JournalOffer } from '../../repairs/index.ts'
-import { Button, Loading, PageHead, Section, Segmented } from '../../ui/index.ts'
+import { Button, PageHead, Section, Segmented } from '../../ui/index.ts'
 import { PermissionReport } from '../setup/index.ts'
 
 export function PermissionsPage() {
@@ -42,13 +42,9 @@ export function PermissionsPage() {
         {of === 'reader' && <JournalOffer />}
       </Section>
       <Section label={t('setup:checkTitle')}>
-        {check.error ? (
-          <ErrorNotice error={toApiError(check.error)} onAgain={() => void check.refetch()} />
-        ) : check.data ? (
-          <PermissionReport check={check.data} />
-        ) : (
-          <Loading rows={6} />
-        )}
+        <QueryBoundary query={check} rows={6}>
+          {(data) => <PermissionReport check={data} />}
+        </QueryBoundary>
       </Section>
     </>
   )

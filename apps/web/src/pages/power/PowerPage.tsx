@@ -2,8 +2,8 @@ import type { RunPlan, UpsStatus } from '@steward/contracts'
 import { isRehearsing } from '@steward/verdicts'
 import { useQuery } from '@tanstack/react-query'
 import type { ReactNode } from 'react'
-import { apiQuery, retriesIfPaused, toApiError } from '../../api/index.ts'
-import { ErrorNotice, useClusterId } from '../../cluster/index.ts'
+import { apiQuery, retriesIfPaused } from '../../api/index.ts'
+import { useClusterId, QueryBoundary } from '../../cluster/index.ts'
 import { useLocale, useT } from '../../messages/index.ts'
 import { paths, tabsOfCluster } from '../../routes/index.ts'
 import {
@@ -104,10 +104,7 @@ function Forecast({ tabs }: { tabs: ReactNode }) {
           {status && <UpsColumn status={status} settings={settings} />}
           {query.data && <Notes plan={query.data} ups={status} />}
         </ResultColumns>
-        {query.error && !query.data && (
-          <ErrorNotice error={toApiError(query.error)} onAgain={() => void query.refetch()} />
-        )}
-        {query.isPending && <Loading rows={6} what={t('run:planReading')} />}
+        {!query.data && <QueryBoundary query={query} rows={6} what={t('run:planReading')} />}
       </div>
     </>
   )

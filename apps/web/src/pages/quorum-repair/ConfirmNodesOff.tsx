@@ -1,8 +1,8 @@
 import { useEffect, useRef } from 'react'
-import { ErrorNotice } from '../../cluster/index.ts'
+import { QueryBoundary } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { Checks, PlanImpact, PlanNotes, StartBar, StepCall, usePlan } from '../../runs/index.ts'
-import { Button, Loading, Notice } from '../../ui/index.ts'
+import { Button, Notice } from '../../ui/index.ts'
 
 /** The plan that lowers the expected votes, with its question whether the other nodes are off. */
 export function ConfirmNodesOff({ node, onClose }: { node: string; onClose: () => void }) {
@@ -18,8 +18,11 @@ export function ConfirmNodesOff({ node, onClose }: { node: string; onClose: () =
   useEffect(() => box.current?.focus(), [])
   return (
     <div ref={box} tabIndex={-1} className="grid grid-cols-1 gap-3 focus:shadow-none">
-      {error && <ErrorNotice error={error} onAgain={view.again} />}
-      {!plan && !error && <Loading rows={3} what={t('run:planReading')} />}
+      <QueryBoundary
+        query={{ data: plan ?? undefined, error, refetch: view.again }}
+        rows={3}
+        what={t('run:planReading')}
+      />
       {plan && (
         <>
           {view.isOther && <Notice tone="warn">{t('run:planChanged')}</Notice>}

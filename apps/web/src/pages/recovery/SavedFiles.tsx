@@ -1,10 +1,10 @@
 import { useQuery } from '@tanstack/react-query'
-import { apiQuery, toApiError } from '../../api/index.ts'
-import { ErrorNotice, useClusterId } from '../../cluster/index.ts'
+import { apiQuery } from '../../api/index.ts'
+import { useClusterId, QueryBoundary } from '../../cluster/index.ts'
 import { formatDateTime } from '../../format/index.ts'
 import { useLocale, useT } from '../../messages/index.ts'
 import { useState } from 'react'
-import { Disclosure, FoldedSection, Loading, Notice, sanitizeInlineName, SelectField } from '../../ui/index.ts'
+import { Disclosure, FoldedSection, Notice, sanitizeInlineName, SelectField } from '../../ui/index.ts'
 
 type Props = { node: string; savedAt: number }
 
@@ -22,7 +22,8 @@ function Files({ node, savedAt: newest }: Props) {
   const params = { cluster: useClusterId(), node }
   const [savedAt, setSavedAt] = useState(newest)
   const status = useQuery(apiQuery('listSavedSettings', { params })).data
-  const { data, error, refetch } = useQuery(apiQuery('readSavedSettings', { params, query: { savedAt } }))
+  const query = useQuery(apiQuery('readSavedSettings', { params, query: { savedAt } }))
+  const { data } = query
   return (
     <div className="grid grid-cols-1 gap-2">
       <div className="max-w-96">
@@ -40,7 +41,7 @@ function Files({ node, savedAt: newest }: Props) {
           ))}
         </SelectField>
       </div>
-      {error ? <ErrorNotice error={toApiError(error)} onAgain={() => void refetch()} /> : !data && <Loading rows={4} />}
+      <QueryBoundary query={query} rows={4} />
       {data && data.unread.length > 0 && (
         <Notice tone="warn">{t('recovery:unread', { names: sanitizeInlineName(data.unread.join(', '), 600) })}</Notice>
       )}

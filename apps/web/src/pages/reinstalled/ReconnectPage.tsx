@@ -3,7 +3,7 @@ import { useQuery } from '@tanstack/react-query'
 import { Link, useNavigate, useParams } from '@tanstack/react-router'
 import { type FormEvent, useState } from 'react'
 import { api, apiQuery, queryClient, refreshSession, toApiError, useSession, useSubmit } from '../../api/index.ts'
-import { ErrorNotice, FormError } from '../../cluster/index.ts'
+import { FormError, QueryBoundary } from '../../cluster/index.ts'
 import { formatDateTime } from '../../format/index.ts'
 import { useLocale, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
@@ -16,7 +16,6 @@ import {
   Disclosure,
   Fingerprint,
   KeyValues,
-  Loading,
   Notice,
   PageHead,
   sanitizeInlineName,
@@ -37,11 +36,12 @@ export function ReconnectPage() {
   const session = useSession()?.session
   // Once connected, the node no longer counts as reinstalled, while its rebuild is still loading.
   const [isConnected, setConnected] = useState(false)
-  const { data, error, refetch } = useQuery({
+  const query = useQuery({
     ...apiQuery('readReinstallation', { params: { cluster } }),
     enabled: Boolean(session) && !isConnected,
     refetchInterval: ({ state }) => (state.data?.state === 'unreachable' ? 5000 : false),
   })
+  const { data, error } = query
   const found = data?.state === 'reinstalled' ? data : null
   return (
     <PlainPage>
@@ -59,10 +59,8 @@ export function ReconnectPage() {
       <Section label={t('reinstalled:newInstallation')}>
         {session === null || (error && needsCode.has(toApiError(error).code)) ? (
           <TerminalCode lead={t('reinstalled:codeLead')} action={t('setup:codeGo')} onDone={refreshSession} />
-        ) : error ? (
-          <ErrorNotice error={toApiError(error)} onAgain={() => void refetch()} />
-        ) : !data ? (
-          <Loading />
+        ) : error || !data ? (
+          <QueryBoundary query={query} />
         ) : data.state === 'reinstalled' ? (
           <ConnectForm key={data.fingerprint} cluster={cluster} found={data} onConnected={() => setConnected(true)} />
         ) : data.state === 'unreachable' ? (

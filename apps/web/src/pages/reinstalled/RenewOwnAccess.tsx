@@ -6,18 +6,16 @@ import {
   api,
   apiQuery,
   queryClient,
-  toApiError,
   useIsClusterAdmin,
   usePublicUrl,
   useSubmit,
 } from '../../api/index.ts'
-import { ErrorNotice, FormError, useClusterId } from '../../cluster/index.ts'
+import { FormError, useClusterId, QueryBoundary } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { startOrConfirm, translateRunMessage } from '../../runs/index.ts'
 import {
   Button,
-  Loading,
   sanitizeInlineName,
   Section,
   StatusList,
@@ -48,11 +46,12 @@ function Repairs({ node }: { node: string }) {
   const params = { cluster, node }
   const url = `${usePublicUrl() ?? absoluteUrlOf('')}${pveNotificationsPath(cluster)}`
   const query = apiQuery('readOwnAccess', { params })
-  const { data, error, refetch } = useQuery({
+  const access = useQuery({
     ...query,
     // The target is created by a run, which ends later.
     refetchInterval: ({ state }) => (state.data && lacksTarget(state.data) && !lacksTokens(state.data) ? 5000 : false),
   })
+  const { data, error } = access
   const renew = useSubmit(async () => {
     const left = await api.renewOwnAccess({ params })
     queryClient.setQueryData(query.queryKey, left)
@@ -62,8 +61,7 @@ function Repairs({ node }: { node: string }) {
   const resume = useSubmit(
     async () => void queryClient.setQueryData(query.queryKey, await api.resumeNodeSchedules({ params })),
   )
-  if (error) return <ErrorNotice error={toApiError(error)} onAgain={() => void refetch()} />
-  if (!data) return <Loading rows={2} />
+  if (error || !data) return <QueryBoundary query={access} rows={2} />
   const mustRenew = data.broken.some((item) => item.isRenewable && item.kind !== 'board' && item.error === null)
   return (
     <div className="grid gap-3" aria-live="polite">

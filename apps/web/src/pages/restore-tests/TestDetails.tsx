@@ -2,13 +2,13 @@ import type { RestoreTestRow } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
 import { type ReactNode, useState } from 'react'
-import { apiQuery, toApiError } from '../../api/index.ts'
-import { FormError, useClusterId } from '../../cluster/index.ts'
+import { apiQuery } from '../../api/index.ts'
+import { useClusterId, QueryBoundary } from '../../cluster/index.ts'
 import { formatDateTime } from '../../format/index.ts'
 import { useLocale, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { runLabel, translateRunMessage } from '../../runs/index.ts'
-import { Button, Dialog, Disclosure, Loading } from '../../ui/index.ts'
+import { Button, Dialog, Disclosure } from '../../ui/index.ts'
 import { TestResultLabel } from './TestResult.tsx'
 
 /** What a guest's tests have seen, newest first. */
@@ -64,17 +64,13 @@ function TestLine({ name, test, children }: { name: string; test: RestoreTestRow
 function Screenshot({ name, test, onClose }: { name: string; test: number; onClose: () => void }) {
   const t = useT()
   const params = { cluster: useClusterId(), test: String(test) }
-  const { data, error } = useQuery({ ...apiQuery('readRestoreTestScreenshot', { params }), gcTime: 0 })
+  const query = useQuery({ ...apiQuery('readRestoreTestScreenshot', { params }), gcTime: 0 })
   const title = t('restoreTests:screenshotOf', { name })
   return (
     <Dialog open onClose={onClose} title={title}>
-      {data ? (
-        <img src={`data:image/png;base64,${data.png}`} alt={title} className="w-full" />
-      ) : error ? (
-        <FormError error={toApiError(error)} />
-      ) : (
-        <Loading rows={3} />
-      )}
+      <QueryBoundary query={query}>
+        {(data) => <img src={`data:image/png;base64,${data.png}`} alt={title} className="w-full" />}
+      </QueryBoundary>
       <Button onClick={onClose}>{t('close')}</Button>
     </Dialog>
   )

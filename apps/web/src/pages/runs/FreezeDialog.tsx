@@ -1,9 +1,9 @@
 import type { Freeze } from '@steward/contracts'
 import { useState } from 'react'
 import { api, invalidate, serverNow, useSubmit } from '../../api/index.ts'
-import { FormError } from '../../cluster/index.ts'
+import { DialogForm } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
-import { Button, Dialog, SelectField, TextField } from '../../ui/index.ts'
+import { SelectField, TextField } from '../../ui/index.ts'
 
 const hours = [1, 4, 12, 24, 72] as const
 const usual = '4'
@@ -23,11 +23,13 @@ export function FreezeDialog({ cluster, name, freeze, onClose }: Props) {
     onClose()
   })
   return (
-    <Dialog
-      open
+    <DialogForm
       onClose={onClose}
       title={t(freeze ? 'run:thawTitle' : 'run:freezeTitle', { name })}
       lead={<p>{t(freeze ? 'run:thawLead' : 'run:freezeLead')}</p>}
+      submit={submit}
+      action={t(freeze ? 'run:thaw' : 'run:freezeGo')}
+      isCancelFirst
     >
       {!freeze && (
         <>
@@ -48,15 +50,6 @@ export function FreezeDialog({ cluster, name, freeze, onClose }: Props) {
           />
         </>
       )}
-      <FormError error={submit.error} />
-      <div className="flex flex-wrap items-center gap-2 justify-end">
-        <Button variant="quiet" onClick={onClose}>
-          {t('cancel')}
-        </Button>
-        <Button variant="primary" busy={submit.busy} onClick={() => submit.run()}>
-          {t(freeze ? 'run:thaw' : 'run:freezeGo')}
-        </Button>
-      </div>
-    </Dialog>
+    </DialogForm>
   )
 }

@@ -3,7 +3,7 @@ import { useQuery } from '@tanstack/react-query'
 import { useParams } from '@tanstack/react-router'
 import { Suspense } from 'react'
 import { apiQuery, toApiError } from '../../api/index.ts'
-import { ErrorNotice, useClusterId } from '../../cluster/index.ts'
+import { useClusterId, QueryBoundary } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { hasSignInDetails, isRunFinished } from '../../runs/index.ts'
 import { Loading, PageHead, WithRuleStrings, WithRunStrings } from '../../ui/index.ts'
@@ -61,11 +61,7 @@ function OneRun({ id }: { id: string }) {
     <>
       <RunCrumbs />
       <PageHead title={t('run:number', { id })} />
-      {query.error ? (
-        <ErrorNotice error={toApiError(query.error)} onAgain={() => void query.refetch()} />
-      ) : (
-        <Loading rows={6} />
-      )}
+      <QueryBoundary query={{ ...query, data: undefined }} rows={6} />
     </>
   )
 }

@@ -1,7 +1,7 @@
 import type { RunRow } from '@steward/contracts'
 import { lazy, Suspense, useState, type ReactNode } from 'react'
 import { useIsClusterAdmin, useSession } from '../../api/index.ts'
-import { ErrorNotice, FormError, useCluster, useClusterId } from '../../cluster/index.ts'
+import { FormError, useCluster, useClusterId, ClusterFrame } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { useUrlSearch } from '../../routes/index.ts'
 import { SavePoints, groupRuns, runLabel, translateRunMessage, useRunsWithChildren } from '../../runs/index.ts'
@@ -24,18 +24,16 @@ function Runs() {
   return (
     <>
       <ActivityHead tab="changes" lead={t('run:lead')} aside={<FreezeControl />} />
-      {error ? (
-        <ErrorNotice error={error} onAgain={again} />
-      ) : isLoading ? (
-        <Loading rows={6} />
-      ) : rows.length === 0 ? (
-        <>
-          <EmptyState title={t('run:none')}>{t('run:noneWhy')}</EmptyState>
-          <SavePoints />
-        </>
-      ) : (
-        <WorkList rows={rows} />
-      )}
+      <ClusterFrame source={{ isLoading, error, again }} rows={6}>
+        {rows.length === 0 ? (
+          <>
+            <EmptyState title={t('run:none')}>{t('run:noneWhy')}</EmptyState>
+            <SavePoints />
+          </>
+        ) : (
+          <WorkList rows={rows} />
+        )}
+      </ClusterFrame>
     </>
   )
 }

@@ -9,15 +9,14 @@ import { maxDocumentGuests, guestDocumentOf } from '@steward/runbooks/forms'
 import { useQueries } from '@tanstack/react-query'
 import { useRouter, useSearch } from '@tanstack/react-router'
 import { useDeferredValue, useMemo, useRef, useState } from 'react'
-import { api, pveQuery, apiQuery, queryClient, toApiError, useSubmit } from '../../api/index.ts'
-import { ErrorNotice, FormError, useClusterId, useGuests } from '../../cluster/index.ts'
+import { api, pveQuery, apiQuery, queryClient, useSubmit } from '../../api/index.ts'
+import { FormError, useClusterId, useGuests, allOf, QueryBoundary } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { translateRunMessage, type RunRequest } from '../../runs/index.ts'
 import {
   Button,
   CopyButton,
   sanitizeInlineName,
-  Loading,
   Notice,
   PageHead,
   saveAs,
@@ -54,10 +53,9 @@ function Exported({ vmids }: { vmids: readonly string[] }) {
       gcTime: 0,
     })),
   })
-  const failed = queries.find(({ error, data }) => error && !data)
-  if (failed) return <ErrorNotice error={toApiError(failed.error)} onAgain={() => void failed.refetch()} />
-  const configs = queries.flatMap(({ data }) => (data ? [data.data] : []))
-  if (configs.length < guests.length) return <Loading rows={8} />
+  const query = allOf(queries)
+  if (!query.data) return <QueryBoundary query={query} rows={8} />
+  const configs = query.data.map(({ data }) => data)
   const states = guests.map(({ vmid, kind, node }, at) => ({
     vmid,
     state: guestDocumentOf(kind, configs[at] ?? {}, node),

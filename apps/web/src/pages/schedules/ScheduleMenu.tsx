@@ -2,11 +2,11 @@ import type { ScheduleRow } from '@steward/contracts'
 import { useNavigate } from '@tanstack/react-router'
 import { useState } from 'react'
 import { api, invalidate, useSubmit } from '../../api/index.ts'
-import { FormError, useClusterId } from '../../cluster/index.ts'
+import { useClusterId, DialogForm } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { translateRunMessage } from '../../runs/index.ts'
-import { Button, Dialog, Menu, type MenuItem, sanitizeInlineName } from '../../ui/index.ts'
+import { Menu, type MenuItem, sanitizeInlineName } from '../../ui/index.ts'
 
 type Command = 'start-now' | 'skip' | 'pause' | 'resume' | 'remove'
 
@@ -76,20 +76,13 @@ export function ScheduleMenu({
         groups={() => [{ items: [edit, ...(paused ? [resume] : whileActive)] }, { items: [remove] }]}
       />
       {(requested !== null || submit.error !== null) && (
-        <Dialog
-          open
+        <DialogForm
           onClose={close}
           title={name}
           lead={requested ? t(requested === 'remove' ? 'schedules:removeWhy' : 'schedules:runNowWhy') : undefined}
-        >
-          <FormError error={submit.error} />
-          {requested && (
-            <Button variant="primary" busy={submit.busy} onClick={() => submit.run(requested)}>
-              {t(requested === 'remove' ? 'schedules:remove' : 'schedules:runNow')}
-            </Button>
-          )}
-          <Button onClick={close}>{t('cancel')}</Button>
-        </Dialog>
+          submit={{ ...submit, run: () => requested && submit.run(requested) }}
+          action={requested && t(requested === 'remove' ? 'schedules:remove' : 'schedules:runNow')}
+        />
       )}
     </>
   )

@@ -1,10 +1,10 @@
 import type { Connection, TrustProof } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { type ReactNode, useState } from 'react'
-import { api, toApiError, useIsTerminalCodeSession, useSubmit } from '../../api/index.ts'
-import { ErrorNotice, FormError } from '../../cluster/index.ts'
+import { api, useIsTerminalCodeSession, useSubmit } from '../../api/index.ts'
+import { FormError, QueryBoundary } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
-import { Fingerprint, KeyValues, Loading, Notice, Section } from '../../ui/index.ts'
+import { Fingerprint, KeyValues, Notice, Section } from '../../ui/index.ts'
 import { CertificateConfirm, CompareAndTrust } from '../setup/index.ts'
 import { AddressProofForm, needsAddressProof } from './AddressProofForm.tsx'
 import { changedEndpoint } from './changed-endpoint.ts'
@@ -49,8 +49,7 @@ function ProbedCertificate({ changed, busy, error, onTrust }: TrustProps) {
     queryFn: () => api.probeAddress({ body: { address: changed.address } }),
     staleTime: Infinity,
   })
-  if (probe.error) return <ErrorNotice error={toApiError(probe.error)} onAgain={() => void probe.refetch()} />
-  if (!probe.data) return <Loading />
+  if (probe.error || !probe.data) return <QueryBoundary query={probe} />
   const { certificate } = probe.data
   return (
     <CertificateConfirm

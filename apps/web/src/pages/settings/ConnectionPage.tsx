@@ -1,19 +1,18 @@
 import type { Connection, SectionStatus } from '@steward/contracts'
 import { useQuery, useQueryClient } from '@tanstack/react-query'
 import { getRouteApi, Link } from '@tanstack/react-router'
-import { type FormEvent, lazy, Suspense, useState } from 'react'
+import { lazy, Suspense, useState } from 'react'
 import {
   api,
   invalidate,
   apiQuery,
   refreshSession,
-  toApiError,
   useIsClusterAdmin,
   useIsTerminalCodeSession,
   useNow,
   useSubmit,
 } from '../../api/index.ts'
-import { ErrorNotice, FormError } from '../../cluster/index.ts'
+import { QueryBoundary, Form } from '../../cluster/index.ts'
 import { formatAge, formatClock } from '../../format/index.ts'
 import { loadSshAccessStrings, type T, useLocale, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
@@ -62,15 +61,10 @@ export function ConnectionPage() {
       {connection ? (
         // A form filled from one cluster must not be shown for another.
         <ConnectionSettings key={cluster} connection={connection} admin={admin} onChange={onChange} />
-      ) : query.error ? (
-        <>
-          <PageHead title={t('settings:clusters')} />
-          <ErrorNotice error={toApiError(query.error)} onAgain={() => void query.refetch()} />
-        </>
       ) : (
         <>
-          <PageHead title={query.data ? t('errors:cluster-unknown') : t('settings:clusters')} />
-          {!query.data && <Loading rows={6} />}
+          <PageHead title={query.data && !query.error ? t('errors:cluster-unknown') : t('settings:clusters')} />
+          <QueryBoundary query={query} rows={6} />
         </>
       )}
     </>
@@ -219,27 +213,15 @@ function RenameForm({ connection, onChange }: RenameFormProps) {
     onChange(await api.updateConnection({ params: { cluster: connection.id }, body: { name: name.trim() } }))
   })
   const unchanged = name.trim() === '' || name.trim() === connection.name
-  const onSubmit = (event: FormEvent) => {
-    event.preventDefault()
-    if (!submit.busy && !unchanged) submit.run()
-  }
   return (
-    <form className="grid content-start gap-4 max-w-120" onSubmit={onSubmit}>
+    <Form submit={submit} action={!unchanged && t('save')} variant="plain" width="narrow">
       <TextField
         label={t('settings:name')}
         value={name}
         maxLength={64}
         onChange={(event) => setName(event.target.value)}
       />
-      <FormError error={submit.error} />
-      {!unchanged && (
-        <div className="flex flex-wrap items-center gap-2">
-          <Button type="submit" busy={submit.busy}>
-            {t('save')}
-          </Button>
-        </div>
-      )}
-    </form>
+    </Form>
   )
 }
 

@@ -3,11 +3,11 @@ import { localizeListSeparators } from '@steward/messages'
 import { useQuery } from '@tanstack/react-query'
 import { Link, useNavigate } from '@tanstack/react-router'
 import { useState } from 'react'
-import { api, invalidate, apiQuery, refreshSession, toApiError, useSubmit } from '../../api/index.ts'
-import { ErrorNotice, FormError } from '../../cluster/index.ts'
+import { api, invalidate, apiQuery, refreshSession, useSubmit } from '../../api/index.ts'
+import { DialogForm, QueryBoundary } from '../../cluster/index.ts'
 import { useLocale, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { Button, CheckField, CodeBlock, Dialog, Loading, Notice } from '../../ui/index.ts'
+import { CheckField, CodeBlock, Loading, Notice } from '../../ui/index.ts'
 import { PlannedCalls } from '../setup/index.ts'
 
 export function DisconnectDialog({ connection, onClose }: { connection: Connection; onClose: () => void }) {
@@ -26,11 +26,14 @@ export function DisconnectDialog({ connection, onClose }: { connection: Connecti
     await navigate(paths.clusterSettings())
   })
   return (
-    <Dialog
-      open
+    <DialogForm
       onClose={onClose}
       title={t('settings:disconnectAsk', { name })}
       lead={<p>{t('settings:disconnectLead')}</p>}
+      submit={submit}
+      action={t('settings:disconnectGo', { name })}
+      cancelLabel={t('settings:keep')}
+      variant="danger"
     >
       <p className="text-sm text-ink-2">{t('settings:disconnectSnapshots')}</p>
       <p className="text-sm text-ink-2">{t('settings:disconnectTokens')}</p>
@@ -45,19 +48,12 @@ export function DisconnectDialog({ connection, onClose }: { connection: Connecti
       <p className="text-sm text-ink-2">
         {t(removeReader ? 'settings:disconnectPlan' : 'settings:disconnectUnchanged')}
       </p>
-      {removeReader && plan.data && <PlannedCalls calls={plan.data} results={results} />}
-      {removeReader && plan.error && <ErrorNotice error={toApiError(plan.error)} />}
-      {removeReader && plan.isPending && <Loading />}
-      <FormError error={submit.error} />
-      <div className="flex flex-wrap items-center gap-2 justify-end">
-        <Button variant="quiet" onClick={onClose}>
-          {t('settings:keep')}
-        </Button>
-        <Button variant="danger" busy={submit.busy} onClick={() => submit.run()}>
-          {t('settings:disconnectGo', { name })}
-        </Button>
-      </div>
-    </Dialog>
+      {removeReader && (
+        <QueryBoundary query={plan} keepsContent>
+          {(calls) => <PlannedCalls calls={calls} results={results} />}
+        </QueryBoundary>
+      )}
+    </DialogForm>
   )
 }
 

@@ -1,6 +1,7 @@
-import { type FormEvent, type ReactNode, useState } from 'react'
+import { type ReactNode, useState } from 'react'
+import { Form } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
-import { Button, TextField } from '../../ui/index.ts'
+import { TextField } from '../../ui/index.ts'
 
 const key = 'setup-address'
 
@@ -13,12 +14,11 @@ type Props = { suggested: string; busy: boolean; error: ReactNode; onEnter: (add
 export function AddressForm({ suggested, busy, error, onEnter }: Props) {
   const t = useT()
   const [address, setAddress] = useState(typedAddress() ?? suggested)
-  const onSubmit = (event: FormEvent) => {
-    event.preventDefault()
-    if (!busy && address.trim() !== '') onEnter(address.trim())
+  const run = () => {
+    if (address.trim() !== '') onEnter(address.trim())
   }
   return (
-    <form className="grid content-start gap-4 max-w-120" onSubmit={onSubmit}>
+    <Form submit={{ run, busy }} action={t('setup:addressGo')} width="narrow">
       <p className="text-ink-2">{t('setup:addressLead')}</p>
       <TextField
         ascii
@@ -35,11 +35,6 @@ export function AddressForm({ suggested, busy, error, onEnter }: Props) {
         }}
       />
       {error}
-      <div className="flex flex-wrap items-center gap-2">
-        <Button type="submit" variant="primary" busy={busy}>
-          {t('setup:addressGo')}
-        </Button>
-      </div>
-    </form>
+    </Form>
   )
 }

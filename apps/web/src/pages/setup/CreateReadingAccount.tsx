@@ -1,10 +1,10 @@
 import type { CallResult, CreateReadTokenReply, PermissionCheck } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
-import { type FormEvent, useState } from 'react'
-import { api, apiQuery, toApiError, useSubmit } from '../../api/index.ts'
-import { ErrorNotice, FormError } from '../../cluster/index.ts'
+import { useState } from 'react'
+import { api, apiQuery, useSubmit } from '../../api/index.ts'
+import { QueryBoundary, Form } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
-import { Button, Loading, Notice, TextField } from '../../ui/index.ts'
+import { Button, Notice, TextField } from '../../ui/index.ts'
 import { CredentialFields, type Credentials, proposeUser, useTypedUser } from '../sign-in/index.ts'
 import { PlannedCalls } from './PlannedCalls.tsx'
 
@@ -23,8 +23,7 @@ export function CreateReadingAccount({ cluster, onDone, onSignedIn }: ReadingPro
   const plan = useQuery(apiQuery('planReader', { params: { cluster } }))
   const [results, setResults] = useState<readonly CallResult[]>([])
   const [made, setMade] = useState<{ check: PermissionCheck | null } | null>(null)
-  if (plan.error) return <ErrorNotice error={toApiError(plan.error)} onAgain={() => void plan.refetch()} />
-  if (!plan.data) return <Loading />
+  if (plan.error || !plan.data) return <QueryBoundary query={plan} />
   return (
     <div className="grid content-start gap-4">
       {made ? (
@@ -69,12 +68,8 @@ function AdminSignIn({ cluster, signIn, onReply }: SignInProps) {
     setFailed(!reply.ok)
     await onReply(reply)
   })
-  const onSubmit = (event: FormEvent) => {
-    event.preventDefault()
-    if (!submit.busy) submit.run()
-  }
   return (
-    <form className="grid content-start gap-4 max-w-120" onSubmit={onSubmit}>
+    <Form submit={submit} action={t('setup:makeGo')} width="narrow">
       <p className="text-sm text-ink-2">{t('setup:adminLead')}</p>
       <CredentialFields cluster={cluster} value={typed} onChange={setTyped} />
       <TextField
@@ -85,13 +80,7 @@ function AdminSignIn({ cluster, signIn, onReply }: SignInProps) {
         value={otp}
         onChange={(event) => setOtp(event.target.value)}
       />
-      <FormError error={submit.error} />
       {hasFailed && !submit.error && <Notice tone="critical">{t('setup:makeFailed')}</Notice>}
-      <div className="flex flex-wrap items-center gap-2">
-        <Button type="submit" variant="primary" busy={submit.busy}>
-          {t('setup:makeGo')}
-        </Button>
-      </div>
-    </form>
+    </Form>
   )
 }

@@ -1,7 +1,7 @@
 import type { PermissionCheck } from '@steward/contracts'
-import { type FormEvent, useState } from 'react'
+import { useState } from 'react'
 import { api, useSubmit } from '../../api/index.ts'
-import { FormError } from '../../cluster/index.ts'
+import { FormError, Form } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { Button, TextField } from '../../ui/index.ts'
 import { CreateReadingAccount, type ReadingProps } from './CreateReadingAccount.tsx'
@@ -62,12 +62,11 @@ function PasteToken({ cluster, onDone }: { cluster: string; onDone: (check: Perm
   const submit = useSubmit(async () => {
     onDone(await api.pasteToken({ params: { cluster }, body: { token: token.trim() } }))
   })
-  const onSubmit = (event: FormEvent) => {
-    event.preventDefault()
-    if (!submit.busy && token.trim() !== '') submit.run()
+  const run = () => {
+    if (token.trim() !== '') submit.run()
   }
   return (
-    <form className="grid content-start gap-4 max-w-120" onSubmit={onSubmit}>
+    <Form submit={{ ...submit, run }} action={t('setup:pasteGo')} width="narrow">
       <TextField
         label={t('setup:token')}
         hint={t('setup:tokenHint')}
@@ -77,12 +76,6 @@ function PasteToken({ cluster, onDone }: { cluster: string; onDone: (check: Perm
         value={token}
         onChange={(event) => setToken(event.target.value)}
       />
-      <FormError error={submit.error} />
-      <div className="flex flex-wrap items-center gap-2">
-        <Button type="submit" variant="primary" busy={submit.busy}>
-          {t('setup:pasteGo')}
-        </Button>
-      </div>
-    </form>
+    </Form>
   )
 }

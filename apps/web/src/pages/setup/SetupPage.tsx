@@ -1,8 +1,8 @@
 import { useQuery } from '@tanstack/react-query'
 import { useNavigate } from '@tanstack/react-router'
-import { type FormEvent, useState } from 'react'
+import { useState } from 'react'
 import { api, apiQuery, refreshSession, useSubmit } from '../../api/index.ts'
-import { FormError } from '../../cluster/index.ts'
+import { Form } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { PlainPage } from '../../shell/index.ts'
@@ -67,13 +67,12 @@ function UnlockForm() {
     await api.unlockSetup({ body: { code: code.trim() } })
     await refreshSession()
   })
-  const onSubmit = (event: FormEvent) => {
-    event.preventDefault()
-    if (!submit.busy && code.trim() !== '') submit.run()
+  const run = () => {
+    if (code.trim() !== '') submit.run()
   }
   return (
     <Section label={t('setup:codeTitle')} small={t('setup:step', { at: 1, all: 4 })}>
-      <form className="grid content-start gap-4 max-w-120" onSubmit={onSubmit}>
+      <Form submit={{ ...submit, run }} action={t('setup:codeGo')} width="narrow">
         <p className="text-ink-2">{t('setup:codeLead')}</p>
         <TextField
           ascii
@@ -84,13 +83,7 @@ function UnlockForm() {
           value={code}
           onChange={(event) => setCode(event.target.value)}
         />
-        <FormError error={submit.error} />
-        <div className="flex flex-wrap items-center gap-2">
-          <Button type="submit" variant="primary" busy={submit.busy}>
-            {t('setup:codeGo')}
-          </Button>
-        </div>
-      </form>
+      </Form>
     </Section>
   )
 }

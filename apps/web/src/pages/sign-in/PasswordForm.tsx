@@ -1,10 +1,10 @@
 import type { ClusterChoice, RecentConnectionChange, Session } from '@steward/contracts'
-import { type FormEvent, useEffect, useState } from 'react'
+import { useEffect, useState } from 'react'
 import { api, useSubmit } from '../../api/index.ts'
-import { FormError } from '../../cluster/index.ts'
+import { Form } from '../../cluster/index.ts'
 import { formatDateTime } from '../../format/index.ts'
 import { useLocale, useT } from '../../messages/index.ts'
-import { Button, Notice, SelectField } from '../../ui/index.ts'
+import { Notice, SelectField } from '../../ui/index.ts'
 import { CredentialFields, type Credentials, useTypedUser } from './CredentialFields.tsx'
 import { OpenIdButtons } from './OpenId.tsx'
 import { proposedUser } from './proposed-user.ts'
@@ -35,13 +35,20 @@ export function PasswordForm({ clusters, cluster: first, filled, from, onDone, o
     else onChallenge({ ...reply, user: `${user.username}@${user.realm}` })
   })
   const isLate = useLate(submit.busy)
-  const onSubmit = (event: FormEvent) => {
-    event.preventDefault()
-    if (!submit.busy) submit.run()
-  }
   return (
     <>
-      <form className="grid content-start gap-4 max-w-120" onSubmit={onSubmit}>
+      <Form
+        submit={submit}
+        action={t('session:title')}
+        aside={
+          isLate && (
+            <span className="text-xs text-ink-2" role="status">
+              {t('session:waiting')}
+            </span>
+          )
+        }
+        width="narrow"
+      >
         {clusters.length > 1 && (
           <SelectField
             label={t('session:cluster')}
@@ -57,18 +64,7 @@ export function PasswordForm({ clusters, cluster: first, filled, from, onDone, o
         )}
         <News of={clusters.find(({ id }) => id === cluster)?.news ?? null} />
         <CredentialFields cluster={cluster} value={typed} onChange={setTyped} />
-        <FormError error={submit.error} />
-        <div className="flex flex-wrap items-center gap-2">
-          <Button type="submit" variant="primary" busy={submit.busy}>
-            {t('session:title')}
-          </Button>
-          {isLate && (
-            <span className="text-xs text-ink-2" role="status">
-              {t('session:waiting')}
-            </span>
-          )}
-        </div>
-      </form>
+      </Form>
       <OpenIdButtons cluster={cluster} from={from} />
     </>
   )

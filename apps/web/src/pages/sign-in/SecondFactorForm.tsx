@@ -1,9 +1,9 @@
 import type { SecondFactorMethod, Session } from '@steward/contracts'
-import { type FormEvent, useState } from 'react'
+import { useState } from 'react'
 import { api, useSubmit } from '../../api/index.ts'
-import { FormError } from '../../cluster/index.ts'
+import { Form } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
-import { Button, Segmented, TextField } from '../../ui/index.ts'
+import { Segmented, TextField } from '../../ui/index.ts'
 
 export type Challenge = {
   challenge: string
@@ -22,12 +22,17 @@ export function SecondFactorForm({ challenge: { challenge, methods, unsupported 
     const reply = await api.answerSecondFactor({ body: { challenge, method, response } })
     if (reply.kind === 'signed-in') await onDone(reply.session)
   })
-  const onSubmit = (event: FormEvent) => {
-    event.preventDefault()
-    if (!submit.busy && typed !== '') submit.run()
+  const run = () => {
+    if (typed !== '') submit.run()
   }
   return (
-    <form className="grid content-start gap-4 max-w-120" onSubmit={onSubmit}>
+    <Form
+      submit={{ ...submit, run }}
+      action={t('session:confirm')}
+      onCancel={onBack}
+      cancelLabel={t('back')}
+      width="narrow"
+    >
       {methods.length > 1 && (
         <Segmented
           label={t('session:secondKind')}
@@ -53,15 +58,6 @@ export function SecondFactorForm({ challenge: { challenge, methods, unsupported 
       {unsupported.length > 0 && (
         <p className="text-sm text-ink-2">{t('session:secondUnsupported', { kinds: unsupported.join(', ') })}</p>
       )}
-      <FormError error={submit.error} />
-      <div className="flex flex-wrap items-center gap-2">
-        <Button type="submit" variant="primary" busy={submit.busy}>
-          {t('session:confirm')}
-        </Button>
-        <Button variant="quiet" onClick={onBack}>
-          {t('back')}
-        </Button>
-      </div>
-    </form>
+    </Form>
   )
 }

@@ -2,21 +2,12 @@ import type { Session, SessionState } from '@steward/contracts'
 import { useQuery, useQueryClient } from '@tanstack/react-query'
 import { getRouteApi, Navigate, useRouter } from '@tanstack/react-router'
 import { useState } from 'react'
-import { basePath, apiQuery, refreshSession, toApiError, useCrossTabSignIn } from '../../api/index.ts'
-import { currentCluster, ErrorNotice } from '../../cluster/index.ts'
+import { basePath, apiQuery, refreshSession, useCrossTabSignIn } from '../../api/index.ts'
+import { currentCluster, QueryBoundary } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { PlainPage } from '../../shell/index.ts'
-import {
-  Button,
-  ButtonLink,
-  SpiritLevel,
-  Loading,
-  Notice,
-  PageHead,
-  sanitizeInlineName,
-  Section,
-} from '../../ui/index.ts'
+import { Button, ButtonLink, SpiritLevel, Notice, PageHead, sanitizeInlineName, Section } from '../../ui/index.ts'
 import { sessionAccessLevel } from './access-of.ts'
 import type { PrefilledAccount } from './DemoAccounts.tsx'
 import { EnterDemo } from './EnterDemo.tsx'
@@ -59,17 +50,11 @@ export function SignInPage() {
       () => undefined,
     )
   })
-  if (state.error)
+  if (state.error || !state.data)
     return (
       <PlainPage>
-        <PageHead title={t('session:title')} />
-        <ErrorNotice error={toApiError(state.error)} onAgain={() => void state.refetch()} />
-      </PlainPage>
-    )
-  if (!state.data)
-    return (
-      <PlainPage>
-        <Loading />
+        {state.error && <PageHead title={t('session:title')} />}
+        <QueryBoundary query={state} />
       </PlainPage>
     )
   const { clusters, demo, setup } = state.data

@@ -2,13 +2,13 @@ import { forecastUsage, type SpaceReport } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
 import type { ReactNode } from 'react'
-import { apiQuery, toApiError, useSession } from '../../api/index.ts'
-import { ErrorNotice, formatNameList, useClusterId } from '../../cluster/index.ts'
+import { apiQuery, useSession } from '../../api/index.ts'
+import { formatNameList, useClusterId, QueryBoundary } from '../../cluster/index.ts'
 import { formatPercent, formatSize } from '../../format/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { translateRunMessage } from '../../runs/index.ts'
-import { FoldedSection, Loading, Section, WithRunStrings } from '../../ui/index.ts'
+import { FoldedSection, Section, WithRunStrings } from '../../ui/index.ts'
 import { leadOf } from './lead.ts'
 import { Proposals, type SpacePlace } from './Proposals.tsx'
 import { SizeList } from './SizeList.tsx'
@@ -43,11 +43,7 @@ export function SpaceSummary({ place, isHealthy = false, hint, children }: Props
   const waiting = (
     <>
       <Section label={label}>
-        {error ? (
-          <ErrorNotice error={toApiError(error)} onAgain={() => void refetch()} />
-        ) : (
-          <Loading rows={6} what={t('storage:reading')} />
-        )}
+        <QueryBoundary query={{ data: undefined, error, refetch }} rows={6} what={t('storage:reading')} />
       </Section>
       {error && children}
     </>

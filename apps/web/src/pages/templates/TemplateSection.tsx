@@ -1,5 +1,5 @@
 import type { GuestRow } from '@steward/contracts'
-import { useClusterId } from '../../cluster/index.ts'
+import { useClusterId, QueryBoundary } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { ButtonLink, KeyValues, Loading, WithRunStrings, Section } from '../../ui/index.ts'
@@ -10,11 +10,11 @@ import { useTemplates } from './use-templates.ts'
 export function TemplateSection({ guest }: { guest: GuestRow }) {
   const t = useT()
   const cluster = useClusterId()
-  const { data, isPending } = useTemplates()
-  const row = data?.rows.find(({ id }) => id === guest.id)
+  const query = useTemplates()
+  const row = query.data?.rows.find(({ id }) => id === guest.id)
   return (
     <Section label={t('templates:template')} bare>
-      {isPending && <Loading rows={3} />}
+      <QueryBoundary query={query} />
       {row && (
         <WithRunStrings fallback={<Loading rows={3} />}>
           <KeyValues
@@ -24,7 +24,7 @@ export function TemplateSection({ guest }: { guest: GuestRow }) {
               { label: t('templates:age'), value: <TemplateAge row={row} /> },
               {
                 label: t('templates:clones'),
-                value: <TemplateClones row={row} unreadGuests={data?.unreadGuests ?? 0} />,
+                value: <TemplateClones row={row} unreadGuests={query.data?.unreadGuests ?? 0} />,
               },
             ]}
           />

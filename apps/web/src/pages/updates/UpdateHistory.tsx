@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
-import { apiQuery, toApiError } from '../../api/index.ts'
-import { ErrorNotice, useClusterId } from '../../cluster/index.ts'
+import { apiQuery } from '../../api/index.ts'
+import { useClusterId, QueryBoundary } from '../../cluster/index.ts'
 import { loadVersionStrings, useT } from '../../messages/index.ts'
 import { Entries, WithLazyStrings, Loading } from '../../ui/index.ts'
 import { VersionEntry } from '../../versions/index.ts'
@@ -9,12 +9,11 @@ import { VersionEntry } from '../../versions/index.ts'
 export function UpdateHistory() {
   const t = useT()
   const found = useQuery(apiQuery('listVersions', { params: { cluster: useClusterId() }, query: { group: 'nodes' } }))
-  if (found.error) return <ErrorNotice error={toApiError(found.error)} onAgain={() => void found.refetch()} />
   const versions = found.data?.versions.filter(({ kind }) => kind === 'packages')
   return (
     <div className="pt-4">
-      {!versions ? (
-        <Loading rows={4} />
+      {found.error || !versions ? (
+        <QueryBoundary query={found} rows={4} />
       ) : versions.length === 0 ? (
         <p className="text-sm text-ink-2">{t('updates:noHistory')}</p>
       ) : (

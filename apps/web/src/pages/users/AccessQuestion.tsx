@@ -2,12 +2,12 @@ import { uncheckedRequest, type AccessAnswer, type ResourceAction } from '@stewa
 import { useQueries, useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { AclPathField } from '../../access/index.ts'
-import { apiQuery, toApiError } from '../../api/index.ts'
-import { ErrorNotice, resourceQuery, resourcesOn, useClusterId } from '../../cluster/index.ts'
+import { apiQuery } from '../../api/index.ts'
+import { resourceQuery, resourcesOn, useClusterId, QueryBoundary } from '../../cluster/index.ts'
 import { InlineRun, useAfterChanges } from '../../inline-run/index.ts'
 import { useT } from '../../messages/index.ts'
 import { confirmRun, translateRunMessage, useOfferedRunbooks } from '../../runs/index.ts'
-import { Disclosure, Loading, sanitizeInlineName, SelectField, StatusLabel } from '../../ui/index.ts'
+import { Disclosure, sanitizeInlineName, SelectField, StatusLabel } from '../../ui/index.ts'
 
 /** What one user or token can do in one place, with the entry that decides. */
 export function AccessQuestion() {
@@ -26,7 +26,6 @@ export function AccessQuestion() {
   useAfterChanges(resourcesOn('cluster/users'), () => {
     for (const each of [query, ...lists]) if (each.isEnabled) void each.refetch()
   })
-  const { data, error } = query
   return (
     <section aria-label={t('users:why')} className="grid grid-cols-1 gap-3 pb-4 text-sm">
       <div className="grid max-w-160 grid-cols-1 items-start gap-3 sm:grid-cols-2">
@@ -47,15 +46,17 @@ export function AccessQuestion() {
           error={isValid ? undefined : translateRunMessage(t, { key: 'rule.acl-path' })}
         />
       </div>
-      {query.isLoading && <Loading rows={4} />}
-      {error && <ErrorNotice error={toApiError(error)} onAgain={() => void query.refetch()} />}
-      {data && !error && (
-        <div key={`${holder} ${path}`}>
-          <Answers answers={[data.signIn, ...data.abilities]} />
-          <Disclosure summary={t('users:allPrivileges')}>
-            <Answers answers={data.privileges} />
-          </Disclosure>
-        </div>
+      {query.isEnabled && (
+        <QueryBoundary query={query} rows={4}>
+          {(data) => (
+            <div key={`${holder} ${path}`}>
+              <Answers answers={[data.signIn, ...data.abilities]} />
+              <Disclosure summary={t('users:allPrivileges')}>
+                <Answers answers={data.privileges} />
+              </Disclosure>
+            </div>
+          )}
+        </QueryBoundary>
       )}
     </section>
   )

@@ -1,7 +1,7 @@
 import { versionGroupNames, type VersionGroup } from '@steward/contracts'
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query'
-import { api, apiQuery, toApiError, useIsClusterAdmin } from '../../api/index.ts'
-import { ErrorNotice, useClusterId } from '../../cluster/index.ts'
+import { api, apiQuery, useIsClusterAdmin } from '../../api/index.ts'
+import { useClusterId, QueryBoundary } from '../../cluster/index.ts'
 import { loadVersionStrings, useT } from '../../messages/index.ts'
 import { useUrlSearch } from '../../routes/index.ts'
 import {
@@ -86,31 +86,32 @@ function Loaded() {
           />
         )}
       </div>
-      {found.error && <ErrorNotice error={toApiError(found.error)} onAgain={() => void found.refetch()} />}
-      {versions === undefined ? (
-        !found.error && <Loading rows={6} />
-      ) : versions.length === 0 ? (
-        <EmptyState title={t(administers ? 'versions:none' : 'versions:noneSeen')}>
-          {t('versions:notReadWhy')}
-        </EmptyState>
-      ) : (
-        <Section label={t('versions:changes')} small={t('versions:small')}>
-          <div className="grid justify-items-stretch gap-3">
-            <Entries>
-              {versions.map((version) => (
-                <VersionEntry key={version.id} version={version} named limit={4} />
-              ))}
-            </Entries>
-            {found.hasNextPage && (
-              <div>
-                <Button busy={found.isFetchingNextPage} onClick={() => void found.fetchNextPage()}>
-                  {t('more')}
-                </Button>
+      <QueryBoundary query={{ data: versions, error: found.error, refetch: found.refetch }} rows={6} keepsContent>
+        {(shown) =>
+          shown.length === 0 ? (
+            <EmptyState title={t(administers ? 'versions:none' : 'versions:noneSeen')}>
+              {t('versions:notReadWhy')}
+            </EmptyState>
+          ) : (
+            <Section label={t('versions:changes')} small={t('versions:small')}>
+              <div className="grid justify-items-stretch gap-3">
+                <Entries>
+                  {shown.map((version) => (
+                    <VersionEntry key={version.id} version={version} named limit={4} />
+                  ))}
+                </Entries>
+                {found.hasNextPage && (
+                  <div>
+                    <Button busy={found.isFetchingNextPage} onClick={() => void found.fetchNextPage()}>
+                      {t('more')}
+                    </Button>
+                  </div>
+                )}
               </div>
-            )}
-          </div>
-        </Section>
-      )}
+            </Section>
+          )
+        }
+      </QueryBoundary>
     </>
   )
 }

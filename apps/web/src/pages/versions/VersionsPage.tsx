@@ -1,7 +1,7 @@
 import { versionKinds, type SettingsVersions, type VersionKind } from '@steward/contracts'
 import { useParams } from '@tanstack/react-router'
-import { apiQuery, toApiError, useNow } from '../../api/index.ts'
-import { ErrorNotice, useClusterId } from '../../cluster/index.ts'
+import { apiQuery, useNow } from '../../api/index.ts'
+import { useClusterId, QueryBoundary } from '../../cluster/index.ts'
 import { formatDateTime } from '../../format/index.ts'
 import { loadVersionStrings, useLocale, useT } from '../../messages/index.ts'
 import { useUrlSearch } from '../../routes/index.ts'
@@ -75,15 +75,18 @@ function Loaded({ of, id }: { of: Subject; id: string }) {
           )
         }
       />
-      {found.error ? (
-        <ErrorNotice error={toApiError(found.error)} onAgain={() => void found.refetch()} />
-      ) : found.data === undefined || (found.data === null && found.isReading) ? (
-        <Loading rows={6} />
-      ) : found.data === null ? (
-        <EmptyState title={t('versions:notRead')}>{t('versions:notReadWhy')}</EmptyState>
-      ) : (
-        <Shown found={found.data} kind={kind} id={id} />
-      )}
+      <QueryBoundary
+        query={{ ...found, data: found.data === null && found.isReading ? undefined : found.data }}
+        rows={6}
+      >
+        {(data) =>
+          data === null ? (
+            <EmptyState title={t('versions:notRead')}>{t('versions:notReadWhy')}</EmptyState>
+          ) : (
+            <Shown found={data} kind={kind} id={id} />
+          )
+        }
+      </QueryBoundary>
     </>
   )
 }

@@ -1,14 +1,13 @@
 import type { RuleRow, RulesReply } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
-import { apiQuery, toApiError, useSubmit } from '../../../api/index.ts'
-import { ErrorNotice, FormError, ruleInputLabel, translateRuleString, useClusterId } from '../../../cluster/index.ts'
+import { apiQuery, useSubmit } from '../../../api/index.ts'
+import { FormError, ruleInputLabel, translateRuleString, useClusterId, QueryBoundary } from '../../../cluster/index.ts'
 import { formatClock } from '../../../format/index.ts'
 import { useT } from '../../../messages/index.ts'
 import {
   TextAreaField,
   Button,
-  Loading,
   type StatusIconName,
   PageHead,
   UntrustedText,
@@ -43,8 +42,7 @@ function Rules() {
   const t = useT()
   const cluster = useClusterId()
   const query = useQuery({ ...apiQuery('listRules', { params: { cluster } }), refetchInterval: 15_000 })
-  if (query.error) return <ErrorNotice error={toApiError(query.error)} onAgain={() => void query.refetch()} />
-  if (!query.data) return <Loading rows={8} />
+  if (query.error || !query.data) return <QueryBoundary query={query} rows={8} />
   const { rules, checkedAt } = query.data
   const count = (...states: RuleRow['state'][]) => rules.filter((rule) => states.includes(rule.state)).length
   const areas = [...new Set(rules.map((rule) => rule.area))]

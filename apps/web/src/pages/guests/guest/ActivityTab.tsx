@@ -1,7 +1,7 @@
 import type { GuestRow } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
-import { apiQuery, toApiError, useSeesOnlyOwnGuests, useNow } from '../../../api/index.ts'
-import { ErrorNotice, isOnUnreachableNode, useClusterId } from '../../../cluster/index.ts'
+import { apiQuery, useSeesOnlyOwnGuests, useNow } from '../../../api/index.ts'
+import { isOnUnreachableNode, useClusterId, QueryBoundary } from '../../../cluster/index.ts'
 import { formatDateTime } from '../../../format/index.ts'
 import { HistorySection } from '../../../history/index.ts'
 import { loadVersionStrings, useLocale, useT } from '../../../messages/index.ts'
@@ -73,11 +73,7 @@ function Versions({ guest: { id } }: { guest: GuestRow }) {
     <Section label={t('node:versions')} action={all}>
       <WithLazyStrings load={loadVersionStrings} fallback={<Loading rows={1} />}>
         {found.data === undefined ? (
-          found.error ? (
-            <ErrorNotice error={toApiError(found.error)} onAgain={() => void found.refetch()} />
-          ) : (
-            <Loading rows={1} />
-          )
+          <QueryBoundary query={found} rows={1} />
         ) : versions.length === 0 ? (
           <NoVersions isRead={found.data !== null} />
         ) : (

@@ -2,7 +2,7 @@ import type { UpsStatus } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
 import { useState } from 'react'
 import { useNow } from '../../../api/index.ts'
-import { FormError, useClusterId } from '../../../cluster/index.ts'
+import { FormError, useClusterId, DialogForm } from '../../../cluster/index.ts'
 import { formatClock, formatDateTime } from '../../../format/index.ts'
 import { useLocale, useT, type T } from '../../../messages/index.ts'
 import { paths } from '../../../routes/index.ts'
@@ -11,7 +11,6 @@ import {
   Badge,
   Button,
   ButtonLink,
-  Dialog,
   HeadlineClauses,
   PageHead,
   ResultColumn,
@@ -123,17 +122,14 @@ function Actions({ status, outage }: { status: UpsStatus; outage: Outage }) {
         </Button>
       )}
       {!isAsking && <FormError error={act.error} />}
-      <Dialog open={isAsking} title={t('ups:now')} lead={t('ups:nowWhat')} onClose={() => setAsking(false)}>
-        <FormError error={act.error} />
-        <div className="flex flex-wrap gap-2">
-          <Button variant="primary" busy={act.busy} onClick={() => act.run('shut-down-now')}>
-            {t('power:shutDown')}
-          </Button>
-          <Button variant="quiet" onClick={() => setAsking(false)}>
-            {t('cancel')}
-          </Button>
-        </div>
-      </Dialog>
+      <DialogForm
+        open={isAsking}
+        title={t('ups:now')}
+        lead={t('ups:nowWhat')}
+        onClose={() => setAsking(false)}
+        submit={{ ...act, run: () => act.run('shut-down-now') }}
+        action={t('power:shutDown')}
+      />
     </div>
   )
 }

@@ -1,9 +1,9 @@
 import type { UpsRehearsal, UpsStatus } from '@steward/contracts'
 import { useState, type ReactNode } from 'react'
-import { FormError } from '../../../cluster/index.ts'
+import { FormError, DialogForm } from '../../../cluster/index.ts'
 import { formatClock } from '../../../format/index.ts'
 import { useT, type T } from '../../../messages/index.ts'
-import { Button, Dialog, HeadlineClauses, Notice, PageHead } from '../../../ui/index.ts'
+import { Button, HeadlineClauses, Notice, PageHead } from '../../../ui/index.ts'
 import { StageTrack, type Stage } from '../StageTrack.tsx'
 import { formatMinutes, weaknessOf } from './ups-text.ts'
 import { useUpsAction } from './use-ups.ts'
@@ -16,22 +16,19 @@ export function RehearseButton({ status }: { status: UpsStatus }) {
   return (
     <>
       <Button onClick={() => setOpen(true)}>{t('ups:rehearse')}</Button>
-      <Dialog open={isOpen} title={t('ups:rehearseTitle')} onClose={() => setOpen(false)}>
+      <DialogForm
+        open={isOpen}
+        title={t('ups:rehearseTitle')}
+        onClose={() => setOpen(false)}
+        submit={{ ...act, run: () => act.run('rehearse') }}
+        action={t('ups:rehearseStart')}
+      >
         <div className="grid grid-cols-1 gap-3 text-sm">
           <p>{t('ups:rehearseHow')}</p>
           <p>{t('ups:rehearseRisk')}</p>
           {weakness && <Notice tone="warn">{t(`ups:weak-${weakness}`)}</Notice>}
-          <FormError error={act.error} />
-          <div className="flex flex-wrap gap-2">
-            <Button variant="primary" busy={act.busy} onClick={() => act.run('rehearse')}>
-              {t('ups:rehearseStart')}
-            </Button>
-            <Button variant="quiet" onClick={() => setOpen(false)}>
-              {t('cancel')}
-            </Button>
-          </div>
         </div>
-      </Dialog>
+      </DialogForm>
     </>
   )
 }

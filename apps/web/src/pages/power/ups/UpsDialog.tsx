@@ -2,19 +2,10 @@ import type { UpsPlan, UpsSettings, UpsStatus } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { api, apiQuery, toApiError, useSubmit } from '../../../api/index.ts'
-import { FormError, useClusterId } from '../../../cluster/index.ts'
+import { useClusterId, DialogForm } from '../../../cluster/index.ts'
 import { useT } from '../../../messages/index.ts'
 import { TokenDetails, translateRunMessage } from '../../../runs/index.ts'
-import {
-  Button,
-  CheckField,
-  Dialog,
-  Disclosure,
-  Loading,
-  ResultColumn,
-  TextField,
-  type ResultLine,
-} from '../../../ui/index.ts'
+import { Button, CheckField, Disclosure, Loading, ResultColumn, TextField, type ResultLine } from '../../../ui/index.ts'
 import { NutServerField, useUpsProbe, type UpsDevice } from './NutServerField.tsx'
 import { formatMinutes } from './ups-text.ts'
 import { reloadUps } from './use-ups.ts'
@@ -58,7 +49,26 @@ export function UpsDialog({ initial, status, settings, onClose }: Props) {
         ? t('ups:needsPlan')
         : null
   return (
-    <Dialog open title={t(settings.address === null ? 'ups:use' : 'ups:edit')} onClose={onClose}>
+    <DialogForm
+      title={t(settings.address === null ? 'ups:use' : 'ups:edit')}
+      onClose={onClose}
+      submit={{
+        ...save,
+        error: save.error ?? remove.error ?? (isAutomatic && plan.error ? toApiError(plan.error) : null),
+      }}
+      action={t(needsToken ? 'ups:confirm' : 'ups:save')}
+      wrap
+      off={off}
+      aside={
+        settings.address !== null && (
+          <span className="ms-auto">
+            <Button busy={remove.busy} onClick={() => remove.run()}>
+              {t('ups:remove')}
+            </Button>
+          </span>
+        )
+      }
+    >
       <div className="grid grid-cols-1 gap-3 text-sm">
         <NutServerField device={device} result={result} onChange={setDevice} />
         <CheckField
@@ -86,24 +96,8 @@ export function UpsDialog({ initial, status, settings, onClose }: Props) {
             )}
           </>
         )}
-        <FormError error={save.error ?? remove.error ?? (isAutomatic && plan.error ? toApiError(plan.error) : null)} />
-        <div className="flex flex-wrap items-center gap-2">
-          <Button variant="primary" wrap busy={save.busy} off={off} onClick={() => save.run()}>
-            {t(needsToken ? 'ups:confirm' : 'ups:save')}
-          </Button>
-          <Button variant="quiet" onClick={onClose}>
-            {t('cancel')}
-          </Button>
-          {settings.address !== null && (
-            <span className="ms-auto">
-              <Button busy={remove.busy} onClick={() => remove.run()}>
-                {t('ups:remove')}
-              </Button>
-            </span>
-          )}
-        </div>
       </div>
-    </Dialog>
+    </DialogForm>
   )
 }
 

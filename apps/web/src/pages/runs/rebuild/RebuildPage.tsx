@@ -1,7 +1,7 @@
 import type { RebuildSummary, RunPlan } from '@steward/contracts'
 import { Link, Navigate, useParams, useRouter } from '@tanstack/react-router'
 import { useState } from 'react'
-import { ErrorNotice, useClusterId } from '../../../cluster/index.ts'
+import { useClusterId, QueryBoundary } from '../../../cluster/index.ts'
 import { formatDateTime } from '../../../format/index.ts'
 import { useLocale, useT } from '../../../messages/index.ts'
 import { paths } from '../../../routes/index.ts'
@@ -127,8 +127,11 @@ function Planner({ node }: { node: string }) {
           />
         </Section>
       )}
-      {error && <ErrorNotice error={error} onAgain={view.again} />}
-      {!plan && !error && <Loading rows={5} what={t('run:planReading')} />}
+      <QueryBoundary
+        query={{ data: plan ?? undefined, error, refetch: view.again }}
+        rows={5}
+        what={t('run:planReading')}
+      />
       {plan && (!asksForJoin || changed.join) && (
         <Plan node={node} plan={plan} view={view} rebuild={rebuild} choices={choices} onChange={onChange} />
       )}

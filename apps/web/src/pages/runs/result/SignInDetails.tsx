@@ -2,10 +2,10 @@ import { propertiesOf, textPropertiesOf, type RunReply } from '@steward/contract
 import { Link } from '@tanstack/react-router'
 import { useEffect, useRef, useState } from 'react'
 import { absoluteUrlOf, api, usePublicUrl, useSubmit } from '../../../api/index.ts'
-import { ErrorNotice, useClusterId } from '../../../cluster/index.ts'
+import { useClusterId, QueryBoundary } from '../../../cluster/index.ts'
 import { useT } from '../../../messages/index.ts'
 import { paths } from '../../../routes/index.ts'
-import { CopyButton, KeyValues, Loading, UntrustedText } from '../../../ui/index.ts'
+import { CopyButton, KeyValues, UntrustedText } from '../../../ui/index.ts'
 
 type Input = { user?: string; userid?: string; id?: string; tokenid?: string; password?: unknown }
 
@@ -29,8 +29,8 @@ export function SignInDetails({ run }: { run: RunReply }) {
   const cluster = useClusterId()
   const address = usePublicUrl()
   const { secret, request } = useNewSecret(cluster, run.id)
-  if (request.error) return <ErrorNotice error={request.error} onAgain={() => request.run()} />
-  if (secret === undefined) return <Loading rows={3} />
+  if (request.error || secret === undefined)
+    return <QueryBoundary query={{ data: secret, error: request.error, refetch: request.run }} />
   const {
     user,
     userid = user ?? '',

@@ -1,9 +1,9 @@
 import { shortestBackupPassword } from '@steward/contracts'
-import { type FormEvent, useState } from 'react'
+import { useState } from 'react'
 import { useSubmit } from '../../../api/index.ts'
-import { FormError } from '../../../cluster/index.ts'
+import { Form } from '../../../cluster/index.ts'
 import { useT } from '../../../messages/index.ts'
-import { Button, TextField } from '../../../ui/index.ts'
+import { TextField } from '../../../ui/index.ts'
 
 type Props = {
   label: string
@@ -23,15 +23,14 @@ export function PasswordForm({ label, action, isRepeated = false, onSubmit }: Pr
     setPassword('')
     setRepeated('')
   })
-  const send = (event: FormEvent) => {
-    event.preventDefault()
+  const run = () => {
     const isDifferent = isRepeated && repeated !== password
     setDiffers(isDifferent)
-    if (!isDifferent && !submit.busy) submit.run()
+    if (!isDifferent) submit.run()
   }
   const field = { type: 'password', autoComplete: 'new-password', required: true }
   return (
-    <form onSubmit={send} className="grid w-full max-w-136 content-start justify-items-start gap-4">
+    <Form submit={{ ...submit, run }} action={action} variant="plain" width="wide">
       <TextField
         {...field}
         label={label}
@@ -49,10 +48,6 @@ export function PasswordForm({ label, action, isRepeated = false, onSubmit }: Pr
           onChange={({ target }) => setRepeated(target.value)}
         />
       )}
-      <FormError error={submit.error} />
-      <Button type="submit" busy={submit.busy}>
-        {action}
-      </Button>
-    </form>
+    </Form>
   )
 }

@@ -1,10 +1,10 @@
 import { useQuery } from '@tanstack/react-query'
 import { getRouteApi, Link, useNavigate } from '@tanstack/react-router'
-import { api, invalidate, apiQuery, toApiError } from '../../../api/index.ts'
-import { ErrorNotice } from '../../../cluster/index.ts'
+import { api, invalidate, apiQuery } from '../../../api/index.ts'
+import { QueryBoundary } from '../../../cluster/index.ts'
 import { useT } from '../../../messages/index.ts'
 import { paths } from '../../../routes/index.ts'
-import { cleanText, Crumbs, Loading, PageHead, Section } from '../../../ui/index.ts'
+import { cleanText, Crumbs, PageHead, Section } from '../../../ui/index.ts'
 import { ConfirmDialog } from '../ConfirmDialog.tsx'
 import { BoardForm, NewBoard } from './BoardForm.tsx'
 import { BoardTokenSection } from './BoardTokenSection.tsx'
@@ -28,13 +28,9 @@ export function BoardPage() {
         <Link {...paths.boards()}>{t('boards:title')}</Link>
       </Crumbs>
       <PageHead title={name ?? t(isThere ? 'boards:newTitle' : 'boards:gone')} />
-      {query.error && !query.data ? (
-        <ErrorNotice error={toApiError(query.error)} onAgain={() => void query.refetch()} />
-      ) : query.isPending ? (
-        <Loading rows={6} />
-      ) : (
-        id === 'new' && <NewBoard />
-      )}
+      <QueryBoundary query={query} rows={6} keepsContent>
+        {() => id === 'new' && <NewBoard />}
+      </QueryBoundary>
       {board && name !== undefined && (
         <>
           <BoardForm key={id} saved={board} />

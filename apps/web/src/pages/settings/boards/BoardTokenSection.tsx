@@ -1,14 +1,13 @@
 import type { Board, BoardAccess, CallResult } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
-import { api, invalidate, apiQuery, toApiError, useSubmit } from '../../../api/index.ts'
-import { ErrorNotice, FormError } from '../../../cluster/index.ts'
+import { api, invalidate, apiQuery, useSubmit } from '../../../api/index.ts'
+import { FormError, QueryBoundary } from '../../../cluster/index.ts'
 import { useT } from '../../../messages/index.ts'
 import {
   Button,
   cleanText,
   Disclosure,
-  Loading,
   type StatusIconName,
   Section,
   StatusLabel,
@@ -32,13 +31,9 @@ export function BoardTokenSection({ board }: { board: Board }) {
     <Section label={t('boards:access')}>
       <div className="grid gap-4">
         <p className="text-sm text-ink-2">{t('boards:accessLead')}</p>
-        {query.error ? (
-          <ErrorNotice error={toApiError(query.error)} onAgain={() => void query.refetch()} />
-        ) : query.data ? (
-          query.data.map((access) => <OneAccess key={access.cluster} board={board.id} access={access} />)
-        ) : (
-          <Loading />
-        )}
+        <QueryBoundary query={query}>
+          {(all) => all.map((access) => <OneAccess key={access.cluster} board={board.id} access={access} />)}
+        </QueryBoundary>
       </div>
     </Section>
   )

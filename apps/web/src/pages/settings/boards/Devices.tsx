@@ -1,12 +1,11 @@
 import type { Board, BoardDevice } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
-import { type FormEvent, useState } from 'react'
+import { useState } from 'react'
 import { api, invalidate, apiQuery, useSubmit } from '../../../api/index.ts'
-import { FormError } from '../../../cluster/index.ts'
+import { FormError, Form } from '../../../cluster/index.ts'
 import { formatDateTime } from '../../../format/index.ts'
 import { type T, useLocale, useT } from '../../../messages/index.ts'
 import {
-  Button,
   cleanText,
   type Column,
   DataTable,
@@ -87,13 +86,9 @@ export function PairForm({ boards, code }: { boards: readonly Board[]; code?: st
   const pairing = usePairing(code)
   const [board, setBoard] = useState(boards[0]?.id ?? '')
   const submit = useSubmit(() => pairing.pair(board))
-  const onSubmit = (event: FormEvent) => {
-    event.preventDefault()
-    if (!submit.busy) submit.run()
-  }
   return (
     <Section label={t('boards:pair')}>
-      <form className="grid max-w-136 content-start gap-4" onSubmit={onSubmit}>
+      <Form submit={submit} action={t('boards:approve')} variant="plain" width="wide">
         <PairFields pairing={pairing} required />
         {boards.length > 1 && (
           <SelectField label={t('boards:board')} value={board} onChange={(event) => setBoard(event.target.value)}>
@@ -104,13 +99,7 @@ export function PairForm({ boards, code }: { boards: readonly Board[]; code?: st
             ))}
           </SelectField>
         )}
-        <FormError error={submit.error} />
-        <div>
-          <Button type="submit" busy={submit.busy}>
-            {t('boards:approve')}
-          </Button>
-        </div>
-      </form>
+      </Form>
     </Section>
   )
 }

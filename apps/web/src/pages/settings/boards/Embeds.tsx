@@ -1,13 +1,12 @@
 import { type Board, boardKeyHeader, type BoardEmbed, boardSummaryPath } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
-import { type FormEvent, useState } from 'react'
+import { useState } from 'react'
 import { Link } from '@tanstack/react-router'
 import { api, absoluteUrlOf, invalidate, apiQuery, usePublicUrl, useSubmit } from '../../../api/index.ts'
-import { FormError } from '../../../cluster/index.ts'
+import { FormError, Form } from '../../../cluster/index.ts'
 import { formatDateTime } from '../../../format/index.ts'
 import { useLocale, useT } from '../../../messages/index.ts'
 import {
-  Button,
   cleanText,
   CodeBlock,
   Entries,
@@ -118,17 +117,16 @@ function AddEmbed({ board, onMade }: { board: string; onMade: (made: Made) => vo
     setTyped('')
     await invalidate('listEmbeds')
   })
-  const onSubmit = (event: FormEvent) => {
-    event.preventDefault()
+  const run = () => {
     const places = typed.split(/[\s,]+/).filter(Boolean)
     // Users copy the whole address of their dashboard.
     const origins = places.map((text) => URL.parse(text)?.origin ?? '')
     const wrong = places.find((_, at) => !/^https?:/.test(origins[at] ?? ''))
     setOdd(wrong === undefined ? null : t('boards:embedOdd', { text: cleanText(wrong, 60).plain }))
-    if (wrong === undefined && !submit.busy) submit.run([...new Set(origins)])
+    if (wrong === undefined) submit.run([...new Set(origins)])
   }
   return (
-    <form className="grid content-start gap-4" onSubmit={onSubmit}>
+    <Form submit={{ ...submit, run }} action={t('boards:embedCreate')} variant="plain">
       <TextField
         label={t('boards:embedName')}
         placeholder={t('boards:embedFirst')}
@@ -146,12 +144,6 @@ function AddEmbed({ board, onMade }: { board: string; onMade: (made: Made) => vo
         value={typed}
         onChange={(event) => setTyped(event.target.value)}
       />
-      <FormError error={submit.error} />
-      <div>
-        <Button type="submit" busy={submit.busy}>
-          {t('boards:embedCreate')}
-        </Button>
-      </div>
-    </form>
+    </Form>
   )
 }

@@ -2,11 +2,11 @@ import type { NotificationTarget } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { getRouteApi, Link, useNavigate } from '@tanstack/react-router'
 import { Fragment } from 'react'
-import { api, invalidate, apiQuery, toApiError } from '../../../api/index.ts'
-import { ErrorNotice } from '../../../cluster/index.ts'
+import { api, invalidate, apiQuery } from '../../../api/index.ts'
+import { QueryBoundary } from '../../../cluster/index.ts'
 import { useT } from '../../../messages/index.ts'
 import { paths } from '../../../routes/index.ts'
-import { cleanText, Crumbs, Loading, PageHead, Section } from '../../../ui/index.ts'
+import { cleanText, Crumbs, PageHead, Section } from '../../../ui/index.ts'
 import { ConfirmDialog } from '../ConfirmDialog.tsx'
 import { TargetForm } from './TargetForm.tsx'
 
@@ -27,23 +27,21 @@ export function TargetPage() {
       <PageHead
         title={target ? cleanText(target.name, 60).plain : t(isThere ? 'notifications:newTitle' : 'notifications:gone')}
       />
-      {query.error && !query.data ? (
-        <ErrorNotice error={toApiError(query.error)} onAgain={() => void query.refetch()} />
-      ) : query.isPending ? (
-        <Loading rows={6} />
-      ) : (
-        isThere && (
-          // Input for one target must not stay in the form of another.
-          <Fragment key={id}>
-            <TargetForm target={target ?? null} />
-            {target && (
-              <Section label={t('notifications:remove')}>
-                <RemoveTarget target={target} />
-              </Section>
-            )}
-          </Fragment>
-        )
-      )}
+      <QueryBoundary query={query} rows={6} keepsContent>
+        {() =>
+          isThere && (
+            // Input for one target must not stay in the form of another.
+            <Fragment key={id}>
+              <TargetForm target={target ?? null} />
+              {target && (
+                <Section label={t('notifications:remove')}>
+                  <RemoveTarget target={target} />
+                </Section>
+              )}
+            </Fragment>
+          )
+        }
+      </QueryBoundary>
     </>
   )
 }

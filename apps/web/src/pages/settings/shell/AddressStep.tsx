@@ -1,8 +1,8 @@
-import { type FormEvent, useState } from 'react'
+import { useState } from 'react'
 import { api } from '../../../api/index.ts'
-import { FormError } from '../../../cluster/index.ts'
+import { Form } from '../../../cluster/index.ts'
 import { useT } from '../../../messages/index.ts'
-import { Button, Disclosure, UntrustedText, TextField } from '../../../ui/index.ts'
+import { Disclosure, UntrustedText, TextField } from '../../../ui/index.ts'
 import type { StepProps } from './step-props.ts'
 import { useSshAccessMutation } from './use-ssh-access-mutation.ts'
 
@@ -31,16 +31,14 @@ function AddressForm({ cluster, node, onDone }: StepProps) {
   const [port, setPort] = useState(String(node.port))
   const [isPortWrong, setPortWrong] = useState(false)
   const act = useSshAccessMutation(cluster, onDone)
-  const onSubmit = (event: FormEvent) => {
-    event.preventDefault()
+  const run = () => {
     const body = { host: host.trim(), port: Number(port) }
     const wrong = body.port < 1 || body.port > 65_535
     setPortWrong(wrong)
-    if (!wrong && !act.busy && body.host !== '')
-      act.run(() => api.setUpChannel({ params: { cluster, node: node.node }, body }))
+    if (!wrong && body.host !== '') act.run(() => api.setUpChannel({ params: { cluster, node: node.node }, body }))
   }
   return (
-    <form className="grid content-start gap-2" onSubmit={onSubmit}>
+    <Form submit={{ ...act, run }} action={t('channel:look')} variant={node.state === 'off' ? 'primary' : 'plain'}>
       <div className="grid max-w-136 grid-cols-[minmax(0,1fr)_7rem] items-start gap-3">
         <TextField
           ascii
@@ -60,12 +58,6 @@ function AddressForm({ cluster, node, onDone }: StepProps) {
         />
       </div>
       <p className="text-sm text-ink-2">{t('channel:lookWhy')}</p>
-      <FormError error={act.error} />
-      <div className="flex flex-wrap items-center gap-2">
-        <Button type="submit" variant={node.state === 'off' ? 'primary' : 'plain'} busy={act.busy}>
-          {t('channel:look')}
-        </Button>
-      </div>
-    </form>
+    </Form>
   )
 }
