@@ -28,7 +28,7 @@ function withOnlyGpu(context: Context): Values | null {
 }
 
 const useDevice = changeAndStart(
-  'use-and-start',
+  'use-device-and-start',
   (config, { values }) => {
     const key = String(values['key'])
     const line = config[key]

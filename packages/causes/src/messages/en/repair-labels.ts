@@ -181,7 +181,7 @@ export const repairLabels = {
   'update-certificates': 'Update certificates',
   'use-address': 'Use {{value}}',
   'use-address-and-reboot': 'Use {{value}} and reboot',
-  'use-and-start': 'Use {{device}} and start',
+  'use-device-and-start': 'Use {{device}} and start',
   'use-bridge': 'Use bridge {{bridge}}',
   'use-bridge-mtu-and-start': 'Use the bridge’s MTU and start',
   'use-cache-write-through-and-start': 'Use cache “Write through” and start',

@@ -183,7 +183,7 @@ export const repairLabels = translationOf<typeof english>()({
   'update-certificates': '更新证书',
   'use-address': '改用 {{value}}',
   'use-address-and-reboot': '改用 {{value}} 并重启',
-  'use-and-start': '改用 {{device}} 并启动',
+  'use-device-and-start': '改用 {{device}} 并启动',
   'use-bridge': '改用网桥 {{bridge}}',
   'use-bridge-mtu-and-start': '改用网桥的 MTU 并启动',
   'use-cache-write-through-and-start': '改用“直写”缓存并启动',
