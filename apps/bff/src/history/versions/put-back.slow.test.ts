@@ -119,7 +119,7 @@ test('the plan that disables a storage names the guests and jobs that use it', a
 })
 
 test('a job that Steward has created has the name of its user', async () => {
-  const run = await succeeds('backup-job-create', { which: 'some', guests: [211], storage: 'local', time: '03:30' })
+  const run = await succeeds('backup-job-create', { which: 'some', vmids: [211], storage: 'local', time: '03:30' })
   expect((await list())[0]).toMatchObject({ kind: 'job', by: { user: 'root@pam', run: run.id } })
 })
 

@@ -10,7 +10,7 @@ import { cluster, openWorld, params, pressKey, type RunWorld } from '../testing/
 
 const toys = [toyCopy, ...toyBooks]
 
-vi.mock(import('@steward/runbooks'), async (original) => {
+vi.mock(import('../../../../../../packages/runbooks/src/registry.ts'), async (original) => {
   const all = await original()
   return { ...all, findRunbook: (id) => toys.find((toy) => toy.id === id) ?? all.findRunbook(id) }
 })

@@ -259,7 +259,7 @@ describe('updates', () => {
   test('never include a major upgrade, not even by an override', async () => {
     await withNode({ updates: [{ Package: 'pve-manager', OldVersion: '8.4.14', Version: '9.2.11' }] })
     for (const runbook of ['node-update', 'cluster-update']) {
-      const plan = await world.plan(runbook, { node: 'pve' })
+      const plan = await world.plan(runbook, runbook === 'node-update' ? { node: 'pve' } : {})
       expect([plan.blocked, plan.mayOverride]).toEqual([true, undefined])
       expect(checkOf(plan, 'safety.major-upgrade')?.command).toBe('pve8to9 --full')
     }

@@ -103,7 +103,7 @@ test('maintenance does not promise to move a guest that a strict HA rule keeps',
   expect(plan.checks.map(({ says }) => says.key)).not.toContain('maintenance.moves')
   // A parameter named `rule` would be translated as one of Steward's rules.
   expect(plan.checks.find(({ id }) => id === '101/stays')?.says.params).toEqual({ haRule: 'home' })
-  const update = await world.plan('node-update', { node: 'pve1', away: 'migrate' })
+  const update = await world.plan('node-update', { node: 'pve1', runningGuests: 'migrate' })
   const paths = update.steps.flatMap(({ act }) => (act.kind === 'pve' ? act.path : []))
   expect(paths).toContain('/nodes/pve1/qemu/101/status/shutdown')
   expect(paths).not.toContain('/nodes/pve1/qemu/101/migrate')

@@ -75,7 +75,7 @@ export const batchCases: readonly BatchCase[] = [
   {
     runbook: 'node-refill',
     scenario: 'healthy',
-    input: { node: 'beech', guests: [102], ha: false },
+    input: { node: 'beech', vmids: [102], ha: false },
     children: ['guest-migrate'],
   },
   {
