@@ -39,6 +39,7 @@ export function commandText(command: ShellCommand): string {
     case 'zfs-datasets':
       return `zfs list -Hpr -t filesystem,volume${command.withSnapshots ? ',snapshot' : ''} -s createtxg -o ${zfsColumns} ${command.of}`
     // These commands consist of several steps, so a user also runs them through the dispatcher script.
+    case 'command-versions':
     case 'space-report':
     case 'interfaces-hold':
     case 'interfaces-keep':
