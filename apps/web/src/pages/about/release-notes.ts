@@ -9,6 +9,7 @@ const entries = [
       'stepUnknownFields',
       'stepEntryPoints',
       'stepInternalRoutes',
+      'stepScheduledRegeneration',
     ],
     keys: ['newLongHistory', 'newSaferResume', 'newOwnTokens'],
   },

@@ -26,6 +26,8 @@ export const about = {
     'If a unit or compose file of yours starts apps/bff/src/main.ts, apps/bff/src/restore.ts, tools/demo.ts or tools/health-check.mjs of an installed Steward, use steward, steward restore, steward demo or health-check.mjs instead. Ansible playbooks that you export now need PVE_URL.',
   stepInternalRoutes:
     'Routes that the API reference marks as internal may now change in any release. Bookmarks of the Quorum and Health tabs need /cluster before their last part.',
+  stepScheduledRegeneration:
+    'A script can no longer schedule api-token-regenerate, because nobody would be there to fetch the new secret. Run it at the time that you want.',
   stepBackupToken:
     'On the Backups page, create the token that lists backups. Without it, they are only checked while a user is signed in.',
   stepSaveSecrets:
