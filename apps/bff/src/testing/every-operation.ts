@@ -1,4 +1,6 @@
+import { propertiesOf } from '@steward/contracts'
 import type { JsonSchema, OpenApiDocument } from '@steward/contracts/openapi'
+import { contract } from '@steward/contracts/schemas'
 import * as fc from 'fast-check'
 import { z } from 'zod'
 import { checkResponse } from './check-response.ts'
@@ -82,4 +84,11 @@ export async function requestEveryOperation(
       ;(found[response.statusCode] ??= []).push(operation.operationId)
     }
   return found
+}
+
+/** Those of the given fields that a route's query has. It would refuse any other, and so show nothing. */
+export function queryFor(route: string, given: Readonly<Record<string, string | number>>): string {
+  const { query } = propertiesOf(propertiesOf(contract)[route])
+  const fields = Object.entries(given).filter(([name]) => query instanceof z.ZodObject && name in query.shape)
+  return new URLSearchParams(fields.map(([name, value]): [string, string] => [name, String(value)])).toString()
 }

@@ -84,7 +84,8 @@ test('a certificate that the cluster itself knows needs no further proof', async
 
 test('two clusters cannot have the same name', async () => {
   await root.call('updateConnection', { params, body: { name: 'Home' } })
-  const body = { ...addressOf(foreign), trust: foreign.nodes[0]?.fingerprint ?? '', name: 'HOME' }
+  const { host, port } = addressOf(foreign)
+  const body = { host, port, trust: foreign.nodes[0]?.fingerprint ?? '', name: 'HOME' }
   expect(await root.refusal('createConnection', { body })).toMatchObject({
     code: 'bad-input',
     fields: { name: 'taken' },

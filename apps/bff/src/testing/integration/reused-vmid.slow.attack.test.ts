@@ -3,6 +3,7 @@ import type { RawCall } from '@steward/pve-client'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { cluster, openWorld, params, type RunWorld } from '../../changes/runs/testing/world.ts'
 import { callAsRoot, eventually, guestsOf, type TestBrowser } from '../steward.ts'
+import { queryFor } from '../every-operation.ts'
 
 const vmid = 204
 const guestPath = `/nodes/attic/qemu/${vmid}`
@@ -29,11 +30,11 @@ const pastOf = (browser: TestBrowser) =>
 /** The replies of all reading routes, and the start of the live stream. */
 async function readEverything(browser: TestBrowser): Promise<Map<string, string>> {
   const replies = new Map<string, string>()
-  const query = `id=${vmid}&vmid=${vmid}&days=7&guide=ask-why-stuck&of=me`
-  const paths = Object.entries(routes).flatMap(([name, { method, path }]) =>
-    method === 'GET' && name !== 'live' ? path : [],
+  const given = { id: vmid, vmid, days: 7, guide: 'ask-why-stuck', of: 'me' }
+  const reads = Object.entries(routes).flatMap(([name, { method, path }]) =>
+    method === 'GET' && name !== 'live' ? { path, query: queryFor(name, given) } : [],
   )
-  for (const path of [...paths, '/api/clusters/:cluster/metrics'])
+  for (const { path, query } of [...reads, { path: '/api/clusters/:cluster/metrics', query: '' }])
     for (const run of path.includes(':run') ? [1, 2, 3, 4, 5] : [0]) {
       const values: Record<string, string | number> = { cluster, vmid, run, kind: 'guest', node: 'attic' }
       const url = path.replaceAll(/:(\w+)/g, (_, name: string) => String(values[name] ?? 'none'))

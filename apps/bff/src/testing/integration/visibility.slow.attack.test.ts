@@ -6,6 +6,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { z } from 'zod'
 import { cluster, openWorld, params, type RunWorld } from '../../changes/runs/testing/world.ts'
 import { eventually, guestsOf, type TestBrowser } from '../steward.ts'
+import { queryFor } from '../every-operation.ts'
 
 let world: RunWorld
 let transport: PveTransport
@@ -97,8 +98,9 @@ describe('a user with few permissions', () => {
     for (const [name, { path }] of reads) {
       for (const vmid of path.includes(':vmid') ? [...own, 113] : [113]) {
         const { text } = await mia.get(
-          `${path.replace(':cluster', cluster).replace(':vmid', String(vmid))}?guide=ask-why-stuck&vmid=${vmid}&of=me`,
+          `${path.replace(':cluster', cluster).replace(':vmid', String(vmid))}?${queryFor(name, { guide: 'ask-why-stuck', vmid, of: 'me' })}`,
         )
+        expect(text).not.toContain('Unknown field')
         // A reply may repeat the requested number, which reveals nothing.
         const named = namedIn(text).filter((word) => word !== String(vmid) || !path.includes(':vmid'))
         expect(named, `${name}: ${text.slice(0, 300)}`).toEqual([])

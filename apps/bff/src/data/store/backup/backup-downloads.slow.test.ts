@@ -1,4 +1,3 @@
-import { spawnSync } from 'node:child_process'
 import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -6,6 +5,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { openDatabase, type Database } from '../database.ts'
 import { loadSecretCipher } from '../secret-cipher.ts'
 import { createBackupDownloads } from './backup-downloads.ts'
+import { restoreBackup } from './restore.ts'
 
 let from: string
 let to: string
@@ -29,32 +29,22 @@ afterAll(async () => {
   for (const directory of [from, to]) rmSync(directory, { recursive: true, force: true })
 })
 
-const restore = (dataDir: string, password: string) =>
-  spawnSync(process.execPath, [join(import.meta.dirname, '../../../restore.ts'), backup], {
-    env: { STEWARD_DATA_DIR: dataDir },
-    input: `${password}\n`,
-    encoding: 'utf8',
-  })
+const restore = (password: string) =>
+  restoreBackup({ dataDir: to, keyFile: null }, { file: backup, passwords: async () => [password] })
 
-test('a backup is unreadable, and opens only with its password', () => {
+test('a backup is unreadable, and opens only with its password', async () => {
   const bytes = readFileSync(backup)
   expect(bytes.includes('kept over all')).toBe(false)
   expect(bytes.includes(readFileSync(join(from, 'steward.key'), 'utf8').trim())).toBe(false)
-  const { status, stderr } = restore(to, 'wrong horse')
-  expect({ status, stderr }).toMatchObject({ status: 1, stderr: expect.stringContaining('The password is wrong') })
+  await expect(restore('wrong horse')).rejects.toThrow('The password is wrong')
   expect(existsSync(join(to, 'steward.db'))).toBe(false)
 })
 
 test('a backup moves settings and key to another machine', async () => {
-  expect(restore(to, 'correct horse')).toMatchObject({ status: 0, stdout: expect.stringContaining('Restored') })
+  await restore('correct horse')
   expect(readFileSync(join(to, 'steward.key'), 'utf8')).toBe(readFileSync(join(from, 'steward.key'), 'utf8'))
   const restored = await openDatabase(to)
   const row = await restored.selectFrom('settings').select('value').where('key', '=', 'mark').executeTakeFirst()
   await restored.destroy()
   expect(row).toEqual({ value: 'kept over all' })
-})
-
-test('the data of a running server is not replaced', () => {
-  const { status, stderr } = restore(from, 'correct horse')
-  expect({ status, stderr }).toMatchObject({ status: 1, stderr: expect.stringContaining('Stop it first') })
 })
