@@ -51,7 +51,7 @@ export const ${toCamelCase(id)} = defineRule({
   lasting: true,
   // Remove this as soon as a simulated world shows the problem.
   onlyInTests: 'no simulated world shows it yet',
-  fix: 'look-at-start',
+  fix: 'check-start',
   repairs: [editOptions],
   check: ({ guests }) =>
     guests.value

@@ -102,7 +102,7 @@ export const paths = {
   clusterSettings: () => ({ to: '/settings/clusters' }) as const,
   addCluster: () => ({ to: '/settings/clusters/add' }) as const,
   clusterSetting: (cluster: string) => ({ to: '/settings/clusters/$cluster', params: { cluster } }) as const,
-  mendCluster: (cluster: string, what: 'repin' | 'reading') =>
+  fixConnection: (cluster: string, what: 'repin' | 'reading') =>
     ({ to: '/settings/clusters/$cluster', params: { cluster }, search: { do: what } }) as const,
   nodeShell: (cluster: string) => ({ to: '/settings/clusters/$cluster/shell', params: { cluster } }) as const,
   containerUpdateAccess: (cluster: string) =>

@@ -148,7 +148,7 @@ function ConnectionBanner({ cluster }: { cluster: string }) {
       return (
         <Banner
           kind="critical"
-          end={admin && <Link {...paths.mendCluster(cluster, 'reading')}>{t('shell:bannerTokenLink')}</Link>}
+          end={admin && <Link {...paths.fixConnection(cluster, 'reading')}>{t('shell:bannerTokenLink')}</Link>}
         >
           {t('shell:bannerToken', { time: formatClock(connection.since) })}
         </Banner>
@@ -167,7 +167,7 @@ function ChangedCertificate({ cluster, endpoint, kind }: Changed) {
       kind={kind}
       end={
         (admin || isTerminal) && (
-          <Link {...paths.mendCluster(cluster, 'repin')}>{t('shell:bannerCertificateLink')}</Link>
+          <Link {...paths.fixConnection(cluster, 'repin')}>{t('shell:bannerCertificateLink')}</Link>
         )
       }
     >

@@ -66,10 +66,10 @@ export type NotificationTarget = z.infer<typeof NotificationTarget>
 
 export const ProblemDeliveryState = z
   .enum([
-    'told',
+    'sent',
     'due',
     'unconfirmed',
-    'brought-along',
+    'preexisting',
     'expected',
     'quiet',
     'snoozed',
@@ -82,9 +82,9 @@ export const ProblemDeliveryState = z
     'expired',
   ])
   .describe(
-    'Whether a problem was sent to a target (`told`), will be in the next message (`due`), or why not. ' +
+    'Whether a problem was sent to a target (`sent`), will be in the next message (`due`), or why not. ' +
       '`expected`: a node was shut down in order, which is only sent if it stays away, or a user has seen the problem in a plan or result. ' +
-      '`unconfirmed`: the problem must persist for a while first. `brought-along`: it already existed when the ' +
+      '`unconfirmed`: the problem must persist for a while first. `preexisting`: it already existed when the ' +
       'cluster was added. `folded`: it is caused by another problem, which is sent instead. `minor`: it is less ' +
       "severe than the target's threshold. `elsewhere`: it is outside the target's clusters, areas or tags. " +
       '`disabled`: the target is disabled, or accepts no problems. `expired`: push messages must be allowed ' +
@@ -96,7 +96,7 @@ export const ProblemGroup = z
   .object({
     target: z.string(),
     cluster: z.string(),
-    fate: ProblemDeliveryState,
+    delivery: ProblemDeliveryState,
     until: z
       .number()
       .nullable()

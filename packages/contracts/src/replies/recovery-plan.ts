@@ -46,7 +46,7 @@ export const RecoveryPlan = z.object({
       z.object({
         id: z.string(),
         location: z.string().describe('Its type, with its server or path.'),
-        fate: z.enum(['safe', 'lost', 'unknown']).describe('Whether it survives the boot disks.'),
+        survival: z.enum(['safe', 'lost', 'unknown']).describe('Whether it survives the boot disks.'),
       }),
     )
     .describe('Where the backups are.'),

@@ -83,7 +83,7 @@ const kinds: Readonly<Record<InputName, 'lasting' | 'passing' | 'context'>> = {
   restoreTests: 'passing',
   schedules: 'passing',
   stoppingNodes: 'passing',
-  strangers: 'passing',
+  runningGhosts: 'passing',
   resolvers: 'lasting',
   pageDiagnoses: 'passing',
   tileReports: 'passing',

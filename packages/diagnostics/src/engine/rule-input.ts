@@ -119,7 +119,7 @@ export type RuleInput = {
   vnets: InputReading<readonly Vnet[]>
   users: InputReading<readonly User[]>
   /** Names of removed nodes that are online and still have this cluster's configuration. */
-  strangers: InputReading<readonly string[]>
+  runningGhosts: InputReading<readonly string[]>
   guestConfigs: KeyedReadings<GuestConfig>
   snapshots: KeyedReadings<readonly Snapshot[]>
   firewall: InputReading<FirewallReading>

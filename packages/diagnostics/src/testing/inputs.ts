@@ -102,7 +102,7 @@ export function inputsOf(values: Partial<RuleInput>): RuleInputs {
     'users',
     'vnets',
     'newestBackups',
-    'strangers',
+    'runningGhosts',
     'guestConfigs',
     'snapshots',
     'agents',

@@ -3,7 +3,7 @@ import { decodeBytes, isFileBasedStorage } from '@steward/pve-format'
 import {
   contentsOf,
   disksOf,
-  fateOf,
+  survivalOf,
   forecastLoss,
   isBootPartition,
   membersOfPool,
@@ -74,7 +74,7 @@ export function lossOf(uses: DiskUses, disk: PhysicalDisk, others: readonly stri
   if (
     isOnlyZfs &&
     !uses.claims.some((claim) => claim.disk === disk.id) &&
-    layout.pools.every(({ carrier }) => fateOf(carrier, failed) === 'safe')
+    layout.pools.every(({ carrier }) => survivalOf(carrier, failed) === 'safe')
   )
     return { node: 'safe', guests: [], files: [], backups: [], isIncomplete }
   const loss = forecastLoss(layout, failed, guests)
@@ -85,22 +85,22 @@ export function lossOf(uses: DiskUses, disk: PhysicalDisk, others: readonly stri
       : [{ vmid: guest.vmid, name: guest.name, state, takenAt: 'takenAt' in guest ? guest.takenAt : null }],
   )
   const ofGuests = loss.files
-    .map(({ source, vmids, fate }) => ({
+    .map(({ source, vmids, survival }) => ({
       source,
       guests: vmids.flatMap((vmid) => visible.get(vmid) ?? []),
-      isCertain: fate === 'lost',
+      isCertain: survival === 'lost',
     }))
     .filter((entry) => entry.guests.length > 0)
   const directories = layout.storages.filter(({ type, carrier }) => isFileBasedStorage(type) && carrier !== layout.root)
   const mounts = ownMounts(layout).filter(({ path }) => !directories.some((storage) => storage.path === path))
   const ofNode = [...mounts, ...directories.map(({ id, carrier }) => ({ path: id, carrier }))]
     .filter(
-      ({ path, carrier }) => fateOf(carrier, failed) === 'lost' && !ofGuests.some(({ source }) => source === path),
+      ({ path, carrier }) => survivalOf(carrier, failed) === 'lost' && !ofGuests.some(({ source }) => source === path),
     )
     .map(({ path }) => ({ source: path, guests: [], isCertain: true }))
   const hasUnlistedPool = layout.pools.some(
     ({ name, carrier }) =>
-      fateOf(carrier, failed) === 'lost' && !layout.datasets.some((dataset) => dataset.name === name),
+      survivalOf(carrier, failed) === 'lost' && !layout.datasets.some((dataset) => dataset.name === name),
   )
   const vmids = [
     ...[...affected, ...loss.backups].map(({ vmid }) => vmid),

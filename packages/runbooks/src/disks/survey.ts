@@ -7,7 +7,7 @@ import {
   dataSourcesOf,
   diskLayoutOf,
   disksOf,
-  fateOf,
+  survivalOf,
   membersOfPool,
   rootPoolOf,
   sectorTrendDays,
@@ -66,13 +66,13 @@ function diskRowOf(survey: Survey, disk: PhysicalDisk): DiskRow {
   const isOnIt = (carrier: Carrier) => disksOf(carrier).includes(id)
   const protecting = layout.pools
     .map(({ carrier }) => carrier)
-    .filter((carrier) => isOnIt(carrier) && fateOf(carrier, [id]) === 'safe')
+    .filter((carrier) => isOnIt(carrier) && survivalOf(carrier, [id]) === 'safe')
   const sets = protecting.flatMap((carrier) => carrier.sets.map(({ slots }) => slots.flat()))
   const partners = layout.disks.filter(
     (other) => other !== disk && sets.some((set) => set.includes(id) && set.includes(other.id)),
   )
   const weak = partners.filter((other) => isFailing(survey, other))
-  const failing = protecting.some((carrier) => fateOf(carrier, [id, ...weak.map((other) => other.id)]) === 'lost')
+  const failing = protecting.some((carrier) => survivalOf(carrier, [id, ...weak.map((other) => other.id)]) === 'lost')
     ? weak
     : []
   const use =

@@ -98,7 +98,7 @@ export const nodePower = defineRunbook<Input, Readings>({
     return [...before, nodePowerStep(input, readings), ...after]
   },
   impact: ({ command }, { node, guests, policy, disarmed, isLast }) => {
-    const movesAway = !disarmed && haFate(command, { policy, node }, isLast) === 'moves'
+    const movesAway = !disarmed && haOutcome(command, { policy, node }, isLast) === 'moves'
     const stops = guests.some((guest) => guest.status === 'running' && !(guest.ha.managed && movesAway))
     return {
       downtime: !stops ? 'none' : command === 'reboot' ? 'restart' : 'off',
@@ -130,7 +130,7 @@ function nodeCheck({ node: name }: Input, { node }: Readings): RunCheck[] {
  * starts them again. In maintenance mode the policy does not apply (pve-ha-manager: src/PVE/HA/LRM.pm,
  * shutdown_request).
  */
-function haFate(command: Input['command'], { policy, node }: Pick<Readings, 'policy' | 'node'>, isLast = false) {
+function haOutcome(command: Input['command'], { policy, node }: Pick<Readings, 'policy' | 'node'>, isLast = false) {
   if (isLast) return 'waits'
   if (node?.maintenance || policy === 'migrate') return 'moves'
   if (policy === null) return 'unknown'
@@ -156,7 +156,7 @@ function forecast(
     byHa.length > 0 &&
       warn(
         'ha',
-        say(`node-power.ha-${haFate(command, { policy, node }, isLast)}`, {
+        say(`node-power.ha-${haOutcome(command, { policy, node }, isLast)}`, {
           count: byHa.length,
           names: joinGuestNames(byHa),
         }),

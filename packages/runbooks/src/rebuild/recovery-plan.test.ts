@@ -38,7 +38,7 @@ test('names the installer’s answers, the disks to unplug, and the backups', as
     uplink: ['eno1.20'],
     bootDisks: [{ serial: 'BOOT', storages: ['local', 'fast'] }],
     otherDisks: [{ serial: 'DATA', storages: ['data'] }],
-    backupStorages: [{ id: 'nas', location: 'nfs 192.0.2.40 /pve', fate: 'safe' }],
+    backupStorages: [{ id: 'nas', location: 'nfs 192.0.2.40 /pve', survival: 'safe' }],
     freeVmid: 999,
   })
 })

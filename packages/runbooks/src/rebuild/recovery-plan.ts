@@ -105,12 +105,12 @@ export async function describeRecovery(
       .map((storage) => ({
         id: storage.id,
         location: locationOf(storage),
-        fate: (isKnown && loss.storages.find(({ id }) => id === storage.id)?.fate) || 'unknown',
+        survival: (isKnown && loss.storages.find(({ id }) => id === storage.id)?.survival) || 'unknown',
       }))
       // `local` accepts backups by default, but mostly has none.
       .filter(
-        ({ id, fate }) =>
-          fate !== 'lost' || guests.some(({ backups }) => backups?.some(({ volid }) => volid.startsWith(`${id}:`))),
+        ({ id, survival }) =>
+          survival !== 'lost' || guests.some(({ backups }) => backups?.some(({ volid }) => volid.startsWith(`${id}:`))),
       ),
     guests: loss.guests.map((guest) => ({
       vmid: guest.vmid,

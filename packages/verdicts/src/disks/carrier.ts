@@ -10,7 +10,7 @@ export type Carrier = {
   isUnknown: boolean
 }
 
-export type Fate = 'safe' | 'lost' | 'unknown'
+export type Survival = 'safe' | 'lost' | 'unknown'
 
 export const unknownCarrier: Carrier = { sets: [], isUnknown: true }
 /** On another machine, or in memory. */
@@ -24,7 +24,7 @@ export const withoutRedundancy = (devices: readonly (Device | null)[]): Carrier 
 export const disksOf = ({ sets }: Carrier): string[] => [...new Set(sets.flatMap(({ slots }) => slots.flat()))]
 
 /** What becomes of the data if these disks fail together. */
-export function fateOf({ sets, isUnknown }: Carrier, failed: readonly string[]): Fate {
+export function survivalOf({ sets, isUnknown }: Carrier, failed: readonly string[]): Survival {
   const hasFailed = (disk: string) => failed.includes(disk)
   const isLost = ({ slots, parity }: DiskSet) =>
     slots.flat().some(hasFailed) && slots.filter((slot) => slot.every(hasFailed)).length > parity
@@ -32,5 +32,5 @@ export function fateOf({ sets, isUnknown }: Carrier, failed: readonly string[]):
   return isUnknown ? 'unknown' : 'safe'
 }
 
-export const worstFate = (fates: readonly Fate[]): Fate =>
-  (['lost', 'unknown'] as const).find((fate) => fates.includes(fate)) ?? 'safe'
+export const worstSurvival = (survivals: readonly Survival[]): Survival =>
+  (['lost', 'unknown'] as const).find((survival) => survivals.includes(survival)) ?? 'safe'

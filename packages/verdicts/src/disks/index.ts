@@ -1,4 +1,4 @@
-export { disksOf, fateOf, type Carrier, type Fate } from './carrier.ts'
+export { disksOf, survivalOf, type Carrier, type Survival } from './carrier.ts'
 export { contentsOf, findDevice, isBootPartition, physicalDisksOf, type PhysicalDisk } from './devices.ts'
 export {
   diskLayoutOf,

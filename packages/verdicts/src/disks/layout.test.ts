@@ -1,6 +1,6 @@
 import { savedReplyKey, type SavedSettings } from '@steward/pve-format'
 import { expect, test } from 'vitest'
-import { disksOf, fateOf, type Carrier } from './carrier.ts'
+import { disksOf, survivalOf, type Carrier } from './carrier.ts'
 import { findDevice, physicalDisksOf } from './devices.ts'
 import { diskLayoutOf, type DiskSources } from './layout.ts'
 import { carrierOfPath } from './paths.ts'
@@ -60,12 +60,12 @@ test.each([
   ['a degraded RAIDZ2', [vdev('tank', vdev('raidz2-0', b, missing, d))], 'safe'],
   ['a cache', [vdev('tank', c), vdev('cache', b)], 'safe'],
   ['a single special device', [vdev('tank', ...mirrorOf(c, d)), vdev('special', b)], 'lost'],
-])('the failure of a disk of %s', (_, children, fate) => {
+])('the failure of a disk of %s', (_, children, survival) => {
   const layout = layoutWith({
     disks: [...usualNode.disks, ...diskRows('d', zfsParts)],
     pools: [zfsPool('tank', [], { children })],
   })
-  expect(fateOf(carrierOfPath(layout, '/tank'), ['B'])).toBe(fate)
+  expect(survivalOf(carrierOfPath(layout, '/tank'), ['B'])).toBe(survival)
 })
 
 test.each(['nvme-Other_Name_A_1-part2', 'usb-Box_A-0:0', 'wwn-0x5001', 'scsi-35001'])(

@@ -50,7 +50,7 @@ test('a guest that survives still loses its bind mount and its backups', () => {
   expect(forecastLoss(layout, ['A'], [guest])).toMatchObject({
     node: 'lost',
     guests: [{ state: 'safe' }],
-    files: [{ source: '/srv/photos', vmids: [101], fate: 'lost' }],
+    files: [{ source: '/srv/photos', vmids: [101], survival: 'lost' }],
     backups: [{ vmid: 101, areAll: true }],
   })
 })
@@ -92,8 +92,8 @@ test.each<[string, Partial<GuestData>, string[]]>([
     { config: { unused0: 'fast:vm-101-disk-1', unused1: 'tank:vm-101-disk-2', unused2: 'gone:vm-101-disk-3' } },
     ['lost', 'unknown'],
   ],
-])('the files of %s', (_, more, fates) => {
-  expect(forecastLoss(layout, ['A'], [{ ...web, ...more }]).files.map(({ fate }) => fate)).toEqual(fates)
+])('the files of %s', (_, more, survivals) => {
+  expect(forecastLoss(layout, ['A'], [{ ...web, ...more }]).files.map(({ survival }) => survival)).toEqual(survivals)
 })
 
 test.each([{ backups: [onSameDisk, onNas] }, { backups: [onSameDisk], mayHaveOtherBackups: true }])(
@@ -107,9 +107,9 @@ test.each([
   [null, 'unknown'],
   [{ ...web.config, hostpci0: '01:00' }, 'unknown'],
   [{ scsi0: 'tank:vm-101-disk-0' }, 'safe'],
-])('a storage that a guest with %j serves is %s', (config, fate) => {
+])('a storage that a guest with %j serves is %s', (config, survival) => {
   expect(forecastLoss(layout, ['A'], [{ ...web, config, serves: ['nas'] }]).storages).toContainEqual({
     id: 'nas',
-    fate,
+    survival,
   })
 })

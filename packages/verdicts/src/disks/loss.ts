@@ -1,5 +1,5 @@
 import { isDataDisk, isPveFalse, notInBackup, parseDisks, parseVolume, type ConfigValues } from '@steward/pve-format'
-import { fateOf, unknownCarrier, worstFate, type Carrier, type Fate } from './carrier.ts'
+import { survivalOf, unknownCarrier, worstSurvival, type Carrier, type Survival } from './carrier.ts'
 import type { DiskLayout } from './layout.ts'
 import { carrierOfPath } from './paths.ts'
 
@@ -23,19 +23,19 @@ export type GuestData = {
 }
 
 export type GuestLoss = { vmid: number; name: string } & (
-  | { state: Fate }
+  | { state: Survival }
   | ({ state: 'backup' } & Backup)
   | { state: 'replica'; node: string; takenAt: number }
 )
 
 export type Loss = {
   /** PVE's own installation. */
-  node: Fate
-  storages: { id: string; fate: Fate }[]
+  node: Survival
+  storages: { id: string; survival: Survival }[]
   /** Every guest. `files` has what it loses besides. */
   guests: GuestLoss[]
   /** Bind mounts and disks that are in no backup, unless they are safe. `source` is a path or a volume. */
-  files: { source: string; vmids: number[]; fate: Fate }[]
+  files: { source: string; vmids: number[]; survival: Survival }[]
   /** The guests that lose backups. */
   backups: { vmid: number; name: string; count: number; areAll: boolean }[]
 }
@@ -62,63 +62,65 @@ const isReplicated = ({ config, replica }: GuestData, source: string): boolean =
     ({ volume, storage, options }) => volume === source && storage !== null && !isPveFalse(options['replicate']),
   )
 
-const fateOfBackup = ({ volid, isOnOtherNode }: ListedBackup, fateAt: (source: string) => Fate): Fate =>
-  isOnOtherNode ? 'safe' : fateAt(volid)
+const survivalOfBackup = ({ volid, isOnOtherNode }: ListedBackup, survivalAt: (source: string) => Survival): Survival =>
+  isOnOtherNode ? 'safe' : survivalAt(volid)
 
-function lossOfGuest(guest: GuestData, fateAt: (source: string) => Fate): GuestLoss {
+function lossOfGuest(guest: GuestData, survivalAt: (source: string) => Survival): GuestLoss {
   const { vmid, name, config, backups, replica } = guest
   if (config === null) return { vmid, name, state: 'unknown' }
   const { saved, unsaved } = dataSourcesOf(config)
   const own = saved.length > 0 ? [...saved, ...unsaved.filter((source) => isReplicated(guest, source))] : unsaved
-  const fate = worstFate(own.map(fateAt))
-  if (fate !== 'lost') return { vmid, name, state: fate }
-  const lost = own.filter((source) => fateAt(source) === 'lost')
+  const survival = worstSurvival(own.map(survivalAt))
+  if (survival !== 'lost') return { vmid, name, state: survival }
+  const lost = own.filter((source) => survivalAt(source) === 'lost')
   const useful = lost.some((source) => saved.includes(source)) ? backups : []
   const [backup] = (useful ?? [])
-    .filter((entry) => fateOfBackup(entry, fateAt) === 'safe')
+    .filter((entry) => survivalOfBackup(entry, survivalAt) === 'safe')
     .toSorted((a, b) => b.takenAt - a.takenAt)
   if (replica && replica.takenAt > (backup?.takenAt ?? 0) && lost.every((source) => isReplicated(guest, source)))
     return { vmid, name, state: 'replica', ...replica }
   if (backup) return { vmid, name, state: 'backup', volid: backup.volid, takenAt: backup.takenAt }
-  const isCertain = !guest.mayHaveOtherBackups && useful?.every((entry) => fateOfBackup(entry, fateAt) === 'lost')
+  const isCertain =
+    !guest.mayHaveOtherBackups && useful?.every((entry) => survivalOfBackup(entry, survivalAt) === 'lost')
   return { vmid, name, state: isCertain ? 'lost' : 'unknown' }
 }
 
 /** A share or a Backup Server in a guest is only as safe as that guest's disks, any of which may hold its files. */
-function fateOfServer(layout: DiskLayout, failed: readonly string[], { config }: GuestData): Fate {
+function survivalOfServer(layout: DiskLayout, failed: readonly string[], { config }: GuestData): Survival {
   if (config === null) return 'unknown'
-  const fates = Object.values(dataSourcesOf(config))
+  const survivals = Object.values(dataSourcesOf(config))
     .flat()
-    .map((source) => fateOf(carrierOfSource(layout, source), failed))
-  if (fates.every((fate) => fate === 'safe')) return 'safe'
+    .map((source) => survivalOf(carrierOfSource(layout, source), failed))
+  if (survivals.every((survival) => survival === 'safe')) return 'safe'
   const mayHaveOtherDisks = notInBackup(config).some(({ reason }) => reason === 'pci-device')
-  return !mayHaveOtherDisks && fates.every((fate) => fate === 'lost') ? 'lost' : 'unknown'
+  return !mayHaveOtherDisks && survivals.every((survival) => survival === 'lost') ? 'lost' : 'unknown'
 }
 
 /** What is lost if the disks with these IDs fail together. For all boot disks, pass `disksOf(layout.root)`. */
 export function forecastLoss(layout: DiskLayout, failed: readonly string[], guests: readonly GuestData[]): Loss {
   const storages = layout.storages.map(({ id, carrier }) => {
     const server = guests.find(({ serves }) => serves?.includes(id))
-    return { id, fate: server ? fateOfServer(layout, failed, server) : fateOf(carrier, failed) }
+    return { id, survival: server ? survivalOfServer(layout, failed, server) : survivalOf(carrier, failed) }
   })
-  const fateAt = (source: string): Fate =>
-    storages.find(({ id }) => source.startsWith(`${id}:`))?.fate ?? fateOf(carrierOfSource(layout, source), failed)
+  const survivalAt = (source: string): Survival =>
+    storages.find(({ id }) => source.startsWith(`${id}:`))?.survival ??
+    survivalOf(carrierOfSource(layout, source), failed)
   const unsaved = guests.flatMap((guest) =>
     [...dataSourcesOf(guest.config ?? {}).unsaved, ...detachedVolumesOf(guest.config ?? {})]
-      .filter((source) => fateAt(source) !== 'safe' && !isReplicated(guest, source))
+      .filter((source) => survivalAt(source) !== 'safe' && !isReplicated(guest, source))
       .map((source) => ({ source, vmid: guest.vmid })),
   )
   return {
-    node: fateOf(layout.root, failed),
+    node: survivalOf(layout.root, failed),
     storages,
-    guests: guests.map((guest) => lossOfGuest(guest, fateAt)),
+    guests: guests.map((guest) => lossOfGuest(guest, survivalAt)),
     files: [...Map.groupBy(unsaved, ({ source }) => source)].map(([source, users]) => ({
       source,
       vmids: [...new Set(users.map(({ vmid }) => vmid))],
-      fate: fateAt(source),
+      survival: survivalAt(source),
     })),
     backups: guests.flatMap(({ vmid, name, backups, mayHaveOtherBackups }) => {
-      const count = backups?.filter((entry) => fateOfBackup(entry, fateAt) === 'lost').length ?? 0
+      const count = backups?.filter((entry) => survivalOfBackup(entry, survivalAt) === 'lost').length ?? 0
       return count === 0 ? [] : [{ vmid, name, count, areAll: !mayHaveOtherBackups && count === backups?.length }]
     }),
   }

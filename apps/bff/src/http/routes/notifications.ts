@@ -56,7 +56,7 @@ export function notificationHandlers({
     },
     listProblemFates(_args, { request }) {
       admin(request)
-      return targets.fates()
+      return targets.deliveries()
     },
     async tellNow({ params }, { request }) {
       await targets.tellNow(params.cluster, admin(request))

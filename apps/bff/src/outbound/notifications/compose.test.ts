@@ -6,7 +6,7 @@ import { composeNotification, composeTestMessage } from './compose.ts'
 
 const place = { id: 'home', name: 'Home', origin: null, now: 0 }
 const finding = (rule: string, params: FindingRow['params']) =>
-  ({ id: rule, rule, params, fix: 'look-at-start', severity: 'warning', flaps: 0 }) as FindingRow
+  ({ id: rule, rule, params, fix: 'check-start', severity: 'warning', flaps: 0 }) as FindingRow
 
 test('the test message names the quiet hours, if there are any', async () => {
   const quiet = { from: '22:00', to: '07:00', timeZone: 'Europe/Berlin' }

@@ -79,8 +79,8 @@ const rowsOf = (problems: readonly IncidentProblem[], { rows }: DueQuery): Findi
 
 /** Whether a target that knew nothing would be sent this problem now. */
 const sendableIn = (query: DueQuery): ((row: FindingRow) => boolean) => {
-  const fateOf = deliveryStatusResolver({ ...query, concerns: () => true, notified: new Map(), incidents: [] })
-  return (row) => row.state === 'open' && fateOf({ ...row, under: null }).fate === 'due'
+  const statusOf = deliveryStatusResolver({ ...query, concerns: () => true, notified: new Map(), incidents: [] })
+  return (row) => row.state === 'open' && statusOf({ ...row, under: null }).delivery === 'due'
 }
 
 function leadOf({ problems }: IncidentPart, query: DueQuery): FindingRow | undefined {
@@ -127,11 +127,11 @@ function judgeActive(
   const isResetDue =
     lead.params['context'] === 'ha' && before.params['context'] !== 'ha' && objectOf(lead) === 'cluster'
   if (isResetDue && messages < maxMessages - 1) return { event: 'changed' }
-  const isTold = (problem: Pick<FindingRow, 'params'> | undefined) =>
+  const wasSent = (problem: Pick<FindingRow, 'params'> | undefined) =>
     before.params['context'] === 'stopped' && isSameService(before, problem)
   const hasNews =
-    (part.cause !== cause && !isTold(causeOfIncident(part.whole))) ||
-    (lead.id !== before.incident.lead && !isTold(lead)) ||
+    (part.cause !== cause && !wasSent(causeOfIncident(part.whole))) ||
+    (lead.id !== before.incident.lead && !wasSent(lead)) ||
     part.guests.some(({ isMovedByHa, until }) => isMovedByHa && (until ?? 0) > before.at)
   const isSteady = now - part.updatedAt >= steadySec && !lead.mayPass && part.causeEndedAt === null
   return hasNews && isSteady && messages < maxMessages - 1 ? { event: 'changed' } : null

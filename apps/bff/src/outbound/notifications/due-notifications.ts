@@ -56,11 +56,11 @@ export type DueQuery = Pick<ClusterProblems, 'incidents' | 'isReadable' | 'isFad
  * queue, so after an outage, a burst of problems or quiet hours, one message describes the current state.
  */
 export function findDueNotifications(question: DueQuery): DueNotifications {
-  const { choices, notified: told, rows, now, isReadable, restoredAt = 0 } = question
+  const { choices, notified, rows, now, isReadable, restoredAt = 0 } = question
   const incidentOf = incidentLookup(question)
-  const fateOf = deliveryStatusResolver(question)
+  const statusOf = deliveryStatusResolver(question)
   const isQuiet = isInQuietHours(choices.quiet, now)
-  const over = [...told.values()].filter(({ id, incident }) => {
+  const over = [...notified.values()].filter(({ id, incident }) => {
     const row = rows.get(id)
     if (incident) return false
     return !row || (row.state === 'resolved' && now - (row.resolvedAt ?? 0) >= calmSecOf(row))
@@ -77,14 +77,14 @@ export function findDueNotifications(question: DueQuery): DueNotifications {
   )
   const open = [...rows.values()].filter(({ state }) => state === 'open')
   const isIncluded = (row: FindingRow) => {
-    const sent = told.get(`incident:${incidentOf(row)?.id}`)
-    const before = told.get(row.id)
+    const sent = notified.get(`incident:${incidentOf(row)?.id}`)
+    const before = notified.get(row.id)
     return sent && (!before || before.at < row.since || weight[row.severity] < weight[before.severity])
   }
   return {
     included: question.incidents.length === 0 ? [] : open.filter((row) => isIncluded(row) && question.concerns(row)),
     problems: open
-      .filter((row) => !incidentOf(row) && fateOf(row).fate === 'due')
+      .filter((row) => !incidentOf(row) && statusOf(row).delivery === 'due')
       .toSorted((a, b) => problemRankOf(a) - problemRankOf(b) || a.since - b.since || (a.id < b.id ? -1 : 1)),
     resolved: over.filter(
       (problem) =>
@@ -113,14 +113,14 @@ export const isSilenced = ({ onPurpose, snooze }: FindingRow, now: number): bool
 
 /** Whether a target was notified of an open problem, is notified now, or why not. */
 export type DeliveryStatus = {
-  fate: ProblemDeliveryState
+  delivery: ProblemDeliveryState
   /** When it was sent, or until when it waits (Unix seconds). */ at: number | null
 }
 
 export function deliveryStatusResolver({
   concerns,
   choices,
-  notified: told,
+  notified,
   rows,
   now,
   incidents,
@@ -133,7 +133,7 @@ export function deliveryStatusResolver({
     const cause = under === null ? undefined : rows.get(under)
     return under !== null && (!cause || concerns(cause))
   }
-  const sent = [...told.values()].flatMap(({ id, severity, at }) => {
+  const sent = [...notified.values()].flatMap(({ id, severity, at }) => {
     const row = rows.get(id)
     return row ? [{ row, severity, at }] : []
   })
@@ -172,23 +172,24 @@ export function deliveryStatusResolver({
     isAnother(row, before) ||
     (choices.repeatHours !== null && row.severity === 'critical' && now - before.at >= choices.repeatHours * 3600)
   return (row) => {
-    const before = told.get(row.id)
+    const before = notified.get(row.id)
     const { severity, area, tellFrom = 0 } = row
-    if (before && !isNews(row, before)) return { fate: 'told', at: before.at }
-    if (!concerns(row)) return { fate: 'elsewhere', at: null }
-    if (row.onPurpose !== null) return { fate: 'ignored', at: null }
-    if (row.snooze !== null && row.snooze.until > now) return { fate: 'snoozed', at: row.snooze.until }
-    if (weight[severity] > weight[choices.severity]) return { fate: 'minor', at: null }
-    if (isIntended(row) || row.shownAt !== undefined) return { fate: 'expected', at: null }
-    if (isFolded(row)) return { fate: 'folded', at: null }
+    if (before && !isNews(row, before)) return { delivery: 'sent', at: before.at }
+    if (!concerns(row)) return { delivery: 'elsewhere', at: null }
+    if (row.onPurpose !== null) return { delivery: 'ignored', at: null }
+    if (row.snooze !== null && row.snooze.until > now) return { delivery: 'snoozed', at: row.snooze.until }
+    if (weight[severity] > weight[choices.severity]) return { delivery: 'minor', at: null }
+    if (isIntended(row) || row.shownAt !== undefined) return { delivery: 'expected', at: null }
+    if (isFolded(row)) return { delivery: 'folded', at: null }
     const effect = before ? undefined : sentAsEffect(row)
-    if (effect && !isNews(row, { ...row, at: effect.at })) return { fate: 'told', at: effect.at }
-    if (row.state === 'pending' || isAwaitingConfirmation(row, now)) return { fate: 'unconfirmed', at: null }
+    if (effect && !isNews(row, { ...row, at: effect.at })) return { delivery: 'sent', at: effect.at }
+    if (row.state === 'pending' || isAwaitingConfirmation(row, now)) return { delivery: 'unconfirmed', at: null }
     // Problems of Steward itself are always reported at once.
-    if (tellFrom > now && severity !== 'critical' && area !== 'steward') return { fate: 'brought-along', at: tellFrom }
-    if (!isCurrent(row)) return { fate: 'unconfirmed', at: null }
-    if (isQuiet && !isUrgentProblem(row)) return { fate: 'quiet', at: choices.quiet && endOf(choices.quiet, now) }
-    return { fate: !before && (mayBeAftermath(row) || maySettle(row)) ? 'unconfirmed' : 'due', at: null }
+    if (tellFrom > now && severity !== 'critical' && area !== 'steward')
+      return { delivery: 'preexisting', at: tellFrom }
+    if (!isCurrent(row)) return { delivery: 'unconfirmed', at: null }
+    if (isQuiet && !isUrgentProblem(row)) return { delivery: 'quiet', at: choices.quiet && endOf(choices.quiet, now) }
+    return { delivery: !before && (mayBeAftermath(row) || maySettle(row)) ? 'unconfirmed' : 'due', at: null }
   }
 }
 

@@ -41,7 +41,7 @@ async function forward(seconds: number) {
 const addTarget = (name: string) =>
   saveTarget(world, name.padEnd(16, '0'), { name, settings: { server: `http://127.0.0.1:${port}`, topic: name } })
 const waiting = async (): Promise<ProblemGroup[]> =>
-  (await world.root.call('listProblemFates')).filter(({ fate }) => fate === 'brought-along')
+  (await world.root.call('listProblemFates')).filter(({ delivery }) => delivery === 'preexisting')
 const countIn = (message: string) => Number(/(\d+) problems/.exec(message)?.[1] ?? 0)
 const notifiedOf = (phrase: string) =>
   eventually(async () => {

@@ -23,7 +23,7 @@ export type Notifier = {
   /** Rule input about failing targets. Returns the same object until something changes. */
   failing(): InternalRuleInput['failingTargets']
   /** The status of the open problems at each target. */
-  fates(): Promise<ProblemGroup[]>
+  deliveries(): Promise<ProblemGroup[]>
   /** Whether any target has accepted a message about this open problem. */
   wasSent: (cluster: string, problem: string) => Promise<boolean>
   /** Resolves when all messages under way have ended. */
@@ -124,7 +124,7 @@ export async function createNotifier(deps: Deps): Promise<Notifier> {
     )
   }
 
-  async function fates() {
+  async function deliveries() {
     const groups: ProblemGroup[] = []
     for (const recipient of recipients)
       for (const cluster of clusters()) {
@@ -186,7 +186,7 @@ export async function createNotifier(deps: Deps): Promise<Notifier> {
         inFlight.add(work)
       }
     },
-    fates,
+    deliveries,
     async wasSent(cluster, problem) {
       for (const recipient of recipients) if ((await knownProblems(recipient, cluster)).has(problem)) return true
       return false

@@ -13,7 +13,7 @@ type RequestOptions = {
 /** The most problems named per group. The problems page lists them all. */
 const maxProblems = 20
 const weight = { critical: 0, warning: 1, notice: 2 } as const
-const pendingStates = new Set<ProblemDeliveryState>(['due', 'quiet', 'brought-along', 'unconfirmed'])
+const pendingStates = new Set<ProblemDeliveryState>(['due', 'quiet', 'preexisting', 'unconfirmed'])
 
 /** The status of a cluster's open problems at one target, judged as for sending. */
 export function groupProblemsByDeliveryStatus({
@@ -29,23 +29,23 @@ export function groupProblemsByDeliveryStatus({
     ({ state, rule }) => state !== 'resolved' && !rule.startsWith('blind-'),
   )
   const question = { ...cluster, choices, notified, now, rows: cluster.findings }
-  const fateOf = deliveryStatusResolver({
+  const statusOf = deliveryStatusResolver({
     ...question,
     concerns: createProblemFilter({ target, route: choices.route, cluster }),
   })
-  const shownOf = ({ fate, at }: DeliveryStatus): DeliveryStatus =>
-    !choices.enabled && pendingStates.has(fate)
-      ? { fate: 'disabled', at: null }
-      : choices.isExpired && pendingStates.has(fate)
-        ? { fate: 'expired', at: null }
-        : isFailing && fate === 'due'
-          ? { fate: 'failing', at: null }
-          : { fate, at: fate === 'quiet' || fate === 'brought-along' ? at : null }
-  const judged = rows.map((row) => ({ row, ...shownOf(fateOf(row)) }))
-  return [...Map.groupBy(judged, ({ fate }) => fate)].map(([fate, group]) => ({
+  const shownOf = ({ delivery, at }: DeliveryStatus): DeliveryStatus =>
+    !choices.enabled && pendingStates.has(delivery)
+      ? { delivery: 'disabled', at: null }
+      : choices.isExpired && pendingStates.has(delivery)
+        ? { delivery: 'expired', at: null }
+        : isFailing && delivery === 'due'
+          ? { delivery: 'failing', at: null }
+          : { delivery, at: delivery === 'quiet' || delivery === 'preexisting' ? at : null }
+  const judged = rows.map((row) => ({ row, ...shownOf(statusOf(row)) }))
+  return [...Map.groupBy(judged, ({ delivery }) => delivery)].map(([delivery, group]) => ({
     target,
     cluster: cluster.id,
-    fate,
+    delivery,
     until: group.reduce<number | null>((last, { at }) => (at === null ? last : Math.max(at, last ?? 0)), null),
     count: group.length,
     problems: group

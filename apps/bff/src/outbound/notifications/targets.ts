@@ -30,7 +30,7 @@ export type TargetService = {
   /** Sends a test message with the entered values, whether or not they are saved. */
   test(request: RequestOptions, actor: Requester): Promise<TestNotificationReply>
   notifications(): Promise<Notification[]>
-  fates(): Promise<ProblemGroup[]>
+  deliveries(): Promise<ProblemGroup[]>
   /** Sends the messages about a new cluster's existing problems now. */
   tellNow(cluster: string, actor: Requester): Promise<void>
 }
@@ -140,7 +140,7 @@ export function createTargetService({
         throw error
       }
     },
-    fates: () => notifier.fates(),
+    deliveries: () => notifier.deliveries(),
     async tellNow(id, actor) {
       const cluster = clusterOf(id)
       await cluster.tellNow()

@@ -67,7 +67,7 @@ export const readingDefinitions = {
   goneStorages: { per: 'cluster', everySec: hour, follows: 'storageConfig' },
   haResources: { per: 'cluster', everySec: 300, calmSec: 900, call: 'haResources' },
   ceph: { per: 'cluster', everySec: 60 },
-  strangers: { per: 'cluster', everySec: 60, urgent: true },
+  runningGhosts: { per: 'cluster', everySec: 60, urgent: true },
   clusterOptions: { per: 'cluster', everySec: hour, call: 'clusterOptions' },
   users: { per: 'cluster', everySec: hour, call: 'users' },
   vnets: { per: 'cluster', everySec: 1800 },

@@ -7,7 +7,7 @@ import type { Cluster } from '../../clusters/cluster.ts'
 import { signInAdmin } from '../../clusters/connections/reading-account-service.ts'
 import type { ConnectionService, Credentials, Requester } from '../../clusters/connections/service.ts'
 import type { SettingsSaver } from './saver.ts'
-import { endpointOf, lookAt } from './sightings.ts'
+import { endpointOf, probeInstallation } from './sightings.ts'
 
 type Deps = {
   connections: Pick<ConnectionService, 'planReader' | 'repin' | 'makeReader'>
@@ -24,7 +24,7 @@ function assertMayReconnect({ isTerminal, rootTicket }: Requester): void {
 async function findSingleNode(cluster: Cluster) {
   const known = cluster.installations.all().at(-1)
   const endpoint = known && !known.marks.isMember && endpointOf(cluster, known)
-  return endpoint ? { node: known.node, endpoint, seen: await lookAt(endpoint, known) } : null
+  return endpoint ? { node: known.node, endpoint, seen: await probeInstallation(endpoint, known) } : null
 }
 
 export async function readReinstallation(

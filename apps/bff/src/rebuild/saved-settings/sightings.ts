@@ -13,7 +13,7 @@ export const endpointOf = ({ record }: Cluster, { node, marks }: NodeInstallatio
   )
 
 /** Only looks at the certificate: nothing is sent to a server that nobody has confirmed. null if it does not answer. */
-export async function lookAt(
+export async function probeInstallation(
   { host, port }: StoredEndpoint,
   { marks }: NodeInstallation,
 ): Promise<{ fingerprint: string; isAnother: boolean } | null> {
@@ -53,7 +53,7 @@ export function createSightings(clock: Clock): (cluster: Cluster) => Promise<voi
       )
         continue
       lookedAtMs.set(known, clock.monotonic())
-      const seen = await lookAt(endpoint, known)
+      const seen = await probeInstallation(endpoint, known)
       // A user may have connected it meanwhile.
       if (seen?.isAnother && cluster.installations.of(known.node)?.id === known.id)
         await cluster.installations.update(known.node, { sightedAt: unixSeconds(clock) })

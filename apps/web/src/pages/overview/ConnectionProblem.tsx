@@ -26,7 +26,7 @@ export function ConnectionProblem({
       </Section>
     )
   if (connection.state === 'away' && connection.cause === 'slow') return null
-  const mend =
+  const fix =
     connection.state === 'certificate-changed' ? 'repin' : connection.state === 'token-refused' ? 'reading' : null
   return (
     <Section label={t('overview:connection')} bare>
@@ -34,8 +34,8 @@ export function ConnectionProblem({
         flag={<Badge kind="critical">{t('overview:flag-critical')}</Badge>}
         since={<Since since={connection.since} />}
         title={why(t, connection)}
-        {...(mend && {
-          action: <ButtonLink {...paths.mendCluster(cluster, mend)}>{t(`overview:to-mend-${mend}`)}</ButtonLink>,
+        {...(fix && {
+          action: <ButtonLink {...paths.fixConnection(cluster, fix)}>{t(`overview:to-fix-${fix}`)}</ButtonLink>,
         })}
         {...(isReinstalled && {
           title: t('overview:why-reinstalled'),

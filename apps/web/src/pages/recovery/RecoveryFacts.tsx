@@ -22,7 +22,7 @@ export function RecoveryFacts({ plan }: { plan: RecoveryPlan }) {
   const sorted = plan.guests
     .map((guest) => ({ ...guest, state: outlookOf(guest) }))
     .toSorted((a, b) => worstFirst.indexOf(a.state) - worstFirst.indexOf(b.state) || a.vmid - b.vmid)
-  // Guests with the same fate share a line, so that the plan fits one page.
+  // Guests with the same outcome share a line, so that the plan fits one page.
   const groups = Map.groupBy(
     sorted,
     ({ state, place, takenAt }) => `${state} ${place} ${new Date((takenAt ?? 0) * 1000).toDateString()}`,
@@ -48,10 +48,10 @@ export function RecoveryFacts({ plan }: { plan: RecoveryPlan }) {
           },
         ],
   )
-  const storages = plan.backupStorages.map(({ id, location, fate }) => ({
-    mark: marks[fate],
+  const storages = plan.backupStorages.map(({ id, location, survival }) => ({
+    mark: marks[survival],
     text: sanitizeInlineName(`${id}: ${location}`, 300),
-    small: t(`recovery:storage-${fate}`),
+    small: t(`recovery:storage-${survival}`),
   }))
   const secrets = plan.secrets.map(({ kind, name, detail }) => ({
     text: t(`recovery:secret-${kind}`, { name: sanitizeInlineName(name, 200) }),

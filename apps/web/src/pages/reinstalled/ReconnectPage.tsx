@@ -113,7 +113,7 @@ function ConnectForm({ cluster, found, onConnected }: { cluster: string; found: 
       />
       {!isConfirmed && (
         <>
-          <Notice tone="warn">{t('reinstalled:stranger', { node: sanitizeInlineName(node) })}</Notice>
+          <Notice tone="warn">{t('reinstalled:unknownHost', { node: sanitizeInlineName(node) })}</Notice>
           <div>
             <p className="text-sm text-ink-2">{t('setup:certCompare')}</p>
             <CodeLine command="openssl x509 -noout -fingerprint -sha256 -in /etc/pve/local/pve-ssl.pem" />

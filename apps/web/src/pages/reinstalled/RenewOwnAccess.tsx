@@ -95,7 +95,7 @@ function Repairs({ node }: { node: string }) {
 
 const pageOf = (kind: BrokenAccess['kind'], cluster: string) =>
   ({
-    reading: paths.mendCluster(cluster, 'reading'),
+    reading: paths.fixConnection(cluster, 'reading'),
     'restore-test': paths.backups(cluster),
     backups: paths.backups(cluster),
     schedule: paths.schedules(cluster),

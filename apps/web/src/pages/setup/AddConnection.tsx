@@ -10,7 +10,7 @@ import { parseJoinInformation } from './join-information.ts'
 import { PermissionReport } from './PermissionReport.tsx'
 import { ReadingChoice } from './ReadingChoice.tsx'
 
-/** `told`: the fingerprint that came with the address, from PVE's join information or from the installer. */
+/** `expected`: the fingerprint that came with the address, from PVE's join information or from the installer. */
 type Stage =
   | { at: 'connecting' }
   | { at: 'address' }

@@ -48,10 +48,10 @@ export function CertificateConfirm({
         <UntrustedText text={`${host}:${port}`} />
       </p>
       {expected !== null && !isExpected && (
-        <Notice tone="critical">{t(isInstalled ? 'setup:certNotInstalled' : 'setup:certNotTold')}</Notice>
+        <Notice tone="critical">{t(isInstalled ? 'setup:certNotInstalled' : 'setup:certDiffersFromJoin')}</Notice>
       )}
       <p className="text-ink-2">
-        {isExpected ? t('setup:certTold') : certificate.trusted ? t('setup:certTrusted') : t('setup:certLead')}
+        {isExpected ? t('setup:certFromJoin') : certificate.trusted ? t('setup:certTrusted') : t('setup:certLead')}
       </p>
       <KeyValues
         rows={[
@@ -89,7 +89,7 @@ export function CertificateConfirm({
   )
 }
 
-type TrustProps = Omit<Props, 'probe' | 'told' | 'isInstalled'> & { command: string; mustCompare: boolean }
+type TrustProps = Omit<Props, 'probe' | 'expected' | 'isInstalled'> & { command: string; mustCompare: boolean }
 
 /**
  * Shows the command that prints the fingerprint on the node, a checkbox to confirm that it matches, and the Trust

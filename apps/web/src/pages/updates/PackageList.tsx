@@ -21,7 +21,7 @@ export function PackageList({ found, action }: { found: Updates; action?: ReactN
               key={update.name}
               update={update}
               news={news.found.get(update.name)}
-              everywhere={update.nodes.length === found.told.size}
+              everywhere={update.nodes.length === found.reportedBy.size}
             />
           ))}
         </ul>

@@ -71,7 +71,7 @@ export function useNodeLines(nodes: readonly NodeRow[], found: Updates, selectio
   }
   const estimates = ordered.map(estimateOf)
   return ordered.map((node, index) => {
-    const updates = found.told.get(node.name)
+    const updates = found.reportedBy.get(node.name)
     return {
       node,
       after: updates ? (updates.find(({ Package }) => Package === 'pve-manager')?.Version ?? node.version) : null,

@@ -28,7 +28,7 @@ export function useUpdates(nodes: readonly NodeRow[]) {
   const findings = useFindingsBySubject()
   return {
     repositoryProblems: nodes.flatMap((node) => findings.node(node)).filter(isRepositoryProblem),
-    told: reported,
+    reportedBy: reported,
     missed: fetched.missed,
     unrefreshed: fetched.unrefreshed,
     updates,

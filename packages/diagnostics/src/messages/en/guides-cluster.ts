@@ -181,8 +181,8 @@ export const guidesCluster = {
     'Open Cluster, Users, and set a later expiry date for the token.\nIf the datacenter’s token policy forbids that, remove the token, and set up again what has used it.',
   'clean-users.title': 'Disable or remove the user',
   'clean-users.steps': 'Open Cluster, Users. Disable or remove the user, or set a new expiry date.\n$ pveum user list',
-  'look-at-task.title': 'Check the task log',
-  'look-at-task.steps':
+  'check-task.title': 'Check the task log',
+  'check-task.steps':
     'Open the task and check the last lines of its log.\nIf the log is still growing, let the task finish. If not, check what it waits for, such as a storage, a lock or a guest.\nDo not stop a migration, disk move or restore while it is running. Most other tasks can be stopped safely.',
   'bring-interface-up.title': 'Activate the interface',
   'bring-interface-up.steps':

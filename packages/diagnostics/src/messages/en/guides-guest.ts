@@ -17,10 +17,10 @@ export const guidesGuest = {
     'If a backup or migration is running on {{node}}, wait for it.\nIf the guest was not paused intentionally:\n$ qm resume {{guest}}\nIf this fails, stop the guest and start it again:\n$ qm stop {{guest}}',
   'end-shut-guest.title': 'Stop the QEMU process',
   'end-shut-guest.steps': 'The guest has already shut down, so no data is lost. On {{node}}:\n$ qm stop {{guest}}',
-  'look-at-start.title': 'Find out why the guest is stopped',
-  'look-at-start.steps_container':
+  'check-start.title': 'Find out why the guest is stopped',
+  'check-start.steps_container':
     'Start the container on {{node}} with a detailed log:\n$ pct start {{guest}} --debug\nCommon causes: a missing directory of a bind mount, a missing device or bridge, a wrong lxc.* line, a full storage.\nIf the container stopped later, check its logs and the memory of the node:\n$ journalctl -b -g oom-kill',
-  'look-at-start.steps':
+  'check-start.steps':
     'Check the log of the last start task.\nStart the guest on {{node}} and check the output:\n$ {{tool}} start {{guest}}\nCommon causes: full storage, missing ISO image or bridge, not enough memory, no quorum.\nIf the guest stopped later, check its logs and the memory of the node:\n$ journalctl -b -g oom-kill',
   'restart-service.title': 'Find the cause',
   'restart-service.steps':
@@ -75,16 +75,16 @@ export const guidesGuest = {
   'unshare-storage.title': 'Disable the shared option',
   'unshare-storage.steps':
     'If the storage is not the same disk for all nodes (as with iSCSI or Fibre Channel):\n$ pvesm set {{storage}} --shared 0',
-  'mend-storage-nodes.title': 'Update the node restriction',
-  'mend-storage-nodes.steps': 'In Datacenter, Storage, edit {{storage}} and remove the missing node.',
+  'fix-storage-nodes.title': 'Update the node restriction',
+  'fix-storage-nodes.steps': 'In Datacenter, Storage, edit {{storage}} and remove the missing node.',
   'protect-former-backups.title': 'Protect the backups of the removed guest',
   'protect-former-backups.steps':
     'Protect the backups if you may need them. PVE never prunes a protected backup.\nOtherwise delete them under Backups, Removed guests.',
-  'look-at-old-backup.title': 'Find out why there is no newer backup',
-  'look-at-old-backup.steps':
+  'check-old-backup.title': 'Find out why there is no newer backup',
+  'check-old-backup.steps':
     'Back up {{name}} now. If that fails, the log of the task names the cause.\nCheck the schedule and the storage of the job:\n$ pvesh get /cluster/backup/{{job}}\nIf the node is off at that time, enable Repeat missed in the job.',
-  'mend-backup-job.title': 'Fix the backup job',
-  'mend-backup-job.steps':
+  'fix-backup-job.title': 'Fix the backup job',
+  'fix-backup-job.steps':
     'Check the backup job:\n$ pvesh get /cluster/backup/{{job}}\nIn Datacenter, Backup, enable the job and set a schedule and an available storage. Run it once and check the result.\nRemove the job if it is not needed.',
   'limit-backups.title': 'Set backup retention',
   'limit-backups.steps':
@@ -95,8 +95,8 @@ export const guidesGuest = {
   'run-missed-backup.title': 'Run the job and check the scheduler',
   'run-missed-backup.steps':
     'On the Backups page, select “Run now” for the job.\nCommon causes: the node was off or had no quorum at that time, or a user stopped the task.\nCheck the scheduler in the shell of the node:\n$ systemctl status pvescheduler\nIf the node is often off at that time, let the job catch up:\n$ pvesh set /cluster/backup/{{job}} --repeat-missed 1',
-  'look-at-backup.title': 'Check the backup log',
-  'look-at-backup.steps':
+  'check-backup.title': 'Check the backup log',
+  'check-backup.steps':
     'Open the task: its log shows the guest and the cause.\nCommon causes: full backup storage, locked guest, unavailable storage.\nFix the cause and run the job again.',
   'find-backup-key.title': 'Give the storage its former key',
   'find-backup-key.steps':

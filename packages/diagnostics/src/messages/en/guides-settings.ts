@@ -33,14 +33,14 @@ export const guidesSettings = {
   'eject-iso.title': 'Eject the ISO image',
   'eject-iso.steps':
     'Check which drive contains the ISO image:\n$ qm config {{guest}}\nIn Hardware, edit the drive and choose “Do not use any media”. For ide2:\n$ qm set {{guest}} --ide2 none,media=cdrom\nOr keep ISO images on a shared storage.',
-  'mend-boot-order.title': 'Fix the boot order',
-  'mend-boot-order.steps':
+  'fix-boot-order.title': 'Fix the boot order',
+  'fix-boot-order.steps':
     'Check the disks and the boot order:\n$ qm config {{guest}}\nSet the system disk first. For scsi0:\n$ qm set {{guest}} --boot order=scsi0\nThe change takes effect at the next start.\nIf a clone does not boot but its template does, compare BIOS, EFI disk and machine type.',
   'detach-linked-clone.title': 'Convert to an independent disk',
   'detach-linked-clone.steps':
     'Check which disk is linked (its volume name contains base):\n$ qm config {{guest}}\nMove this disk to another storage, ideally a shared one: Hardware, Disk Action, Move Storage. The copy is independent.\nOr create a full clone of the guest and use that.\nThis requires free space for the full disk size.',
-  'mend-guest-network.title': 'Fix the network device',
-  'mend-guest-network.steps':
+  'fix-guest-network.title': 'Fix the network device',
+  'fix-guest-network.steps':
     'List the bridges of the node:\n$ ip -br link show type bridge\nIn Hardware, add or edit the network device of the guest and select one of them.\nTo create a missing bridge on the node: System, Network, Create, Linux Bridge, then Apply Configuration.\nFor VLAN tags, enable VLAN aware on the bridge.',
   'give-own-mac.title': 'Set a new MAC address',
   'give-own-mac.steps':
@@ -84,8 +84,8 @@ export const guidesSettings = {
   'set-cloud-init-login.title': 'Set an SSH key or password',
   'set-cloud-init-login.steps':
     'In Cloud-Init of the guest, set a user and an SSH key. In most images, a password works in the console only.\nChoose Regenerate Image, then reboot the guest through PVE:\n$ qm reboot {{guest}}\nIf the image has its own user and password, ignore this problem.',
-  'mend-cloud-init-network.title': 'Fix the cloud-init network settings',
-  'mend-cloud-init-network.steps':
+  'fix-cloud-init-network.title': 'Fix the cloud-init network settings',
+  'fix-cloud-init-network.steps':
     'Show the generated network configuration:\n$ qm cloudinit dump {{guest}} network\nIn Cloud-Init, edit the interface: use DHCP without a gateway, or a static address with subnet mask (usually /24) and a gateway in the same subnet. Configure every network device.\nSeparate DNS servers with spaces.\nFor a duplicate address, set another one outside the DHCP range.\nChoose Regenerate Image, then reboot the guest through PVE:\n$ qm reboot {{guest}}',
   'share-snippets.title': 'Move snippets to a shared storage',
   'share-snippets.steps':
@@ -105,11 +105,11 @@ export const guidesSettings = {
   'start-ceph-monitors.title': 'Start Ceph’s monitors',
   'start-ceph-monitors.steps':
     'On each node with a monitor, check whether it runs:\n$ systemctl status "ceph-mon@$(hostname -s)"\nStart one that does not:\n$ systemctl start "ceph-mon@$(hostname -s)"\nIf all run, check the network between them, and the free space on their root disks.',
-  'look-at-ceph.title': 'Check Ceph',
-  'look-at-ceph.steps':
+  'check-ceph.title': 'Check Ceph',
+  'check-ceph.steps':
     'Show the reported problems:\n$ ceph health detail\n$ ceph osd tree\nStart OSDs that are down first. Never remove an OSD during recovery.',
-  'mend-notification-target.title': 'Check the notification target',
-  'mend-notification-target.steps':
+  'fix-notification-target.title': 'Check the notification target',
+  'fix-notification-target.steps':
     'Open Settings, Notifications and the target. Send test shows the answer of the service.\nIf the service is down, start it. Steward retries every 10 minutes and reports when notifications work again.\nIf the token is rejected, enter a new one.\nIf the target is no longer needed, disable it.',
   'allow-browser-again.title': 'Allow notifications in the browser again',
   'allow-browser-again.steps':

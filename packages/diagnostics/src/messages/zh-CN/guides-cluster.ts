@@ -180,8 +180,8 @@ export const guidesCluster = translationOf<typeof english>()({
     '打开集群 → 用户，为该令牌设置更晚的过期日期。\n如果数据中心的令牌策略不允许，请删除该令牌，并重新设置使用它的功能。',
   'clean-users.title': '禁用或删除用户',
   'clean-users.steps': '打开集群 → 用户。禁用或删除该用户，或设置新的过期日期。\n$ pveum user list',
-  'look-at-task.title': '检查任务日志',
-  'look-at-task.steps':
+  'check-task.title': '检查任务日志',
+  'check-task.steps':
     '打开任务，检查日志的最后几行。\n如果日志仍在增加，请等待任务完成。否则检查它在等待什么，例如存储、锁或客户机。\n不要停止正在进行的迁移、移动磁盘或还原。其他任务大多可以安全停止。',
   'bring-interface-up.title': '激活接口',
   'bring-interface-up.steps':

@@ -16,10 +16,10 @@ export const guidesGuest = {
     '如果 {{node}} 上正在进行备份或迁移，请等待完成。\n如果不是有意暂停：\n$ qm resume {{guest}}\n如果失败，请停止客户机后重新启动：\n$ qm stop {{guest}}',
   'end-shut-guest.title': '停止 QEMU 进程',
   'end-shut-guest.steps': '客户机已关机，不会丢失数据。在 {{node}} 上：\n$ qm stop {{guest}}',
-  'look-at-start.title': '查找客户机停止的原因',
-  'look-at-start.steps_container':
+  'check-start.title': '查找客户机停止的原因',
+  'check-start.steps_container':
     '在 {{node}} 上启动容器并输出详细日志：\n$ pct start {{guest}} --debug\n常见原因：绑定挂载的目录不存在、缺少设备或网桥、lxc.* 配置行有误、存储已满。\n如果容器是后来停止的，请检查其日志和节点内存：\n$ journalctl -b -g oom-kill',
-  'look-at-start.steps':
+  'check-start.steps':
     '检查最近一次启动任务的日志。\n在 {{node}} 上启动客户机并检查输出：\n$ {{tool}} start {{guest}}\n常见原因：存储已满、缺少 ISO 镜像或网桥、内存不足、无仲裁。\n如果客户机是后来停止的，请检查其日志和节点内存：\n$ journalctl -b -g oom-kill',
   'restart-service.title': '查找原因',
   'restart-service.steps':
@@ -69,16 +69,16 @@ export const guidesGuest = {
   'unshare-storage.title': '取消“共享”选项',
   'unshare-storage.steps':
     '如果该存储不是所有节点共用的同一磁盘（例如 iSCSI 或光纤通道）：\n$ pvesm set {{storage}} --shared 0',
-  'mend-storage-nodes.title': '更新节点限制',
-  'mend-storage-nodes.steps': '在 数据中心 → 存储 中编辑 {{storage}}，移除不存在的节点。',
+  'fix-storage-nodes.title': '更新节点限制',
+  'fix-storage-nodes.steps': '在 数据中心 → 存储 中编辑 {{storage}}，移除不存在的节点。',
   'protect-former-backups.title': '保护已删除客户机的备份',
   'protect-former-backups.steps':
     '如果以后可能用到，请保护这些备份。PVE 不会清理受保护的备份。\n否则请在“备份”的“已删除的客户机”中删除它们。',
-  'look-at-old-backup.title': '查找没有新备份的原因',
-  'look-at-old-backup.steps':
+  'check-old-backup.title': '查找没有新备份的原因',
+  'check-old-backup.steps':
     '立即备份 {{name}}。如果失败，任务日志会给出原因。\n检查作业的计划和存储：\n$ pvesh get /cluster/backup/{{job}}\n如果节点在该时间处于关机状态，请在作业中启用 Repeat missed。',
-  'mend-backup-job.title': '修复备份作业',
-  'mend-backup-job.steps':
+  'fix-backup-job.title': '修复备份作业',
+  'fix-backup-job.steps':
     '检查备份作业：\n$ pvesh get /cluster/backup/{{job}}\n在 数据中心 → 备份 中启用作业，并设置计划和可用的存储。运行一次并检查结果。\n如不需要，请删除该作业。',
   'limit-backups.title': '设置备份保留策略',
   'limit-backups.steps':
@@ -89,8 +89,8 @@ export const guidesGuest = {
   'run-missed-backup.title': '运行作业并检查调度器',
   'run-missed-backup.steps':
     '在“备份”页面对该作业选择“立即运行”。\n常见原因：节点当时已关机或没有法定人数，或有用户停止了任务。\n在节点的 Shell 中检查调度器：\n$ systemctl status pvescheduler\n如果节点在该时间经常关机，可让作业补运行：\n$ pvesh set /cluster/backup/{{job}} --repeat-missed 1',
-  'look-at-backup.title': '检查备份日志',
-  'look-at-backup.steps':
+  'check-backup.title': '检查备份日志',
+  'check-backup.steps':
     '打开任务，日志会显示客户机和原因。\n常见原因：备份存储已满、客户机被锁定、存储不可用。\n排除原因后重新运行作业。',
   'find-backup-key.title': '为存储换回原密钥',
   'find-backup-key.steps':

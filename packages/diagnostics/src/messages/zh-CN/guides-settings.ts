@@ -34,14 +34,14 @@ export const guidesSettings = translationOf<typeof english>()({
   'eject-iso.title': '弹出 ISO 镜像',
   'eject-iso.steps':
     '检查 ISO 镜像所在的驱动器：\n$ qm config {{guest}}\n在“硬件”中编辑驱动器，选择“不使用任何介质”。如果是 ide2：\n$ qm set {{guest}} --ide2 none,media=cdrom\n也可以将 ISO 镜像放在共享存储上。',
-  'mend-boot-order.title': '修复引导顺序',
-  'mend-boot-order.steps':
+  'fix-boot-order.title': '修复引导顺序',
+  'fix-boot-order.steps':
     '检查磁盘和引导顺序：\n$ qm config {{guest}}\n将系统盘设为第一位。如果是 scsi0：\n$ qm set {{guest}} --boot order=scsi0\n更改在下次启动时生效。\n如果模板可以引导而克隆不能，请比较两者的 BIOS、EFI 磁盘和机器类型。',
   'detach-linked-clone.title': '转换为独立磁盘',
   'detach-linked-clone.steps':
     '检查哪个磁盘是链接克隆（卷名包含 base）：\n$ qm config {{guest}}\n将该磁盘移动到其他存储，最好是共享存储：硬件 → 磁盘操作 → 移动存储。得到的副本是独立的。\n也可以创建客户机的完整克隆并使用它。\n需要与完整磁盘大小相当的可用空间。',
-  'mend-guest-network.title': '修复网络设备',
-  'mend-guest-network.steps':
+  'fix-guest-network.title': '修复网络设备',
+  'fix-guest-network.steps':
     '列出节点的网桥：\n$ ip -br link show type bridge\n在“硬件”中添加或编辑客户机的网络设备，选择其中一个网桥。\n如需在节点上创建缺少的网桥：系统 → 网络 → 创建 → Linux Bridge，然后点击“应用配置”。\n使用 VLAN 标签时，请在网桥上启用“VLAN 感知”。',
   'give-own-mac.title': '设置新的 MAC 地址',
   'give-own-mac.steps':
@@ -85,8 +85,8 @@ export const guidesSettings = translationOf<typeof english>()({
   'set-cloud-init-login.title': '设置 SSH 密钥或密码',
   'set-cloud-init-login.steps':
     '在客户机的 Cloud-Init 中设置用户和 SSH 密钥。多数镜像的密码只能用于控制台。\n点击“重新生成镜像”，然后通过 PVE 重启客户机：\n$ qm reboot {{guest}}\n如果镜像自带用户和密码，可忽略此问题。',
-  'mend-cloud-init-network.title': '修复 Cloud-Init 网络设置',
-  'mend-cloud-init-network.steps':
+  'fix-cloud-init-network.title': '修复 Cloud-Init 网络设置',
+  'fix-cloud-init-network.steps':
     '查看生成的网络配置：\n$ qm cloudinit dump {{guest}} network\n在 Cloud-Init 中编辑接口：使用 DHCP 且不设网关，或使用静态地址、子网掩码（通常为 /24）和同一子网内的网关。每个网络设备都需配置。\nDNS 服务器以空格分隔。\n地址重复时，请改用 DHCP 范围以外的地址。\n点击“重新生成镜像”，然后通过 PVE 重启客户机：\n$ qm reboot {{guest}}',
   'share-snippets.title': '将 Snippets 移到共享存储',
   'share-snippets.steps':
@@ -106,11 +106,11 @@ export const guidesSettings = translationOf<typeof english>()({
   'start-ceph-monitors.title': '启动 Ceph 监视器',
   'start-ceph-monitors.steps':
     '在每个有监视器的节点上检查它是否在运行：\n$ systemctl status "ceph-mon@$(hostname -s)"\n启动未运行的监视器：\n$ systemctl start "ceph-mon@$(hostname -s)"\n如果全部在运行，请检查它们之间的网络以及根磁盘的可用空间。',
-  'look-at-ceph.title': '检查 Ceph',
-  'look-at-ceph.steps':
+  'check-ceph.title': '检查 Ceph',
+  'check-ceph.steps':
     '查看报告的问题：\n$ ceph health detail\n$ ceph osd tree\n先启动已停止的 OSD。数据恢复期间，切勿移除 OSD。',
-  'mend-notification-target.title': '检查通知目标',
-  'mend-notification-target.steps':
+  'fix-notification-target.title': '检查通知目标',
+  'fix-notification-target.steps':
     '依次打开设置、通知和该目标。“发送测试”会显示服务的回复。\n如果服务已停止，请启动。Steward 每 10 分钟重试一次，恢复后会发送通知。\n如果令牌被拒绝，请输入新令牌。\n如果不再需要该目标，请将其禁用。',
   'allow-browser-again.title': '在浏览器中重新允许通知',
   'allow-browser-again.steps':

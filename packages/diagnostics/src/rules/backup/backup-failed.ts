@@ -27,7 +27,7 @@ export const backupFailed = defineRule({
   needs: ['guests', 'backupResults'],
   wants: [...knowledgeInputs, 'backupJobs'],
   settings: { within: { unit: 'days', home: 7, production: 7, min: 1, max: 60 } },
-  fix: 'look-at-backup',
+  fix: 'check-backup',
   repairs: [showTaskLog, backUpNow],
   alsoRepairedBy: ['guest-backup', 'backup-job-run', 'backup-job-edit'],
   check: ({ guests, backupResults, ...inputs }, { now, settings }) => {

@@ -10,7 +10,7 @@ export const backupJobDisabled = defineRule({
   severity: 'notice',
   causedBy: ['backup-jobs'],
   needs: ['backupJobs'],
-  fix: 'mend-backup-job',
+  fix: 'fix-backup-job',
   repairs: [plan('enable-job', 'backup-job-pause', (context) => ({ id: valueOf(context, 'job'), paused: false }))],
   check: ({ backupJobs }) =>
     backupJobs.value

@@ -11,7 +11,7 @@ export const backupStorageMissing = defineRule({
   causedBy: ['backup-jobs', 'storage-access'],
   needs: ['backupJobs', 'storageConfig'],
   wants: ['tasks'],
-  fix: 'mend-backup-job',
+  fix: 'fix-backup-job',
   repairs: [when(({ values }) => values['state'] === 'disabled', enableStorage), editJob, showJobs],
   alsoRepairedBy: ['backup-job-edit', 'backup-job-remove'],
   check: ({ backupJobs, storageConfig, tasks }) =>

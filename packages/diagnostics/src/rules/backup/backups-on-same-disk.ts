@@ -52,8 +52,8 @@ export const backupsOnSameDisk = defineRule({
       const serving = own.filter((guest) => storagesServedBy(guest, targets).length > 0)
       const servers = serving.map(dataOf)
       return part.value.disks.flatMap((disk) => {
-        const lost = forecastLoss(part.value, [disk.id], servers).storages.flatMap(({ id, fate }) =>
-          fate === 'lost' ? id : [],
+        const lost = forecastLoss(part.value, [disk.id], servers).storages.flatMap(({ id, survival }) =>
+          survival === 'lost' ? id : [],
         )
         const storages = targets.flatMap(({ storage }) => (lost.includes(storage) ? storage : []))
         const holding = storages

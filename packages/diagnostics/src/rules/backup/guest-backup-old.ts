@@ -32,7 +32,7 @@ export const guestBackupOld = defineRule({
   wants: ['backupResults'],
   settings: { age: { unit: 'days', home: 10, production: 8, min: 1, max: 365 } },
   onlyInTests: 'backups are hidden from the token that reads the simulated worlds',
-  fix: 'look-at-old-backup',
+  fix: 'check-old-backup',
   repairs: [backUpNow],
   alsoRepairedBy: ['guest-backup', 'backup-job-run', 'backup-job-edit'],
   check: ({ guests, backupJobs, newestBackups, backupResults }, { settings }) => {

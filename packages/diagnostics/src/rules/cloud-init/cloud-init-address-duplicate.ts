@@ -14,7 +14,7 @@ export const cloudInitAddressDuplicate = defineRule({
   causedBy: ['guest-network'],
   effects: { warns: ['starts-guest'] },
   needs: ['guests', 'guestConfigs'],
-  fix: 'mend-cloud-init-network',
+  fix: 'fix-cloud-init-network',
   repairs: [
     // It changes to DHCP, which cuts the guest off where there is no server.
     when(({ values }) => values['dhcp'] !== 'unknown', giveOwnAddress),

@@ -12,7 +12,7 @@ export const cloudInitGatewayMissing = defineRule({
   causedBy: ['guest-network'],
   needs: ['guests', 'guestConfigs'],
   impact: 'advice',
-  fix: 'mend-cloud-init-network',
+  fix: 'fix-cloud-init-network',
   repairs: [editCloudInit, editOptions],
   check: (facts) =>
     vmsWithGeneratedNetwork(facts).flatMap((item) => {

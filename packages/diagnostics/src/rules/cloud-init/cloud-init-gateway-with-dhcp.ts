@@ -24,7 +24,7 @@ export const cloudInitGatewayWithDhcp = defineRule({
   needs: ['guests', 'guestConfigs'],
   impact: 'advice',
   templates: 'too',
-  fix: 'mend-cloud-init-network',
+  fix: 'fix-cloud-init-network',
   repairs: [fixSettings],
   alsoRepairedBy: ['guest-cloudinit-settings'],
   check: (facts) => {

@@ -14,7 +14,7 @@ export const cloudInitNameserverComma = defineRule({
   needs: ['guests', 'guestConfigs'],
   impact: 'advice',
   templates: 'too',
-  fix: 'mend-cloud-init-network',
+  fix: 'fix-cloud-init-network',
   repairs: [fixSettings],
   alsoRepairedBy: ['guest-cloudinit-settings'],
   check: (facts) => joined(facts).map(({ item }) => guestMatch(item, ['nameserver'])),

@@ -17,7 +17,7 @@ export const cloudInitNicUnconfigured = defineRule({
   needs: ['guests', 'guestConfigs'],
   impact: 'advice',
   templates: 'too',
-  fix: 'mend-cloud-init-network',
+  fix: 'fix-cloud-init-network',
   repairs: [editCloudInit, editOptions],
   check: (facts) =>
     vmsWithGeneratedNetwork(facts).flatMap((item) => {

@@ -23,7 +23,7 @@ export const bridgeMissingOnNode = defineRule({
   causedBy: ['guest-network', 'network'],
   effects: { warns: ['starts-guest'] },
   needs: ['guests', 'guestConfigs', 'nodeNetwork'],
-  fix: 'mend-guest-network',
+  fix: 'fix-guest-network',
   repairs: [chooseBridge, editHardware, editNetwork],
   alsoRepairedBy: ['guest-network', 'guest-network-remove', 'guest-repair-start'],
   check: (facts) =>

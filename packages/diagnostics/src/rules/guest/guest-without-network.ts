@@ -16,7 +16,7 @@ export const guestWithoutNetwork = defineRule({
   severity: 'notice',
   causedBy: ['guest-network'],
   needs: ['guests', 'guestConfigs'],
-  fix: 'mend-guest-network',
+  fix: 'fix-guest-network',
   repairs: [editHardware],
   check: (facts) => unconnected(facts).map(({ item }) => guestMatch(item, ['net0'])),
 })

@@ -29,7 +29,7 @@ export const vlanTagOnUnawareBridge = defineRule({
   effects: { warns: ['starts-guest'] },
   needs: ['guests', 'guestConfigs', 'nodeNetwork'],
   wants: ['vnets'],
-  fix: 'mend-guest-network',
+  fix: 'fix-guest-network',
   repairs: [editHardware, editNetwork],
   alsoRepairedBy: ['guest-network', 'guest-network-remove', 'guest-repair-start'],
   learnMore: 'https://pve.proxmox.com/wiki/Network_Configuration#sysadmin_network_vlan',

@@ -37,7 +37,7 @@ export const guestDependencyDown = defineRule({
   atOnce: true,
   onlyInTests: 'a user has to confirm the web pages first',
   impact: 'outage',
-  fix: 'look-at-start',
+  fix: 'check-start',
   repairs: [when(({ values }) => values['state'] === 'stopped', startGuest), diagnoseGuest],
   check(inputs) {
     const pages = [

@@ -12,15 +12,15 @@ export const removedNodeRunning = defineRule({
   area: 'node',
   severity: 'critical',
   causedBy: [],
-  needs: ['strangers'],
+  needs: ['runningGhosts'],
   atOnce: true,
   fix: 'switch-off-removed-node',
   repairs: [repairQuorum],
   learnMore: 'https://pve.proxmox.com/wiki/Cluster_Manager#_remove_a_cluster_node',
-  check: ({ strangers }) =>
-    strangers.value.map((node) => ({
+  check: ({ runningGhosts }) =>
+    runningGhosts.value.map((node) => ({
       subject: nodeSubject(node, 'removed'),
       params: { node },
-      evidence: [evidenceFrom(strangers, `${node} calls itself a member`, true)],
+      evidence: [evidenceFrom(runningGhosts, `${node} calls itself a member`, true)],
     })),
 })

@@ -27,7 +27,7 @@ export const guestDownUnexpectedly = defineRule({
   // During a restart, the guest is off for a few seconds after the task has ended.
   confirmSec: 120,
   impact: 'outage',
-  fix: 'look-at-start',
+  fix: 'check-start',
   repairs: [startGuest],
   alsoRepairedBy: ['guest-repair-start'],
   whenAbsent: whenStarted,

@@ -16,7 +16,7 @@ export const guestLostWithNode = defineRule({
   needs: ['guests', 'guestConfigs', 'stoppingNodes'],
   atOnce: true,
   impact: 'outage',
-  fix: 'look-at-start',
+  fix: 'check-start',
   repairs: [startGuest],
   alsoRepairedBy: ['guest-repair-start'],
   check: ({ guests, guestConfigs, stoppingNodes }) =>

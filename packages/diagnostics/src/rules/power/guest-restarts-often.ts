@@ -20,7 +20,7 @@ export const guestRestartsOften = defineRule({
     within: { unit: 'hours', home: 6, production: 6, min: 1, max: 168 },
   },
   lasting: true,
-  fix: 'look-at-start',
+  fix: 'check-start',
   repairs: [showGuestTasks, startGuest],
   alsoRepairedBy: ['guest-repair-start'],
   check: ({ tasks, guests }, { now, settings }) => {

@@ -41,7 +41,7 @@ export const guestStartFailed = defineRule({
   settings: { within: { unit: 'hours', home: 72, production: 72, min: 1, max: 720 } },
   lasting: true,
   impact: 'outage',
-  fix: 'look-at-start',
+  fix: 'check-start',
   repairs: [showTaskLog, startGuest],
   alsoRepairedBy: ['guest-repair-start', 'node-start-delay'],
   whenAbsent: whenStarted,

@@ -13,7 +13,7 @@ export const notificationTargetFailing = defineRule({
   settings: { failures: { unit: 'count', home: 3, production: 2, min: 1, max: 50 } },
   atOnce: true,
   onlyInTests: 'a simulated world has no notification targets',
-  fix: 'mend-notification-target',
+  fix: 'fix-notification-target',
   repairs: [page('open-settings', '/settings/notifications/{{part}}')],
   check: ({ failingTargets }, { settings }) =>
     failingTargets.value

@@ -20,7 +20,7 @@ export const cephUnhealthy = defineRule({
   effects: { blocksIfCritical: ['stops-node'], scope: 'cluster' },
   needs: ['ceph', 'stoppingNodes'],
   atOnce: true,
-  fix: 'look-at-ceph',
+  fix: 'check-ceph',
   repairs: { manual: 'Ceph is managed in PVE' },
   learnMore: 'https://docs.ceph.com/en/latest/rados/operations/health-checks/',
   whenAbsent: ({ inputs: { ceph } }) =>

@@ -10,7 +10,7 @@ export const storageNodeUnknown = defineRule({
   severity: 'notice',
   causedBy: ['storage-access'],
   needs: ['storageConfig', 'nodes'],
-  fix: 'mend-storage-nodes',
+  fix: 'fix-storage-nodes',
   repairs: [
     // Without a remaining node there is no plan: an empty list would mean all nodes.
     plan('remove-from-its-nodes', 'storage-edit', (context) => ({

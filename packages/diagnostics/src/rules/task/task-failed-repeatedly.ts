@@ -21,7 +21,7 @@ export const taskFailedRepeatedly = defineRule({
     within: { unit: 'hours', home: 24, production: 24, min: 1, max: 168 },
   },
   lasting: true,
-  fix: 'look-at-task',
+  fix: 'check-task',
   repairs: [showTaskLog],
   alsoRepairedBy: ['guest-repair-start'],
   check: ({ tasks, ...inputs }, { now, settings }) =>

@@ -12,7 +12,7 @@ export const taskRunningLong = defineRule({
   needs: ['tasks'],
   settings: { hours: { unit: 'hours', home: 6, production: 6, min: 1, max: 168 } },
   lasting: false,
-  fix: 'look-at-task',
+  fix: 'check-task',
   repairs: [showTaskLog],
   check: ({ tasks }, { now, passed, settings }) =>
     tasks.value

@@ -8,7 +8,7 @@ import { configFixesByRule } from './fixes.ts'
 const Input = z.object({
   vmid: Vmid,
   /** The rule whose problem is fixed. */
-  rule: z.string().refine((rule) => rule in configFixesByRule, 'no change of the configuration mends this'),
+  rule: z.string().refine((rule) => rule in configFixesByRule, 'no change of the configuration fixes this'),
 })
 
 /** Fixes the problem that one rule has found, by a change of the configuration that is shown first. */

@@ -20,7 +20,7 @@ const refuse = () => {
   throw new ReadRefused('timeout')
 }
 
-test.each<[string, Situation[], fate: string, warning?: string]>([
+test.each<[string, Situation[], survival: string, warning?: string]>([
   ['the right key is entered', [entering(right)], 'backup'],
   ['another key is entered', [entering(wrong)], 'waiting rebuild.waits-backup', 'rebuild.key-wrong'],
   [
@@ -47,9 +47,9 @@ test.each<[string, Situation[], fate: string, warning?: string]>([
   ],
   ['the backups cannot be listed', [withKey(right), { 'backup.files': refuse }], 'waiting rebuild.waits-listing'],
   ['the only backup is unfinished', [withKey(right), { files: [backup(19, { fault: 'unfinished' })] }], 'lost'],
-])('the fate of a guest if %s', async (...[, changes, fate, warning]) => {
+])('the survival of a guest if %s', async (...[, changes, survival, warning]) => {
   const [guest] = (await summaryIn(reinstalled, ...changes)).guests
-  expect([guest?.way, ...(guest?.notes ?? []).map(({ key }) => key)].join(' ')).toBe(fate)
+  expect([guest?.way, ...(guest?.notes ?? []).map(({ key }) => key)].join(' ')).toBe(survival)
   const { checks } = (await planIn('node-rebuild', combine(reinstalled, ...changes))).plan
   expect(checks.find(({ id }) => id === 'key-nas')?.says.key).toBe(warning)
 })

@@ -32,7 +32,7 @@ const withFirewall = formerly({
   answers: { ...firewallOf('datacenter'), ...firewallOf('guest') },
 })
 
-async function fateIn(...situations: Situation[]) {
+async function survivalIn(...situations: Situation[]) {
   const [guest] = (await summaryIn(...situations)).guests
   assert(guest)
   const keys = [...guest.notes, ...guest.obstacles].map(({ key }) => key.replace('rebuild.', ''))
@@ -125,7 +125,7 @@ test.each<[string, Situation[], string]>([
   ['gets its firewall back', [withFirewall], 'backup starts'],
   ['would lack its firewall', [withFirewall, { input: { firewall: false } }], 'backup hold-firewall'],
 ])('a guest that %s', async (_, changes, expected) => {
-  expect(await fateIn(singleNode, ...changes)).toBe(expected)
+  expect(await survivalIn(singleNode, ...changes)).toBe(expected)
 })
 
 const listed = (...rows: object[]): Situation => ({
@@ -157,5 +157,5 @@ test.each<[string, Situation[], string]>([
   ['was restored there, and has its disk too', [onData, withCopy], 'disks hold-copy'],
   ['may have been restored there with new addresses', [withCopy, { config: otherIdentity }], 'backup hold-copy'],
 ])('a member’s guest that %s', async (_, changes, expected) => {
-  expect(await fateIn(member, ...changes)).toBe(expected)
+  expect(await survivalIn(member, ...changes)).toBe(expected)
 })

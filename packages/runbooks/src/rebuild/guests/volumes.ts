@@ -12,7 +12,7 @@ export const dataVolumesOf = (values: ConfigValues): Disk[] =>
 
 /** `isListed`: PVE has the guest. Otherwise a volume of that name on the new boot disk is another guest's. */
 export function sortVolumes(values: ConfigValues, storages: readonly SurveyedStorage[], isListed: boolean): Volumes {
-  function fateOf({ storage: id, volume }: Disk): keyof Volumes {
+  function stateOf({ storage: id, volume }: Disk): keyof Volumes {
     const storage = storages.find((candidate) => candidate.id === id)
     if (storage?.seen?.includes(volume) && (isListed || storage.state !== 'boot')) return 'kept'
     if (storage?.state === 'boot' || storage?.state === 'lost') return 'lost'
@@ -20,8 +20,8 @@ export function sortVolumes(values: ConfigValues, storages: readonly SurveyedSto
     const isHidden = !isListed && storage?.state === 'ready' && !storage.content.includes('images')
     return (storage?.state === 'found' && !storage.seen) || isHidden ? 'kept' : 'missing'
   }
-  const byFate = Map.groupBy(dataVolumesOf(values), fateOf)
-  return { kept: byFate.get('kept') ?? [], lost: byFate.get('lost') ?? [], missing: byFate.get('missing') ?? [] }
+  const byState = Map.groupBy(dataVolumesOf(values), stateOf)
+  return { kept: byState.get('kept') ?? [], lost: byState.get('lost') ?? [], missing: byState.get('missing') ?? [] }
 }
 
 export const areAllSeen = (disks: readonly Disk[], storages: readonly SurveyedStorage[]): boolean =>

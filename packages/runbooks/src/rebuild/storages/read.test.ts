@@ -34,13 +34,13 @@ test.each<[string, Situation[], string]>([
   ['is empty, and marked as lost', [member, onData, onNewNode(hasData), { input: { lost: ['data'] } }], 'backup'],
   ['another member lists with its disk', [member, onShare, withVolumes(shared)], 'disks'],
   ['another member finds empty', [member, onShare], 'waiting incomplete'],
-])('a guest on a storage that %s', async (_, situations, fate) => {
+])('a guest on a storage that %s', async (_, situations, survival) => {
   const { guests, storages } = await summaryIn(...situations)
   const words = [
     ...guests.flatMap(({ way, hasUnseenDisks }) => (hasUnseenDisks ? [way, 'unseen'] : way)),
     ...storages.flatMap(({ state }) => (state === 'incomplete' ? state : [])),
   ]
-  expect(words.join(' ')).toBe(fate)
+  expect(words.join(' ')).toBe(survival)
 })
 
 const server = { storage: 'nas', type: 'pbs', server: 'pbs.lan', datastore: 'store', content: 'backup' }

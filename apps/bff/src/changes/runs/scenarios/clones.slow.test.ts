@@ -196,7 +196,7 @@ test('a clone that a user fixes counts for the whole run', async () => {
   expect(run).toMatchObject({ state: 'partly', problem: { params: { failed: 1, count: 1 } } })
   const [child] = run.runs
   expect(child?.state).toBe('needs-attention')
-  await world.simulator.event('guest-set', { vmid: 370, config: { name: 'mended' } })
+  await world.simulator.event('guest-set', { vmid: 370, config: { name: 'fixed' } })
   const params = { cluster: 'cluster', run: String(child?.id) }
   await world.root.call('decideRun', { params, body: { what: 'retry' } })
   await eventually(async () => {

@@ -27,7 +27,7 @@ describe('each offered fix exists:', () => {
     ['resume-paused', 'guest-power'],
     ['resume-or-stop', 'guest-power'],
     ['restart-service', 'guest-power'],
-    ['look-at-start', 'guest-power'],
+    ['check-start', 'guest-power'],
     ['reset-ha-error', 'ha-clear-error'],
     ['clear-ha-error', 'ha-clear-error'],
     ['install-guest-agent', 'guest-agent'],
@@ -36,7 +36,7 @@ describe('each offered fix exists:', () => {
     ['apply-pending-changes', 'guest-power'],
     ['update-guest', 'guest-update'],
     ['make-like-template', 'guest-like-template'],
-    ['mend-boot-order', 'guest-boot-order'],
+    ['fix-boot-order', 'guest-boot-order'],
   ])('the guide %s offers %s, with a title of its own', (guide, runbook) => {
     const [offer] = repairsFor({ guide, subject })
     expect(offer).toMatchObject({ runbook, input: { vmid: 105 } })

@@ -153,13 +153,13 @@ test('a removed node is asked as soon as it is on, and not before', async () => 
     const { asked, context, round } = setUp({}, { clusterStatus: status })
     let now = 10_000
     const lives = { ...context, removed: ['birch'], nowSec: () => now, reaches: async () => isOn }
-    const [first = { id: '' }] = round('strangers')?.targets(lives) ?? []
-    await round('strangers')?.read(first, lives)
-    expect(context.gathered.inputs.strangers.read.get('*')?.value).toEqual(isOn ? ['birch'] : [])
+    const [first = { id: '' }] = round('runningGhosts')?.targets(lives) ?? []
+    await round('runningGhosts')?.read(first, lives)
+    expect(context.gathered.inputs.runningGhosts.read.get('*')?.value).toEqual(isOn ? ['birch'] : [])
     expect(asked).toEqual(isOn ? ['clusterStatus'] : [])
     // Another target is due at once.
     now += 5
-    expect(round('strangers')?.targets(lives)).not.toEqual([first])
+    expect(round('runningGhosts')?.targets(lives)).not.toEqual([first])
   }
 })
 

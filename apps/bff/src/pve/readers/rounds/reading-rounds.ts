@@ -69,7 +69,7 @@ const readings: Readings = {
     read: readRemovedStorages,
   },
   ceph: { targets: cephPollTargets, source: () => 'GET /cluster/ceph/status', read: readCeph },
-  strangers: {
+  runningGhosts: {
     targets: whileRemoved,
     source: () => 'GET /cluster/status (removed nodes)',
     read: readRemovedNodes,

@@ -9,7 +9,7 @@ export const reinstalled = {
     '{{node}} does not answer at {{address}}. Install PVE with this name and address. This page continues by itself.',
   unchanged: 'Nothing has to be connected again',
   lastState: 'Show the last known state',
-  stranger:
+  unknownHost:
     'If {{node}} was not reinstalled, stop here: another host has its address. Its root would become Steward’s administrator.',
   newInstallation: 'New installation',
   rootPassword: 'New password of root@pam',

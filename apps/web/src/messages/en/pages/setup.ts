@@ -16,8 +16,8 @@ export const setup = {
   certTitle: 'Certificate',
   certLead: 'Compare this fingerprint with the one on the node',
   certTrusted: 'The operating system trusts this certificate, no comparison is needed',
-  certTold: 'The fingerprint is the one in the join information, no comparison is needed',
-  certNotTold:
+  certFromJoin: 'The fingerprint is the one in the join information, no comparison is needed',
+  certDiffersFromJoin:
     'This is not the certificate in the join information. Check the address, or copy the join information again.',
   certNotInstalled:
     'This is not the certificate that the node had when Steward was installed. Compare it before you trust it.',

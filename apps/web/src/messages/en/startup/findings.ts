@@ -204,7 +204,7 @@ export const findings = {
   'part-newerVersions': 'Releases of Steward',
   'part-pveMessages': 'PVE notifications',
   'part-goneStorages': 'Removed storages',
-  'part-strangers': 'Removed nodes',
+  'part-runningGhosts': 'Removed nodes',
   related: 'Related',
   causeGone: 'The cause has gone, so a retry should work',
   'part-failedTasks': 'Logs of failed tasks',

@@ -11,8 +11,8 @@ export const overview = {
   'flag-unknown': 'Unknown',
   sinceAge: 'since {{time}}, {{age}}',
   'to-permissions': 'Check permissions',
-  'to-mend-repin': 'Compare fingerprint',
-  'to-mend-reading': 'Replace token',
+  'to-fix-repin': 'Compare fingerprint',
+  'to-fix-reading': 'Replace token',
 
   quorum: 'Quorum',
   needed_one: '{{count}} needed',

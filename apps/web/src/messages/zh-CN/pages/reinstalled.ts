@@ -10,7 +10,7 @@ export const reinstalled = translationOf<typeof english>()({
   unreachable: '{{node}} 在 {{address}} 上没有响应。请使用此名称和地址安装 PVE。本页会自动继续。',
   unchanged: '无需重新连接',
   lastState: '查看最后已知状态',
-  stranger: '如果无人重装过 {{node}}，请勿继续：是另一台主机占用了其地址。它的 root 将成为 Steward 的管理员。',
+  unknownHost: '如果无人重装过 {{node}}，请勿继续：是另一台主机占用了其地址。它的 root 将成为 Steward 的管理员。',
   newInstallation: '新安装的 PVE',
   rootPassword: 'root@pam 的新密码',
   rootPasswordHint: '用于登录并创建 Steward 的 API 令牌。密码不会被保存。',

@@ -199,7 +199,7 @@ export const findings = translationOf<typeof english>()({
   'part-newerVersions': 'Steward 的发布版本',
   'part-pveMessages': 'PVE 通知',
   'part-goneStorages': '已移除的存储',
-  'part-strangers': '已移除的节点',
+  'part-runningGhosts': '已移除的节点',
   related: '相关问题',
   causeGone: '原因已消除，重试应当可以成功',
   'part-failedTasks': '失败任务的日志',

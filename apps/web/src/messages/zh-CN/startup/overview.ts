@@ -14,8 +14,8 @@ export const overview = translationOf<typeof english>()({
   'flag-unknown': '未知',
   sinceAge: '自 {{time}} 起，{{age}}',
   'to-permissions': '查看权限',
-  'to-mend-repin': '核对指纹',
-  'to-mend-reading': '更换令牌',
+  'to-fix-repin': '核对指纹',
+  'to-fix-reading': '更换令牌',
 
   quorum: '仲裁',
   needed_other: '需要 {{count}} 票',

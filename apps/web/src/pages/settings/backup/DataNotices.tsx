@@ -67,7 +67,7 @@ export function PausedEmbedsSection({ embeds }: { embeds: OwnData['pausedEmbeds'
 function placeOf({ kind, id }: LostSecret) {
   switch (kind) {
     case 'token':
-      return paths.mendCluster(id, 'reading')
+      return paths.fixConnection(id, 'reading')
     case 'board':
       return paths.board(id)
     case 'ssh':

@@ -32,8 +32,8 @@ export function UnsentSection({ targets, clusters, when }: Props) {
   const t = useT()
   const query = useQuery({ ...apiQuery('listProblemFates'), refetchInterval: 5000 })
   const [released, setReleased] = useState<readonly string[]>([])
-  const groups = (query.data ?? []).filter(({ fate }) => fate !== 'told')
-  const waiting = groups.filter(({ fate }) => fate === 'brought-along')
+  const groups = (query.data ?? []).filter(({ delivery }) => delivery !== 'sent')
+  const waiting = groups.filter(({ delivery }) => delivery === 'preexisting')
   const held = [...new Set([...waiting.map(({ cluster }) => cluster), ...released])]
   const unknown = query.isError && query.data === undefined
   if (groups.length + held.length === 0 && !unknown) return null
@@ -61,7 +61,7 @@ export function UnsentSection({ targets, clusters, when }: Props) {
                 </p>
                 {own.map((group) => (
                   <Group
-                    key={`${group.cluster} ${group.fate}`}
+                    key={`${group.cluster} ${group.delivery}`}
                     group={group}
                     cluster={clusters.size > 1 ? nameOf(group.cluster) : null}
                     when={when}
@@ -119,8 +119,10 @@ type GroupProps = { group: ProblemGroup; cluster: string | null; when: Props['wh
 
 function Group({ group, cluster, when }: GroupProps) {
   const t = useT()
-  const { fate, until, count } = group
-  const why = t(`notifications:fate-${fate === 'told' ? 'due' : fate}`, { time: until === null ? '' : when(until) })
+  const { delivery, until, count } = group
+  const why = t(`notifications:delivery-${delivery === 'sent' ? 'due' : delivery}`, {
+    time: until === null ? '' : when(until),
+  })
   return (
     <Disclosure summary={`${cluster === null ? '' : `${cluster}: `}${t('notifications:unsentSome', { count, why })}`}>
       <WithRuleStrings rows={2}>

@@ -20,7 +20,7 @@ export const bootOrderDeviceMissing = defineRule({
   effects: { warns: ['starts-guest'] },
   needs: ['guests', 'guestConfigs'],
   templates: 'too',
-  fix: 'mend-boot-order',
+  fix: 'fix-boot-order',
   repairs: [plan('fix', 'guest-boot-order', ({ vmid }) => ({ vmid }))],
   check: (facts) =>
     gone(facts).map(({ item, held: { missing, boots } }) =>

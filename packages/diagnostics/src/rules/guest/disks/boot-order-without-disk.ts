@@ -21,7 +21,7 @@ export const bootOrderWithoutDisk = defineRule({
   causedBy: ['guest-boot', 'guest-disks'],
   needs: ['guests', 'guestConfigs'],
   templates: 'too',
-  fix: 'mend-boot-order',
+  fix: 'fix-boot-order',
   repairs: [plan('fix', 'guest-boot-order', ({ vmid }) => ({ vmid }))],
   check: (facts) =>
     disksPassedOver(facts).map(({ item, held: keys }) =>
