@@ -27,7 +27,7 @@ export const about = {
   stepInternalRoutes:
     'Routes that the API reference marks as internal may now change in any release. Bookmarks of the Quorum and Health tabs need /cluster before their last part.',
   stepScheduledRegeneration:
-    'A script can no longer schedule api-token-regenerate, because nobody would be there to fetch the new secret. Run it at the time that you want.',
+    'A script can no longer schedule api-token-regenerate, because the new secret would be lost. Start it directly.',
   stepBackupToken:
     'On the Backups page, create the token that lists backups. Without it, they are only checked while a user is signed in.',
   stepSaveSecrets:

@@ -28,8 +28,7 @@ export const about = translationOf<typeof english>()({
     '如果你的 systemd 单元或 compose 文件启动的是已安装 Steward 中的 apps/bff/src/main.ts、apps/bff/src/restore.ts、tools/demo.ts 或 tools/health-check.mjs，请改用 steward、steward restore、steward demo 或 health-check.mjs。现在导出的 Ansible playbook 需要设置 PVE_URL。',
   stepInternalRoutes:
     'API 参考中标为内部的接口现在可能在任何版本中变更。“仲裁”和“健康状况”标签页的书签需要在最后一段之前加上 /cluster。',
-  stepScheduledRegeneration:
-    '脚本不能再为 api-token-regenerate 设定执行时间，因为届时无人取走新的密钥。请在需要时直接执行。',
+  stepScheduledRegeneration: '脚本不能再为 api-token-regenerate 设定执行时间，因为新的密钥会丢失。请直接执行。',
   stepBackupToken: '请在“备份”页创建用于列出备份的令牌。没有它，只有在用户登录期间才会检查备份。',
   stepSaveSecrets:
     '在 PVE 9.3 上，请以管理员身份在每个节点的“系统”页点击“立即保存设置”，使已保存的设置包含客户机的机密。如果曾在 9.3 上重建节点，请在其客户机的设置中查找 <redacted>，并重新设置这些密码。',
