@@ -36,13 +36,12 @@ export function startStatistics(world: World): void {
   for (const node of world.nodes.values()) {
     const phase = 1 + ((hash(node.name) % 97) / 97) * (cycle - 1)
     const real = (seconds: number): number => seconds * world.scheduler.speed
-    let round = 0
     const report = (): void => {
-      round += 1
-      // When days are skipped at once, only their last minutes are visible.
-      if (world.scheduler.ahead() < 2 * keptFor || round % 6 === 0) publishNodeMetrics(world, node)
+      // When days are skipped at once, only their last minutes are visible. Until then the data must only not expire.
+      world.scheduler.after(real(world.scheduler.ahead() < 3 * keptFor ? cycle : keptFor - 2 * cycle), report)
+      publishNodeMetrics(world, node)
     }
-    world.scheduler.every(real(cycle), report, real(phase))
+    world.scheduler.after(real(phase), report)
   }
 }
 
