@@ -15,7 +15,8 @@ const sources = [
   'pnpm-lock.yaml',
   'tsconfig.base.json',
 ]
-const quickBrotliQuality = 2
+/** About as small as gzip, and as fast. */
+const quickBrotliQuality = 5
 
 await rebuildIfChanged(dist, sources, async () => {
   await buildWithoutWarnings({ root: web })
@@ -23,7 +24,7 @@ await rebuildIfChanged(dist, sources, async () => {
   await packWebFiles(dist, join(dist, 'web.db'), quickBrotliQuality)
 })
 
-// The best compression takes twice as long as the build, and the fast tests do not need it.
+// The best compression takes twice as long as the build, and neither tests nor a first start from the sources wait for it.
 if (!process.argv.includes('--quick')) {
   const markFolder = join(dist, '.compressed')
   await rebuildIfChanged(markFolder, sources, async () => {
