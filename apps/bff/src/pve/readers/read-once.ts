@@ -23,6 +23,8 @@ export type ReadOnceDeps = {
   guests: number
   /** An earlier cluster state, to see which metrics have changed since. */
   before?: ClusterState
+  /** The IDs of rounds whose readings the caller does not use. */
+  skipped?: readonly string[]
 }
 
 /** Four at once leave one of a node's three API workers free even if all of them reach the same node. */
@@ -58,7 +60,7 @@ export async function readClusterOnce(deps: ReadOnceDeps): Promise<ReadingsSourc
   }
   await Promise.all(sectionReaders.map((reader) => readSection(reader, deps, state)))
   assembleNow(deps, state)
-  for (const round of needed) {
+  for (const round of needed.filter(({ id }) => !deps.skipped?.includes(id))) {
     await readRound(round, deps, state)
     // The cluster state decides which guests and nodes are read next.
     if (round.section !== 'diagnosis') assembleNow(deps, state)

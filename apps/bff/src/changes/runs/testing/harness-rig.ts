@@ -40,6 +40,7 @@ import { createPveReader } from '../reader/pve-reader.ts'
 import type { PveConnection } from '../reader/reader-context.ts'
 import type { ShellReads } from '../reader/shell-reads.ts'
 import { createRunSecrets } from '../secrets.ts'
+import { readClusterForPlans } from './read-for-plans.ts'
 import { toyCopy } from './toy-copy.ts'
 
 /** Every runbook, and the sample that uses all features of wizards. */
@@ -110,6 +111,8 @@ export type HarnessRig = {
   saved: SavedSettings | null
   /** Whether a command that changes something was run by SSH. */
   hasRun: boolean
+  /** What the user does while a run waits for PVE. */
+  whileWaiting?: () => Promise<void>
 }
 
 /** A restarted world is always the same, so its initial state is read only once. */
@@ -122,7 +125,7 @@ async function readBegin(
   { withConfigs }: HarnessCase,
 ) {
   const [source, permissions, text] = await Promise.all([
-    readClusterOnce({ api, transport, clock, guests: withConfigs ? 50 : 0 }),
+    readClusterForPlans({ api, transport, clock, guests: withConfigs ? 50 : 0 }),
     api.call('accessPermissions', {}),
     worldText(simulator),
   ])

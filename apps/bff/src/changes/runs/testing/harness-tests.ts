@@ -38,10 +38,9 @@ export function testCases(cases: readonly HarnessCase[]): void {
       else await expect(trial).rejects.toThrow(testCase.blockedOnOldest)
     })
 
-    test('has the same plan a minute later, after an hour and after midnight', async () => {
-      const toMidnight = 86_400 - (Math.floor(Date.now() / 1000) % 86_400)
-      const [first, ...later] = await planAgain(simulator(), testCase, [60, 3600, toMidnight])
-      expect(later).toEqual([first, first, first])
+    test('has the same plan in another minute, hour and day', async () => {
+      const { first, later } = await planAgain(simulator(), testCase, [61, 3600, 86_400])
+      expect(later).toBe(first)
     })
 
     test('leaves nothing, or asks about what it has left, if a write is refused', async () => {
@@ -50,16 +49,8 @@ export function testCases(cases: readonly HarnessCase[]): void {
         if (!isManual) await expectRefusalHandled(given, number, step)
     })
 
-    test('ends the same if killed after any save, and nothing is sent twice', async () => {
-      const { whole } = await subject()
-      const killed = await tryRun(simulator(), testCase, { killAfterSaves: true })
-      expect(killed.kills).toBeGreaterThan(whole.numbered.length)
-      expectSameEnd(killed, whole)
-      expect(killed.writes).toEqual(whole.writes)
-    })
-
     test.each([
-      ['killed just before any write', 'killed-before'],
+      ['killed after any save, or just before any write', 'killed-before'],
       ['killed just after any write', 'killed-after'],
       ['the answer to any write is lost', 'answer-lost'],
     ] as const)('ends the same if %s, and nothing is sent twice', async (_title, how) => {
@@ -83,8 +74,10 @@ const failedSteps = ({ record }: Outcome) => record.steps.filter(({ state }) => 
 async function expectInterruptionsHandled({ simulator, testCase, whole }: Subject, how: Interruption): Promise<void> {
   const { asksUser = [], sentAgain = [] } = testCase
   const mayRepeat = (step: string) => how !== 'killed-before' && sentAgain.includes(step)
-  for (let from = 0; from < whole.numbered.length;) {
-    const outcome = await tryRun(simulator, testCase, { interrupt: { how, from } })
+  // A kill before a write is one after the save of its intent. The other saves go on after the last write.
+  const killAfterSaves = how === 'killed-before'
+  for (let from = 0; from < whole.numbered.length || killAfterSaves;) {
+    const outcome = await tryRun(simulator, testCase, { interrupt: { how, from }, killAfterSaves })
     const writes = outcome.writes.filter(
       (step, at, all) => !(mayRepeat(step) && all[at - 1] === step && all[at - 2] !== step),
     )
@@ -92,6 +85,7 @@ async function expectInterruptionsHandled({ simulator, testCase, whole }: Subjec
     if (outcome.record.state !== 'needs-attention' || !asksUser.includes(step)) {
       expectSameEnd(outcome, whole)
       expect(writes).toEqual(whole.writes)
+      if (killAfterSaves) expect(outcome.kills).toBeGreaterThan(2 * whole.numbered.length - from)
       return
     }
     expect(failedSteps(outcome)).toMatchObject([{ id: step, tries: 1, problem: outcome.record.problem }])

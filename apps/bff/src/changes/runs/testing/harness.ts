@@ -44,7 +44,7 @@ export type Trial = {
   /** Interrupts each write from this number on, once. The run resumes from its saved state, and meets the next. */
   interrupt?: { how: Interruption; from: number }
   /** Kills the server after each save. That of an intent is left to `killed-before`. */
-  killAfterSaves?: true
+  killAfterSaves?: boolean
   /** Carries out all steps again after the run has succeeded, unless one must never be repeated. */
   twice?: true
 }
@@ -110,21 +110,19 @@ async function unblockedPlan(book: Runbook, input: Json, pve: PveReader) {
   return plan
 }
 
-/** Plans the same change again after each wait (seconds). Returns the fields of each plan that must not change. */
+/** Plans the same change before and after these waits (seconds). Returns the fields of both plans that must not change. */
 export async function planAgain(
   simulator: Simulator,
   testCase: HarnessCase,
   waits: readonly number[],
-): Promise<string[]> {
+): Promise<{ first: string; later: string }> {
   const rig = await openRig(simulator, testCase)
   const { book, input, pve } = await openCase(rig, testCase)
-  const plans = [await makePlan(book, input, pve)]
-  for (const seconds of waits) {
-    await rig.clock.sleep(seconds * 1000)
-    plans.push(await makePlan(book, input, pve))
-  }
+  const first = await makePlan(book, input, pve)
+  for (const seconds of waits) await rig.clock.sleep(seconds * 1000)
+  const later = await makePlan(book, input, pve)
   if (testCase.prepare || rig.saved) await leaveRig(rig)
-  return plans.map(({ identity }) => identity)
+  return { first: first.identity, later: later.identity }
 }
 
 export async function playTrial(rig: HarnessRig, testCase: HarnessCase, trial: Trial): Promise<Outcome> {
@@ -140,6 +138,7 @@ export async function playTrial(rig: HarnessRig, testCase: HarnessCase, trial: T
       if (run.state === 'needs-attention') break
       await advanceRun(run, book, ports()).catch(unlessKilled)
       if (run.pausedFor === 'pve' && testCase.powersOn) await bootNodes(rig, testCase.powersOn)
+      if (run.pausedFor === 'pve') await rig.whileWaiting?.()
       // The server checks waiting runs every few seconds.
       if (run.pausedFor === 'pve') await rig.clock.sleep(5000)
       if (run.pausedFor === 'person' && testCase.byHand) {

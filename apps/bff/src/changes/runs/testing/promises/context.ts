@@ -2,9 +2,9 @@ import { createApi, createTransport, signIn, type PveApi, type PveTransport } fr
 import type { GuestRow, NodeRow, StorageRow } from '@steward/contracts'
 import type { Simulator } from '@steward/testing/start-simulator'
 import type { ReadingsSource } from '../../../../pve/readers/cluster-poller.ts'
-import { readClusterOnce } from '../../../../pve/readers/read-once.ts'
 import type { Clock } from '../../../../runtime/clock.ts'
 import { simulatorDrivenClock, connectionFor, worldText, type HarnessRig } from '../harness-rig.ts'
+import { readClusterForPlans } from '../read-for-plans.ts'
 import type { RandomWorld } from './worlds.ts'
 
 /** A user in a random world, with the rows on their pages. */
@@ -13,7 +13,7 @@ export type Rows = { guests: GuestRow[]; nodes: NodeRow[]; storages: StorageRow[
 
 export type WorldSession = {
   /** Reads the cluster again, as Steward does before a user presses the next button. */
-  look(): Promise<TestContext>
+  look(read?: typeof readClusterForPlans): Promise<TestContext>
   leave(): Promise<void>
 }
 
@@ -40,10 +40,19 @@ export async function signInToWorld(
   const reading = open()
   const reader: Signed = { transport: reading, api: createApi(reading, { kind: 'token', token: readingToken }) }
   const signedIn = await signInto(open(), user)
+  let confirmed = nodes
+  // After a renewal, the user confirms the node's new fingerprint, as the plan has said.
+  async function confirmCertificates() {
+    const current = (await simulator.ask<Simulator>('/state')).nodes
+    if (current.every(({ fingerprint }, at) => fingerprint === confirmed[at]?.fingerprint)) return
+    confirmed = current
+    for (const { transport } of [reader, signedIn]) transport.update(current)
+  }
   return {
-    async look() {
+    async look(read = readClusterForPlans) {
+      await confirmCertificates()
       const [source, permissions, worldBefore] = await Promise.all([
-        readClusterOnce({ ...reader, clock, guests: 20 }),
+        read({ ...reader, clock, guests: 20 }),
         signedIn.api.call('accessPermissions', {}),
         worldText(simulator),
       ])
@@ -53,7 +62,16 @@ export async function signInToWorld(
       const seen = <Row, Shown>(rows: Iterable<Row>, show: (row: Row) => Shown | null) =>
         [...rows].flatMap((row) => show(row) ?? [])
       return {
-        rig: { simulator, ...signedIn, own, clock, worldBefore, saved: null, hasRun: false },
+        rig: {
+          simulator,
+          ...signedIn,
+          own,
+          clock,
+          worldBefore,
+          saved: null,
+          hasRun: false,
+          whileWaiting: confirmCertificates,
+        },
         user,
         source,
         rows: {

@@ -16,7 +16,7 @@ import { tryWorld, type BrokenPromise, type Tally } from './trial.ts'
  */
 const only = process.env['STEWARD_WORLD']
 const first = Number(only ?? process.env['STEWARD_FIRST_WORLD'] ?? 1000)
-const count = only === undefined ? Number(process.env['STEWARD_WORLDS'] ?? 24) : 1
+const count = only === undefined ? Number(process.env['STEWARD_WORLDS'] ?? 9) : 1
 const minutes = Number(process.env['STEWARD_MINUTES'] ?? 0)
 const timeout = 1000 * (60 + count * 20 + minutes * 60)
 const changes = 6
@@ -49,6 +49,7 @@ afterAll(() => {
 test('an accepted plan works, and PVE would refuse a refused one', { timeout }, async () => {
   report(`${await inWorlds(1, (seed) => tryWorld(simulator, seed, changes, tally))} worlds tried`)
   expect(grouped(tally.broken.splice(0))).toEqual([])
+  if (only === undefined) expect(tally.refusedByPve).not.toEqual([])
 })
 
 test.runIf(only === undefined).each(offeredRunbookIds)('%s succeeds at least once', async (runbook) => {

@@ -2,6 +2,7 @@ import type { BuiltPlan } from '@steward/runbooks'
 import type { Simulator } from '@steward/testing/start-simulator'
 import { diagnoseOnce } from '../../../../health/problems/diagnose-once.ts'
 import { forwardReadToPve } from '../../../../pve/pass-through/pass-through.ts'
+import { readClusterOnce } from '../../../../pve/readers/read-once.ts'
 import { unixSeconds } from '../../../../runtime/clock.ts'
 import type { SimulatorState } from './broken-promises.ts'
 import { openRandomWorld, type TestContext } from './context.ts'
@@ -18,12 +19,12 @@ export async function tryRenaming(simulator: Simulator, draw: SeededRandom): Pro
   const world = plainWorld(draw)
   const names = oddNames(draw)
   const first = await openRandomWorld(simulator, world)
-  const place = await first.look()
+  const place = await first.look(readClusterOnce)
   const questions = questionsFor(place, await simulator.ask<SimulatorState>('/world'), draw)
   const plain = await answersTo(questions, place)
   await first.leave()
   const second = await openRandomWorld(simulator, renamed(world, names))
-  const odd = await answersTo(renamed(questions, names), await second.look())
+  const odd = await answersTo(renamed(questions, names), await second.look(readClusterOnce))
   await second.leave()
   // A plan that fails under both names would otherwise count as the same.
   return [...plain.filter((line) => /^plan .*: fails: /.test(line)), ...differences(plain, odd, names)]

@@ -16,7 +16,7 @@ import { withVnetZone } from '../../../../pve/permissions/vnet-permissions.ts'
 import { hasPrivilege } from '../../../../users/access/actor.ts'
 import { sendCall } from '../../execute/send.ts'
 import { createTaskWatch } from '../../execute/task-watch.ts'
-import { playTrial } from '../harness.ts'
+import { playTrial, type Outcome as RunOutcome } from '../harness.ts'
 import { withoutVolatileValues, openCase } from '../harness-rig.ts'
 import { brokenPromises, type SimulatorState } from './broken-promises.ts'
 import { openRandomWorld, type TestContext } from './context.ts'
@@ -77,10 +77,9 @@ function exempt({ tally }: Trial, reason: Exemption): null {
   return null
 }
 
-/** Refuses one write: the run must end as it began, or say what a user has to do. */
-async function breakOff(place: Trial, request: RandomRequest, at: number): Promise<string[]> {
+/** After a refused write, the run must end as it began, or say what a user has to do. */
+function checkRefusal(place: Trial, { record, world }: RunOutcome, at: number): string[] {
   const { rig } = place
-  const { record, world } = await playTrial(rig, { ...request, scenario: '' }, { refuse: at })
   if (record.state === 'succeeded') return []
   if (record.problem === null && record.pausedFor === null) return [`${record.state} without a word`]
   if (record.state !== 'failed' && record.state !== 'undone')
@@ -132,8 +131,11 @@ async function tryRandomRequest(place: Trial, request: RandomRequest): Promise<O
       const later = await makePlan(book, input, pve)
       if (later.identity !== plan.identity) return { kind: 'moved', broken: ['a minute later it is another plan'] }
     }
-    if (draw.chance(0.2)) return { kind: 'half', broken: await breakOff(place, one, draw.one([0, 1, 2, 3])) }
-    const { record } = await playTrial(rig, { ...one, scenario: '' }, {})
+    const refuse = draw.chance(0.2) ? draw.one([0, 1, 2, 3]) : null
+    const outcome = await playTrial(rig, { ...one, scenario: '' }, refuse === null ? {} : { refuse })
+    const { record, numbered } = outcome
+    if (refuse !== null && refuse < numbered.length)
+      return { kind: 'half', broken: checkRefusal(place, outcome, refuse) }
     if (place.settleSec) await rig.simulator.advance(place.settleSec)
     const after = await rig.simulator.ask<SimulatorState>('/world')
     if (record.state === 'succeeded') {
@@ -160,7 +162,7 @@ async function tryRandomRequest(place: Trial, request: RandomRequest): Promise<O
         end.test(`${record.problem?.key ?? ''} ${message}`) && warned.some((key) => warning.test(key)),
     )
     if (expected) return exempt(place, `the plan has warned about ${expected.about}`)
-    const details = [failed?.id, record.problem?.key, message, `warned: ${warned.join(', ')}`]
+    const details = [failed?.id, record.pausedFor, record.problem?.key, message, `warned: ${warned.join(', ')}`]
     return { kind: 'green', broken: [`${record.state}: ${details.filter(Boolean).join(' · ')}`] }
   }
   const stricter = stricterThanPve.find((candidate) => against.some(({ key }) => key === candidate))

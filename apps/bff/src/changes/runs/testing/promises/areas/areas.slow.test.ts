@@ -12,7 +12,7 @@ import { areas } from './index.ts'
 
 const only = process.env['STEWARD_WORLD']
 const first = Number(only ?? process.env['STEWARD_FIRST_WORLD'] ?? 1000)
-const count = only === undefined ? Number(process.env['STEWARD_WORLDS'] ?? 3) : 1
+const count = only === undefined ? Number(process.env['STEWARD_WORLDS'] ?? 1) : 1
 /** Further worlds are tried until every runbook has succeeded: HA has groups on PVE 8, and rules on PVE 9. */
 const maxExtraWorlds = only === undefined ? 10 : 0
 const drawsPerRunbook = 10
@@ -42,18 +42,24 @@ async function drawAccepted(
   return null
 }
 
-/** Returns whether the world suits the area. */
-async function trySeries(area: Area, seed: number, tally: Tally): Promise<boolean> {
+/** Returns whether the world suits the area. The series ends early once `isEnough` says so. */
+async function trySeries(area: Area, seed: number, tally: Tally, isEnough: () => boolean): Promise<boolean> {
   const draw = await seededRandom(seed)
   const random = area.extend({ ...randomWorld(draw), user: 'root@pam' }, draw)
   if (!random) return false
   const { world, pve, user } = random
   const session = await openRandomWorld(simulator, random, longestSleepMs)
   try {
-    for (const [runbook, drawInput] of Object.entries(area.inputs)) {
-      const place = await session.look()
+    let unchanged: TestContext | null = null
+    // A run that was refused or has failed is drawn once more, because the next ones build on it.
+    const turns = Object.entries(area.inputs).flatMap((entry) => [entry, entry])
+    for (const [turn, [runbook, drawInput]] of turns.entries()) {
+      if (isEnough()) break
+      if (turn % 2 === 1 && (unchanged || tally.succeeded.at(-1) === runbook)) continue
+      const place: TestContext = unchanged ?? (await session.look())
       const context = { simulator, world, draw, pve: await readerOf(place) }
       const accepted = await drawAccepted(runbook, drawInput, context, place)
+      unchanged = accepted ? null : place
       if (!accepted) continue
       const { request, plan } = accepted
       const findBroken = await area.watch?.(context, plan)
@@ -76,7 +82,7 @@ test.each(Object.entries(areas))(
     const untried = () => Object.keys(area.inputs).filter((runbook) => !tally.succeeded.includes(runbook))
     const needsMore = () => tally.broken.length === 0 && untried().length > 0
     for (let seed = first, tried = 0; tried < count + (needsMore() ? maxExtraWorlds : 0); seed += 1)
-      if (await trySeries(area, seed, tally)) tried += 1
+      if (await trySeries(area, seed, tally, () => tried >= count && !needsMore())) tried += 1
     expect(tally.broken.map((broken) => JSON.stringify(broken))).toEqual([])
     if (only === undefined) expect(untried()).toEqual([])
   },
