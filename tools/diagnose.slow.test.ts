@@ -2,8 +2,9 @@ import { execFile } from 'node:child_process'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import { toPrintableText } from '../apps/bff/src/runtime/printable-text.ts'
+import { runCli } from '../apps/cli/src/commands.ts'
 import { formatJsonReport, formatTextReport } from '../apps/cli/src/diagnose/report.ts'
 import { startSimulator, type Simulator } from '@steward/testing/start-simulator'
 
@@ -20,7 +21,7 @@ function fileOf(name: string, text: string): string {
 }
 
 /** Runs the command as a process, because scripts rely on its exit status. */
-const run = (args: readonly string[]) =>
+const runProcess = (args: readonly string[]) =>
   new Promise<Run>((done) => {
     const child = execFile(
       process.execPath,
@@ -29,6 +30,17 @@ const run = (args: readonly string[]) =>
       (_, out, err) => done({ code: child.exitCode, out, err }),
     )
   })
+
+/** The same in this process, which has already loaded the rules. */
+async function run(args: readonly string[]): Promise<Run> {
+  using out = vi.spyOn(process.stdout, 'write').mockReturnValue(true)
+  using err = vi.spyOn(process.stderr, 'write').mockReturnValue(true)
+  await runCli(['diagnose', ...args])
+  const code = Number(process.exitCode)
+  process.exitCode = undefined
+  const textOf = ({ mock }: typeof out) => mock.calls.map(([text]) => text).join('')
+  return { code, out: textOf(out), err: textOf(err) }
+}
 
 function argsFor(simulator: Simulator, token = simulator.readingToken): string[] {
   const [node] = simulator.nodes
@@ -117,7 +129,7 @@ describe('when the quorum is lost', () => {
   afterAll(() => simulator.stop())
 
   test('it is critical, in the chosen language, with its evidence, and without the token', async () => {
-    const { code, out, err } = await run([...argsFor(simulator), '--lang', 'zh-CN', '--evidence'])
+    const { code, out, err } = await runProcess([...argsFor(simulator), '--lang', 'zh-CN', '--evidence'])
     expect({ code, err }).toEqual({ code: 2, err: '' })
     expect(out).toMatch(/严重 .*quorum-lost/)
     expect(out).toContain('votes needed: 2')
@@ -149,9 +161,9 @@ describe('when the quorum is lost', () => {
 })
 
 test('wrong arguments are reported before anything is sent', async () => {
-  expect((await run([])).code).toBe(3)
-  expect((await run(['--nonsense'])).err).toContain('--help')
-  const help = await run(['--help'])
+  expect((await runProcess([])).code).toBe(3)
+  expect((await runProcess(['--nonsense'])).err).toContain('--help')
+  const help = await runProcess(['--help'])
   expect(help).toMatchObject({ code: 0, err: '' })
   expect(help.out).toContain('--fingerprint')
 })

@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process'
-import { existsSync, readFileSync, rmSync } from 'node:fs'
+import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { commandInput, dispatcherArguments } from '@steward/runbooks'
 import { afterEach, beforeEach, expect, test } from 'vitest'
@@ -28,12 +28,16 @@ test('no command changes the script, the key or a switch, or passes them to a pr
   expect(JSON.stringify(node.calls())).not.toMatch(/steward_|sshd_config/)
 })
 
-/** One shell sends all lines, which is much cheaper than starting a process for each from this large one. */
+/** Parsing the dispatcher takes longer than a refusal, so one shell reads it as a function, without the logging. */
 function statusesOf(lines: readonly string[]): number[] {
-  const send = 'SSH_ORIGINAL_COMMAND=$line /bin/sh "$0" </dev/null >/dev/null 2>&1'
-  const loop = `while IFS= read -r line; do ${send}; echo $?; done`
+  node.change('\nnote() {', '\nnote() { return;')
+  node.change(`$(printf '%.200s' "$asked" | tr -c 'A-Za-z0-9 ./:@=_-' '?')`, '')
+  const script = join(node.folder, 'send-all')
+  const send = 'dispatch </dev/null >/dev/null 2>&1; echo $?'
+  const loop = `while IFS= read -r SSH_ORIGINAL_COMMAND; do ${send}; done`
+  writeFileSync(script, `dispatch() (\n${readFileSync(node.dispatcher, 'utf8')}\n)\n${loop}\n`)
   const input = lines.map((line) => `${line}\n`).join('')
-  const { stdout } = spawnSync('/bin/sh', ['-c', loop, node.dispatcher], { input, env: {}, encoding: 'utf8' })
+  const { stdout } = spawnSync('/bin/sh', [script], { input, env: {}, encoding: 'utf8' })
   return stdout.trimEnd().split('\n').map(Number)
 }
 

@@ -16,6 +16,8 @@ export type FakeNode = {
   root: string
   /** Starts the forced command as sshd does. */
   ask(line: string | undefined, options?: AskOptions): RequestOptions
+  /** Like `ask` for each line in turn. One shell sends them, which is much cheaper than this large process. */
+  askEach(lines: readonly string[], shell?: string): (RequestOptions & { calls: string; syslog: string })[]
   /** Sends a listed command with its input. */
   send(command: ShellCommand, options?: AskOptions): RequestOptions
   /** Each call of a stand-in program: its name and arguments. */
@@ -138,6 +140,21 @@ export function fakeNode(): FakeNode {
         maxBuffer: 2 ** 24,
       })
       return { status: result.status, out: result.stdout.toString(), err: result.stderr.toString() }
+    },
+    askEach(lines, shell = '/bin/sh') {
+      const files = [join(folder, 'out'), join(folder, 'err'), callsFile, logFile]
+      const [out, err] = files
+      const send = `SSH_ORIGINAL_COMMAND=$line ${shell} ${dispatcher} </dev/null >>${out} 2>>${err}; echo $?`
+      const separate = files.map((file) => `printf '\\0' >>${file}`).join('; ')
+      for (const file of files) writeFileSync(file, '')
+      const loop = `for line; do ${send}; ${separate}; done`
+      const { stdout } = spawnSync('/bin/sh', ['-c', loop, 'sh', ...lines], { env: {}, encoding: 'utf8' })
+      const parts = files.map((file) => readFileSync(file, 'utf8').split('\0'))
+      const statuses = stdout.split('\n')
+      return lines.map((_, at) => {
+        const [output = '', errors = '', calls = '', syslog = ''] = parts.map((texts) => texts[at])
+        return { status: Number.parseInt(statuses[at] ?? '', 10), out: output, err: errors, calls, syslog }
+      })
     },
     send: (command, options) =>
       node.ask(dispatcherArguments(command).join(' '), { input: commandInput(command) ?? '', ...options }),

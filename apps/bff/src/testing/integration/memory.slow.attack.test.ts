@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process'
 import { mkdtempSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterEach, beforeEach, expect, test } from 'vitest'
+import { afterAll, beforeAll, expect, test } from 'vitest'
 import { startSimulator, type Simulator } from '@steward/testing/start-simulator'
 import { simulatorEnvironment } from '../steward.ts'
 
@@ -13,14 +13,15 @@ let simulator: Simulator
 let child: ReturnType<typeof spawn>
 let origin: string
 
-beforeEach(async () => {
-  simulator = await startSimulator()
+beforeAll(async () => {
+  simulator = await startSimulator(['--scenario', 'single-node', '--quiet'])
   const directory = mkdtempSync(join(tmpdir(), 'steward-memory-'))
   const tokenFile = join(directory, 'token')
   writeFileSync(tokenFile, simulator.readingToken)
   child = spawn(process.execPath, [...memoryFlags, join(import.meta.dirname, '../../main.ts')], {
     env: {
       PATH: process.env['PATH'] ?? '',
+      NODE_COMPILE_CACHE: process.env['NODE_COMPILE_CACHE'],
       STEWARD_DATA_DIR: directory,
       STEWARD_PORT: '0',
       ...simulatorEnvironment(simulator, tokenFile),
@@ -36,7 +37,7 @@ beforeEach(async () => {
     child.once('exit', () => fail(new Error(`it ended: ${output}`)))
   })
 })
-afterEach(async () => {
+afterAll(async () => {
   child.kill('SIGTERM')
   await simulator.stop()
 })
@@ -50,6 +51,7 @@ test.each([42, 1.9])(
       body: JSON.stringify({ cluster: 'cluster', username: 'root', realm: 'pam', password: 'steward-demo' }),
     })
     const cookie = (reply.headers.get('set-cookie') ?? '').split(';')[0] ?? ''
+    await simulator.event('garbage')
     await simulator.event('garbage', { kind: 'large', path: '/tasks', megabytes })
     const node = simulator.nodes[0]?.name
     const calls = Array.from({ length: 30 }, async () => {

@@ -47,28 +47,30 @@ function run(
   })
 }
 
-test('the first start prints an address and a code, and stops cleanly on SIGTERM', async () => {
-  const started = await run({ STEWARD_DATA_DIR: directory(), STEWARD_PORT: '0' })
-  expect(started.output).toMatch(/Steward is at http:\/\/127\.0\.0\.1:\d+/)
-  expect(await started.stop()).toBe(0)
-})
+async function certificateOf({ output }: { output: string }) {
+  const port = Number(/Steward is at https:\/\/127\.0\.0\.1:(\d+)/.exec(output)?.[1])
+  const socket = connect({ host: '127.0.0.1', port, rejectUnauthorized: false })
+  await new Promise((done) => socket.once('secureConnect', done))
+  const certificate = socket.getPeerX509Certificate() ?? expect.fail('no certificate')
+  socket.destroy()
+  return certificate
+}
 
-test('with its own TLS, the certificate is created once and kept', async () => {
-  const dataDir = directory()
-  const seen: string[] = []
-  for (let round = 0; round < 2; round += 1) {
-    const started = await run({ STEWARD_DATA_DIR: dataDir, STEWARD_PORT: '0', STEWARD_TLS: 'own' })
-    const port = Number(/https:\/\/127\.0\.0\.1:(\d+)/.exec(started.output)?.[1])
-    const socket = connect({ host: '127.0.0.1', port, rejectUnauthorized: false })
-    await new Promise((done) => socket.once('secureConnect', done))
-    const certificate = socket.getPeerX509Certificate()
-    seen.push(certificate?.fingerprint256 ?? '')
-    expect(certificate?.subjectAltName).toContain('127.0.0.1')
-    socket.destroy()
-    expect(await started.stop()).toBe(0)
-  }
-  expect(seen[0]).not.toBe('')
-  expect(seen[0]).toBe(seen[1])
+test('a server prints an address and a code, refuses a second one, stops on SIGTERM, and keeps its certificate', async () => {
+  const env = { STEWARD_DATA_DIR: directory(), STEWARD_PORT: '0', STEWARD_TLS: 'own' }
+  const first = await run(env)
+  const created = await certificateOf(first)
+  expect(created.subjectAltName).toContain('127.0.0.1')
+
+  const second = await run(env)
+  expect(second.code).toBe(1)
+  expect(second.output).toContain('Another Steward is running with the data in')
+  expect(second.output).not.toContain('    at ')
+  expect(await first.stop()).toBe(0)
+
+  const third = await run(env)
+  expect((await certificateOf(third)).fingerprint256).toBe(created.fingerprint256)
+  expect(await third.stop()).toBe(0)
 })
 
 test('a port in use is reported with a solution', async () => {
@@ -79,19 +81,6 @@ test('a port in use is reported with a solution', async () => {
   expect(ended.code).toBe(1)
   expect(ended.output).toContain(`Port ${port} on 127.0.0.1 is already in use`)
   expect(ended.output).not.toContain('    at ')
-})
-
-test('a second server with the same data is refused, also while the first one is busy with it', async () => {
-  const env = { STEWARD_DATA_DIR: directory(), STEWARD_PORT: '0' }
-  const first = await run(env)
-  const second = await run(env)
-  expect(second.code).toBe(1)
-  expect(second.output).toContain('Another Steward is running with the data in')
-  expect(second.output).not.toContain('    at ')
-  expect(await first.stop()).toBe(0)
-  const third = await run(env)
-  expect(third.code).toBeNull()
-  await third.stop()
 })
 
 test('a lock that cannot be written is not taken for another server', async () => {

@@ -214,7 +214,7 @@ const hasAnsible = spawnSync('ansible-playbook', ['--version']).status === 0
 describe.skipIf(!hasAnsible && !isRequired('ansible'))('Ansible', () => {
   // Debian's modules behave differently in a second run from the ones that users use, so small ones replace them.
   const ours = join(import.meta.dirname, '../../../../../../packages/runbooks/src/export/testing')
-  const more = { ...password, ANSIBLE_COLLECTIONS_PATH: ours, LC_ALL: 'C.UTF-8' }
+  const more = { ...password, ANSIBLE_COLLECTIONS_PATH: ours, ANSIBLE_PIPELINING: 'true', LC_ALL: 'C.UTF-8' }
   const play = (file: string) => exports.run('ansible-playbook', file, more)
 
   /** Runs the playbook, and checks that no guest has been replaced. */

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as delay } from 'node:timers/promises'
 import { propertiesOf, type GuestRow, type RunPlan, type RunReply, type RunRow } from '@steward/contracts'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { afterAll, beforeAll, expect, test } from 'vitest'
 import { compileCacheDirectory } from '@steward/testing/compile-cache'
 import { killChildOnExit } from '@steward/testing/end-with-parent'
 import { acquireSimulator } from '@steward/testing/open-simulator'
@@ -14,7 +14,8 @@ import { testV8Flags } from '@steward/testing/v8-flags'
 import { simulatorEnvironment, pollInRealTime } from '../../../testing/steward.ts'
 
 // Ends the real process by SIGKILL while runs are active. At the next start they continue, nothing is sent twice, and
-// each ends with the state that PVE shows. Starts are expensive, so each one also begins the runs for the next kill.
+// each ends with the state that PVE shows. The harness kills each runbook at each step, so this only covers what the
+// server adds: its database, and its batches. Starts are expensive, so each one also begins the runs for the next kill.
 
 type World = {
   guests: { vmid: number; snapshots: string[]; lock?: string }[]
@@ -25,30 +26,32 @@ let simulator: Simulator
 let dataDir: string
 let steward: Awaited<ReturnType<typeof startProcess>>
 
-function useProcess(...args: string[]): void {
-  beforeAll(async () => {
-    simulator = await acquireSimulator([...args, '--speed', '5'])
-    dataDir = mkdtempSync(join(tmpdir(), 'steward-kill-'))
-    steward = await startProcess(simulator, dataDir)
-  })
-  afterAll(async () => {
-    await steward.kill()
-    await simulator.stop()
-    rmSync(dataDir, { recursive: true, force: true })
-  })
-}
+let guests: GuestRow[]
 
-const listedGuests = () =>
-  pollInRealTime(async () => {
+beforeAll(async () => {
+  simulator = await acquireSimulator(['--scenario', 'home-lab', '--quiet', '--speed', '5'])
+  dataDir = mkdtempSync(join(tmpdir(), 'steward-kill-'))
+  steward = await startProcess(simulator, dataDir)
+  guests = await pollInRealTime(async () => {
     const { rows } = await steward.ask<{ rows: GuestRow[] }>('/guests')
     return rows.length > 0 && rows
   }, 'the guests')
+})
+afterAll(async () => {
+  await steward.kill()
+  await simulator.stop()
+  rmSync(dataDir, { recursive: true, force: true })
+})
 
-/** Starts a batch, kills the process `ms` later, and expects the next process to finish it. */
-async function killDuring(request: { runbook: string; input: object }, ms: number, children: number) {
+type Kill = { request: { runbook: string; input: object }; task: RegExp; vmids: readonly number[]; afterTasks: number }
+
+/** Starts a batch, and kills the process once PVE has begun some of its tasks. The next process must finish it. */
+async function killDuring({ request, task, vmids, afterTasks }: Kill) {
+  const before = await countTasks(task, vmids)
+  const begun = async () => (await countTasks(task, vmids)).filter((count, at) => count !== before[at]).length
   const { hash, input } = await steward.ask<RunPlan>('/runs/plan', request)
   const { id } = await steward.ask<{ id: number }>('/runs', { ...request, input, hash, key: randomUUID() })
-  await delay(ms)
+  await pollInRealTime(async () => (await begun()) >= afterTasks, 'the tasks before the kill')
   await steward.kill()
   steward = await startProcess(simulator, dataDir)
   await pollInRealTime(async () => {
@@ -59,7 +62,8 @@ async function killDuring(request: { runbook: string; input: object }, ms: numbe
   const run = await steward.ask<RunReply>(`/runs/${id}`)
   const broken = run.runs.find(({ state }) => state !== 'succeeded')
   expect(broken && (await steward.ask<RunReply>(`/runs/${broken.id}`))).toBeUndefined()
-  expect([run.state, run.runs.length]).toEqual(['succeeded', children])
+  expect([run.state, run.runs.length]).toEqual(['succeeded', vmids.length])
+  expect(await countTasks(task, vmids)).toEqual(before.map((count) => count + 1))
   return propertiesOf(input)
 }
 
@@ -70,39 +74,28 @@ async function countTasks(type: RegExp, vmids: readonly number[]): Promise<numbe
   return vmids.map((vmid) => tasks.filter(({ id }) => id === String(vmid)).length)
 }
 
-describe('many runs', () => {
-  useProcess('--scenario', 'healthy')
-  let vmids: number[]
-  beforeAll(async () => {
-    const guests = (await listedGuests()).filter((row) => row.state === 'running' && row.ha === null && !row.lock)
-    vmids = guests.slice(0, 6).map(({ vmid }) => vmid)
-  })
-
-  test.each([20, 150, 400, 800, 1500])('killed %i ms after their start, nothing is lost or done twice', async (ms) => {
-    for (const vmid of vmids) await simulator.event('guest-set', { vmid, state: 'running' })
-    const before = await countTasks(/^(qm|vz)stop$/, vmids)
-    const runs = vmids.map((vmid) => ({ runbook: 'guest-power', input: { vmid, action: 'stop' } }))
-    await killDuring({ runbook: 'many', input: { perNode: 2, runs } }, ms, vmids.length)
-    expect(await countTasks(/^(qm|vz)stop$/, vmids)).toEqual(before.map((count) => count + 1))
-  })
-})
-
-describe('a save point', () => {
-  useProcess('--scenario', 'home-lab', '--quiet')
-  beforeAll(async () => {
-    await listedGuests()
-  })
-  const vmids = [101, 102, 103, 104, 105, 106]
-  const guests = async () => (await simulator.ask<World>('/world')).guests.filter(({ vmid }) => vmids.includes(vmid))
-
-  test.each([10, 60, 120, 200, 400])('killed %i ms after its start, each guest has one snapshot more', async (ms) => {
-    const [before, tasksBefore] = [await guests(), await countTasks(/^(qm|vz)snapshot$/, vmids)]
-    const { name } = await killDuring({ runbook: 'save-point', input: { label: 'before', vmids } }, ms, vmids.length)
-    expect((await guests()).map(({ snapshots, lock }) => ({ snapshots, lock }))).toEqual(
+test.each([0, 1])(
+  'a save point that is killed after %i tasks gives each guest one snapshot more',
+  async (afterTasks) => {
+    const vmids = [101, 102, 103, 104, 105, 106]
+    const saved = async () => (await simulator.ask<World>('/world')).guests.filter(({ vmid }) => vmids.includes(vmid))
+    const before = await saved()
+    const request = { runbook: 'save-point', input: { label: 'before', vmids } }
+    const { name } = await killDuring({ request, task: /^(qm|vz)snapshot$/, vmids, afterTasks })
+    expect((await saved()).map(({ snapshots, lock }) => ({ snapshots, lock }))).toEqual(
       before.map(({ snapshots }) => ({ snapshots: [...snapshots, name], lock: undefined })),
     )
-    expect(await countTasks(/^(qm|vz)snapshot$/, vmids)).toEqual(tasksBefore.map((count) => count + 1))
-  })
+  },
+)
+
+test('of many runs that are killed when some have ended and some wait, none is lost or done twice', async () => {
+  const running = guests.filter((row) => row.state === 'running' && row.ha === null && !row.lock)
+  const [busiest = []] = [...Map.groupBy(running, ({ node }) => node).values()].toSorted((a, b) => b.length - a.length)
+  const vmids = busiest.slice(0, 4).map(({ vmid }) => vmid)
+  expect(vmids).toHaveLength(4)
+  const runs = vmids.map((vmid) => ({ runbook: 'guest-power', input: { vmid, action: 'stop' } }))
+  const request = { runbook: 'many', input: { perNode: 1, runs } }
+  await killDuring({ request, task: /^(qm|vz)stop$/, vmids, afterTasks: 2 })
 })
 
 async function startProcess(simulator: Simulator, dataDir: string) {
