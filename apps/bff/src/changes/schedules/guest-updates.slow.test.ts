@@ -8,6 +8,7 @@ import {
   detailsOf,
   dns,
   ended,
+  fire,
   isAt,
   openLab,
   setSystem,
@@ -20,24 +21,12 @@ import {
   update,
   vm,
 } from '../../updates/guests/testing/lab.ts'
+import { stepTime } from '../runs/testing/steps.ts'
 import { cluster, params, type RunWorld } from '../runs/testing/world.ts'
 import { passToNextTime, readSchedule, saveHourly, scheduleParams } from './testing.ts'
 
 let world: RunWorld
 afterEach(() => world.end())
-
-async function fire(id: number) {
-  const dueAt = await passToNextTime(world, id)
-  return eventually(
-    async () => {
-      await passTime(world, 5)
-      const [result] = (await readSchedule(world, id)).results
-      return result && result.dueAt >= dueAt && result.state !== 'running' && result
-    },
-    'the result',
-    { withinSec: 60 },
-  )
-}
 
 test.each(['9.2', '8.4'])('on PVE %s, the daily check counts with a token that can do nothing else', async (pve) => {
   world = await openLab({ pve })
@@ -45,7 +34,7 @@ test.each(['9.2', '8.4'])('on PVE %s, the daily check counts with a token that c
   const { id, plan } = await saveHourly(world, { kind: 'guest-update-check', guests: { vmids: [vm, container, dns] } })
   const exec = pve === '8.4' ? 'VM.Monitor' : 'VM.GuestAgent.Unrestricted'
   expect(new Set(plan.token?.permissions.flatMap(({ privileges }) => privileges))).toEqual(new Set(['VM.Audit', exec]))
-  expect(await fire(id)).toMatchObject({ state: 'succeeded' })
+  expect(await fire(world, id)).toMatchObject({ state: 'succeeded' })
   const counts = await Promise.all(
     [vm, container, dns].map(async (vmid) => (await detailsOf(world, vmid)).count?.packages),
   )
@@ -57,16 +46,16 @@ test('a schedule rolls back unattended, skips the same versions, and tries newer
   await turnOn(world, [container])
   await setSystem(world, container, { packages: [breaking] })
   const { id } = await saveHourly(world, { kind: 'guest-updates', guests: { all: true } })
-  expect(await fire(id)).toMatchObject({ state: 'failed', says: { key: 'guest-update.result-rolled-back' } })
+  expect(await fire(world, id)).toMatchObject({ state: 'failed', says: { key: 'guest-update.result-rolled-back' } })
   expect([(await readSchedule(world, id)).problem, await updateProblems(world)]).toEqual([null, [expect.anything()]])
 
   await setSystem(world, container, { packages: [breaking, { name: 'curl', from: '1', to: '2' }] })
-  await fire(id)
+  await fire(world, id)
   expect((await detailsOf(world, container)).history[0]).toMatchObject({ outcome: 'held-back' })
   expect(await setSystem(world, container)).toMatchObject({ installationsRun: 1 })
 
   await setSystem(world, container, { packages: [{ name: 'nginx', from: '1.0', to: '1.2' }] })
-  expect(await fire(id)).toMatchObject({ state: 'succeeded' })
+  expect(await fire(world, id)).toMatchObject({ state: 'succeeded' })
   expect(await updateProblems(world)).toEqual([])
 })
 
@@ -75,9 +64,9 @@ test('a schedule does not update a guest that is still broken', async () => {
   await turnOn(world, [vm], { rollBack: false })
   await setSystem(world, vm, { packages: [breaking] })
   const { id } = await saveHourly(world, { kind: 'guest-updates', guests: { vmids: [vm] } })
-  await fire(id)
+  await fire(world, id)
   await setSystem(world, vm, { packages: [{ name: 'curl', from: '1', to: '2' }] })
-  await fire(id)
+  await fire(world, id)
   expect(await setSystem(world, vm)).toMatchObject({ installationsRun: 1 })
   expect(await updateProblems(world)).toMatchObject([{ severity: 'critical' }])
 })
@@ -86,7 +75,7 @@ test('the schedule’s token makes snapshots and backups, and its successor dele
   world = await openLab()
   await turnOn(world, [vm, bound])
   const { id } = await saveHourly(world, { kind: 'guest-updates', guests: { vmids: [vm, bound] } })
-  expect(await fire(id)).toMatchObject({ state: 'succeeded' })
+  expect(await fire(world, id)).toMatchObject({ state: 'succeeded' })
   const saved = async () => [...(await snapshotsOf(world, vm)), ...(await backupsIn(world))]
   expect(await saved()).toHaveLength(2)
   await passTime(world, 60)
@@ -95,7 +84,7 @@ test('the schedule’s token makes snapshots and backups, and its successor dele
   await world.root.call('pauseSchedule', { params: scheduleParams(id), body: { paused: true } })
   await passTime(world, 60)
   await skipDays(world, 2)
-  await eventually(async () => (await passTime(world, 5), (await saved()).length === 0), 'the clean-up')
+  await eventually(async () => (await stepTime(world, 5), (await saved()).length === 0), 'the clean-up')
 })
 
 test('a container that is tagged later waits for root@pam, and pacman for a user', async () => {
@@ -104,10 +93,10 @@ test('a container that is tagged later waits for root@pam, and pacman for a user
   await setSystem(world, vm, { os: 'arch' })
   const { id } = await saveHourly(world, { kind: 'guest-updates', guests: { tag: 'auto' } })
   await world.simulator.event('guest-set', { vmid: container, config: { tags: 'auto' } })
-  expect(await fire(id)).toMatchObject({ state: 'failed', says: { key: 'schedule.containers-unconfirmed' } })
+  expect(await fire(world, id)).toMatchObject({ state: 'failed', says: { key: 'schedule.containers-unconfirmed' } })
   await world.simulator.event('guest-set', { vmid: container, config: { tags: 'other' } })
   await world.simulator.event('guest-set', { vmid: vm, config: { tags: 'auto' } })
-  expect(await fire(id)).toMatchObject({
+  expect(await fire(world, id)).toMatchObject({
     state: 'failed',
     says: { params: { names: 'web', words: expect.stringContaining('pacman') } },
   })
@@ -125,7 +114,7 @@ test('a scheduled snapshot waits until the update has ended', async () => {
   expect(await snapshotsOf(world, vm)).toHaveLength(1)
   await ended(world, id)
   await eventually(async () => {
-    await passTime(world, 5)
+    await stepTime(world, 5)
     return (await readSchedule(world, schedule.id)).results[0]?.state === 'succeeded'
   }, 'the snapshot')
   expect(await snapshotsOf(world, vm)).toHaveLength(2)
@@ -148,7 +137,7 @@ test('another administrator can schedule VMs, but no container', async () => {
   expect(await by.refusal('saveGuestUpdateSettings', { params, body: { guests } })).toMatchObject({ status: 403 })
 
   const { id } = await saveHourly(world, { kind: 'guest-updates', guests: { all: true } }, { by })
-  expect(await fire(id)).toMatchObject({ state: 'succeeded' })
+  expect(await fire(world, id)).toMatchObject({ state: 'succeeded' })
   const installed = async (vmid: number) => (await setSystem(world, vmid)).installationsRun
   expect([await installed(vm), await installed(container)]).toEqual([1, 0])
 })
@@ -192,7 +181,7 @@ test('a rollback by hand ends the problem of an update, without waiting for the 
   await passTime(world, 60)
   await world.run(offer?.runbook ?? '', offer?.input, { confirm: 'web' })
   await eventually(async () => {
-    await passTime(world, 20)
+    await stepTime(world, 20)
     return (await detailsOf(world, vm)).last?.isResolved
   }, 'the check')
   expect((await world.root.call('listSchedules', { params }))[0]?.results).toEqual([])

@@ -45,10 +45,14 @@ export const waitForScheduleResult = (world: RunWorld, id: number, dueAt: number
   )
 
 /** Lets time pass until the schedule's next time, and returns that. */
-export async function passToNextTime(world: RunWorld, id: number): Promise<number> {
+export async function passToNextTime(
+  world: RunWorld,
+  id: number,
+  pass: (world: RunWorld, seconds: number) => Promise<void> = passTime,
+): Promise<number> {
   const { next, paused } = await readSchedule(world, id)
   if (!next) throw new Error(`schedule ${id} is paused: ${JSON.stringify(paused)}`)
-  await passTime(world, Math.max(next.at - nowOf(world), 0))
+  await pass(world, Math.max(next.at - nowOf(world), 0))
   await world.root.signIn(cluster)
   return next.at
 }

@@ -171,9 +171,16 @@ const special: readonly Visit[] = [
 /** The simulated load depends on the hour of the day, so these findings differ between runs. */
 const volatile = new Set(['node-cpu-high', 'node-iowait-high'])
 
+/** Its guests repeat after twenty, and its nodes after 32. */
+const argsOf: Readonly<Record<string, readonly string[]>> = { large: ['--guests', '64'] }
+
 const scenarios = scenarioNames()
 const visits: readonly Visit[] = [
-  ...scenarios.map((scenario) => ({ scenario, readings: [{ name: scenario }, ...(later[scenario] ?? [])] })),
+  ...scenarios.map((scenario) => ({
+    scenario,
+    args: argsOf[scenario] ?? [],
+    readings: [{ name: scenario }, ...(later[scenario] ?? [])],
+  })),
   ...special,
 ]
 const names = visits.flatMap(({ readings }) => readings.flatMap(({ name }) => name ?? []))

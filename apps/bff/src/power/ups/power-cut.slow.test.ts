@@ -2,8 +2,9 @@ import { createServer } from 'node:http'
 import { json } from 'node:stream/consumers'
 import { afterEach, expect, onTestFinished, test } from 'vitest'
 import { saveTarget } from '../../outbound/notifications/testing/helpers.ts'
+import { finishWork } from '../../testing/idle.ts'
 import { listenOnFreePort } from '../../testing/listen.ts'
-import { callAsRoot, clusterStatusOf, eventually, guestsOf, waitUntilIdle } from '../../testing/steward.ts'
+import { callAsRoot, clusterStatusOf, eventually, guestsOf } from '../../testing/steward.ts'
 import { advanceAll } from '../../testing/time.ts'
 import { thin } from '../../changes/runs/scenarios/safety/testing.ts'
 import type { WorldDump } from '../../changes/runs/testing/harness-rig.ts'
@@ -50,7 +51,7 @@ async function until<T>(what: string, check: () => Promise<T | false | null | un
     const found = await check()
     if (found) return found
     await advanceAll(4000)
-    await waitUntilIdle()
+    await finishWork()
   }
   throw new Error(`timed out waiting for ${what}: ${JSON.stringify(await shutdowns())}`)
 }

@@ -1,6 +1,7 @@
 import type { FindingRow } from '@steward/contracts'
 import { afterEach, expect, test } from 'vitest'
-import { setUpSsh, thin, waitForProblem } from '../../changes/runs/scenarios/safety/testing.ts'
+import { thin, waitForProblem } from '../../changes/runs/scenarios/safety/testing.ts'
+import { setUpSsh } from '../../changes/runs/testing/ssh.ts'
 import { openWorldOf, params, type RunWorld } from '../../changes/runs/testing/world.ts'
 import { plansOf } from '../../testing/repairs.ts'
 import { eventually } from '../../testing/steward.ts'
@@ -42,9 +43,9 @@ test.each([
   [
     'Use card0 and start',
     { type: 'lxc', config: { dev0: '/dev/dri/card1,gid=44' } },
-    () => remove('/dev/dri/card1').then(() => setUpSsh(world)),
+    () => remove('/dev/dri/card1').then(() => setUpSsh(world, 'pve')),
   ],
-  ['Create directory and start', withMount, () => remove('/srv/media').then(() => setUpSsh(world))],
+  ['Create directory and start', withMount, () => remove('/srv/media').then(() => setUpSsh(world, 'pve'))],
   [
     'Enable storage and start',
     { config: { scsi0: `${thin.id}:vm-101-disk-0,size=8G` } },

@@ -1,3 +1,4 @@
+import { setTimeout as delay } from 'node:timers/promises'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { cluster, openWorld, params, type RunWorld } from '../../changes/runs/testing/world.ts'
 import { clusterStatusOf, guestsOf, pollInRealTime } from '../steward.ts'
@@ -20,13 +21,15 @@ test("one user's plans for fifty guests and calls to agents do not stop the moni
   let rounds = 0
   const flood = async () => {
     while (!over) {
-      await Promise.all([
+      const [, ...answers] = await Promise.all([
         greedy.call('planRun', { params, body: { runbook: 'many', input: { runs } } }).catch(() => null),
         ...guests.map(({ node, kind, vmid }) =>
           greedy.get(`/api/clusters/${cluster}/pve/nodes/${node}/${kind}/${vmid}/agent/network-get-interfaces`),
         ),
       ])
       rounds += 1
+      // The other flood holds all of this user's places, and only PVE's timeouts will free them.
+      if (answers.every(({ status }) => status === 429)) await delay(500)
     }
   }
   const flooding = Promise.all([flood(), flood()])

@@ -1,6 +1,7 @@
 import type { ScheduleAction } from '@steward/contracts'
 import { expect, onTestFinished, test } from 'vitest'
 import { harmless, setSystem, turnOn } from '../../updates/guests/testing/lab.ts'
+import { stepTime } from '../../changes/runs/testing/steps.ts'
 import { params } from '../../changes/runs/testing/world.ts'
 import { callAsRoot } from '../steward.ts'
 import { openLab, type Lab } from './lab.ts'
@@ -35,7 +36,7 @@ test('a week of ordinary work in a healthy cluster sends no alarm', { timeout: 9
   const lab = await openLab()
   onTestFinished(() => lab.end())
   const pass = async (seconds: number) => {
-    for (let passed = 0; passed < seconds; passed += 20) await lab.step(20)
+    for (let passed = 0; passed < seconds; passed += 20) await stepTime(lab.world, 20)
   }
   await turnOn(lab.world, [101])
   const firstAt = new Date((lab.now() + 2 * hour) * 1000)

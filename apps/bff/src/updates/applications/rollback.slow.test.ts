@@ -1,8 +1,8 @@
 import { afterEach, expect, test } from 'vitest'
-import { eventually, passTime } from '../../testing/steward.ts'
-import { backupsIn, bound, container, ranSteps, updateProblems, vm } from '../guests/testing/lab.ts'
+import { passTime } from '../../testing/steward.ts'
+import { backupsIn, bound, container, fire, ranSteps, updateProblems, vm } from '../guests/testing/lab.ts'
 import type { RunWorld } from '../../changes/runs/testing/world.ts'
-import { passToNextTime, readSchedule, saveHourly } from '../../changes/schedules/testing.ts'
+import { saveHourly } from '../../changes/schedules/testing.ts'
 import {
   crashing,
   dockerIn,
@@ -24,20 +24,13 @@ const restored = {
   projects: { notes: { data: { data: 1 }, services: { web: { state: 'running', version: '1' } } } },
 }
 
-async function fire(id: number) {
-  const dueAt = await passToNextTime(world, id)
-  async function resultOf() {
-    await passTime(world, 10)
-    const [result] = (await readSchedule(world, id)).results
-    return result && result.dueAt >= dueAt && result.state !== 'running' && result
-  }
-  return eventually(resultOf, 'the result', { withinSec: 60 })
-}
-
 test('an application alone in its guest is rolled back with data and tags, and a schedule skips that image', async () => {
   world = await openLabWith(container, [notes], crashing)
   const { id } = await saveHourly(world, { kind: 'application-updates', guests: { all: true }, applications: null })
-  expect((await fire(id)).says).toMatchObject({ key: 'application.result-rolled-back', params: { names: 'web' } })
+  expect((await fire(world, id)).says).toMatchObject({
+    key: 'application.result-rolled-back',
+    params: { names: 'web' },
+  })
   const after = await dockerIn(world, container)
   expect(after).toMatchObject(restored)
   expect(await world.root.call('readApplication', notesOf(container))).toMatchObject({
@@ -45,11 +38,11 @@ test('an application alone in its guest is rolled back with data and tags, and a
     history: [{ rollback: 'guest', areTagsBack: true, error: crashing.error }],
   })
 
-  await fire(id)
+  await fire(world, id)
   expect(await dockerIn(world, container)).toEqual(after)
 
   await publish(world, 'notes', { version: '3' })
-  expect(await fire(id)).toMatchObject({ state: 'succeeded' })
+  expect(await fire(world, id)).toMatchObject({ state: 'succeeded' })
   expect((await dockerIn(world, container)).tags['notes:latest']).toBe('3')
 })
 

@@ -1,4 +1,5 @@
 import { afterEach, expect, test } from 'vitest'
+import { stepTime } from '../../changes/runs/testing/steps.ts'
 import { eventually, passTime } from '../../testing/steward.ts'
 import { check, container, ended, isAt, ranSteps, skipDays, snapshotsOf, untilRun, vm } from '../guests/testing/lab.ts'
 import { params, type RunWorld } from '../../changes/runs/testing/world.ts'
@@ -34,7 +35,7 @@ test.each([
     (await world.root.call('listRuns', { params })).some(({ runbook }) => runbook === 'guest-update-clean-up')
   await eventually(isScheduled, 'the clean-up to be scheduled')
   await skipDays(world, 2)
-  await eventually(async () => (await passTime(world, 5), (await dockerIn(world, vmid)).held.length === 0), 'clean-up')
+  await eventually(async () => (await stepTime(world, 5), (await dockerIn(world, vmid)).held.length === 0), 'clean-up')
   expect(await snapshotsOf(world, vmid)).toEqual([])
   expect((await dockerIn(world, vmid)).images).toEqual(['postgres:17', 'feeds:latest 1', 'notes:latest 2'])
 })

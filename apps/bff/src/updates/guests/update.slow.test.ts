@@ -1,5 +1,5 @@
 import { afterEach, expect, test } from 'vitest'
-import { setUpSsh } from '../../changes/runs/testing/outages/lab.ts'
+import { stepTime } from '../../changes/runs/testing/steps.ts'
 import { expectEventually } from '../../testing/expect-eventually.ts'
 import { callAsRoot, eventually, passTime } from '../../testing/steward.ts'
 import { cluster, params, type RunWorld } from '../../changes/runs/testing/world.ts'
@@ -37,7 +37,7 @@ async function passCleanUp(isDone: () => Promise<boolean>) {
     'the clean-up to be scheduled',
   )
   await skipDays(world, 2)
-  await eventually(async () => (await passTime(world, 5), isDone()), 'the clean-up')
+  await eventually(async () => (await stepTime(world, 5), isDone()), 'the clean-up')
 }
 
 test.each([
@@ -90,7 +90,6 @@ test('a guest that is migrated during its update is checked and rolled back on i
 
 test('an installation that a migration has cut off is finished and checked on the new node', async () => {
   world = await openLab({ nodes: ['pve', 'other'], storage: { type: 'rbd', shared: true } })
-  await setUpSsh(world, 'other')
   await setSystem(world, container, { installSeconds: 60 })
   await turnOn(world, [container])
   const { id } = await world.start('guest-update', { vmid: container })
@@ -109,7 +108,7 @@ test('after a restart of Steward an update goes on without a sign-in, and a canc
   await untilRun(world, id, isAt('wait'))
   await world.restart()
   const reboots = { method: 'GET', path: '/nodes/pve/tasks', args: { typefilter: 'qmreboot' } } as const
-  await expectEventually(() => passTime(world, 5).then(() => callAsRoot(world.simulator, reboots))).toHaveLength(1)
+  await expectEventually(() => stepTime(world, 5).then(() => callAsRoot(world.simulator, reboots))).toHaveLength(1)
   await world.root.signIn(cluster)
   await world.root.call('decideRun', { params: { cluster, run: String(id) }, body: { what: 'cancel' } })
   expect((await ended(world, id)).problem?.key).toBe('guest-update.cancelled-unchecked')
@@ -165,11 +164,16 @@ test('the backup of a good update is deleted later', async () => {
   await passCleanUp(async () => (await backupsIn(world)).length === 0)
 })
 
-test('a storage that allows no further protected backup blocks the plan', async () => {
+test('the plan is blocked if the storage allows no further protected backup, and if there is no storage', async () => {
   world = await openLabFor(bound)
+  const obstacle = async () => {
+    const { blocked, checks } = await world.plan('guest-update', { vmid: bound })
+    return blocked && checks.find(({ level }) => level === 'block')?.says.key
+  }
   await callAsRoot(world.simulator, { method: 'PUT', path: '/storage/local', args: { 'max-protected-backups': 0 } })
-  const { checks } = await world.plan('guest-update', { vmid: bound })
-  expect(checks.find(({ level }) => level === 'block')?.says.key).toBe('guest-update.protected-limit')
+  expect(await obstacle()).toBe('guest-update.protected-limit')
+  await turnOn(world, [bound], { backupStorage: 'gone' })
+  expect(await obstacle()).toBe('guest-update.no-way-back')
 })
 
 test('the reboot waits for a backup that has begun during the installation', async () => {
@@ -202,12 +206,6 @@ test('an update is only exported as a script that starts it in Steward', async (
     })
   const body = { runbook: 'guest-update', input: { vmid: vm }, form: 'curl' } as const
   expect((await world.root.call('exportRun', { params, body })).text).toContain('"runbook":"guest-update"')
-})
-
-test('with neither a snapshot nor a backup storage, the plan is blocked', async () => {
-  world = await openLabFor(bound, {}, { backupStorage: 'gone' })
-  const { blocked, checks } = await world.plan('guest-update', { vmid: bound })
-  expect([blocked, checks.find(({ level }) => level === 'block')?.says.key]).toEqual([true, 'guest-update.no-way-back'])
 })
 
 test('a restart of Steward in every step repeats nothing', async () => {

@@ -6,9 +6,11 @@ import { openWorld, params, pressKey, type RunWorld } from '../testing/world.ts'
 /** Many simultaneous runs on 32 nodes, counted where the requests arrive. */
 const speed = 150
 const nodes = 32
-const bulk = 500
-const single = 200
-const vmids = Array.from({ length: bulk + single }, (_, index) => 1000 + index)
+/** More guests on each node than may start at once. */
+const bulk = nodes * 5
+/** Three times as many as the runs whose tasks are polled one by one. */
+const single = 48
+const vmids = Array.from({ length: bulk }, (_, index) => 1000 + index)
 
 let world: RunWorld
 beforeAll(async () => {
@@ -16,20 +18,20 @@ beforeAll(async () => {
 })
 afterAll(() => world.end())
 
-type Task = { upid: string; type: string; node: string; starttime: number; endtime?: number }
+type Task = { upid: string; type: string; node: string; endtime?: number }
 const tasksOf = async (type: RegExp): Promise<Task[]> =>
   (await world.simulator.ask<{ tasks: Task[] }>('/world')).tasks.filter((task) => type.test(task.type))
 
 /** Advances Steward's time as fast as the simulated one, and calls `look` after each step until it returns a value. */
 async function passing<T>(pve: () => Promise<T | null>): Promise<T> {
   for (let turn = 0; turn < 1200; turn += 1) {
-    world.steward.clock.jump((speed - 1) / 10)
-    await advanceOneTick()
-    await advanceOneTick()
     // Requests that are still under way would be counted for the next step.
     await finishWork()
     const found = await pve()
     if (found !== null) return found
+    world.steward.clock.jump((speed - 1) / 10)
+    await advanceOneTick()
+    await advanceOneTick()
   }
   throw new Error('timed out')
 }
@@ -39,8 +41,8 @@ async function setAll(ids: readonly number[], state: string) {
     await Promise.all(ids.slice(at, at + 50).map((vmid) => world.simulator.event('guest-set', { vmid, state })))
 }
 
-test('200 simultaneous runs keep the order of their steps and finish', async () => {
-  const own = vmids.slice(bulk)
+test('many simultaneous runs keep the order of their steps and finish', async () => {
+  const own = vmids.slice(0, single)
   await setAll(own, 'running')
   const plans = await Promise.all(own.map((vmid) => world.plan('guest-power', { vmid, action: 'stop' })))
   const started = await Promise.all(
@@ -72,16 +74,15 @@ test('200 simultaneous runs keep the order of their steps and finish', async () 
   }
 })
 
-test('starting 500 guests respects the limit of four per node, and needs few requests for each', async () => {
+test('starting many guests respects the limit of four per node, and needs few requests for each', async () => {
   // The first reading of a cluster goes as fast as PVE answers, outside the budget (docs/architecture.md).
   await passing(async () => {
     const { judgement, firstLook } = await world.root.call('readCluster', { params })
     return judgement.complete && !firstLook ? true : null
   })
-  const all = vmids.slice(0, bulk)
-  await setAll(all, 'stopped')
+  await setAll(vmids, 'stopped')
   const before = new Set((await tasksOf(/start$/)).map(({ upid }) => upid))
-  const input = { runs: all.map((vmid) => ({ runbook: 'guest-power', input: { vmid, action: 'start' } })) }
+  const input = { runs: vmids.map((vmid) => ({ runbook: 'guest-power', input: { vmid, action: 'start' } })) }
   const { id, plan } = await world.start('many', input)
   expect(plan.steps).toHaveLength(bulk)
 
@@ -89,7 +90,11 @@ test('starting 500 guests respects the limit of four per node, and needs few req
   // Enough to read 32 nodes, although the address of only one is known.
   expect(budget).toBe(352)
   await world.simulator.ask('/requests/reset', {})
+  const mostAtOnce = new Map<string, number>()
   const run = await passing(async () => {
+    const running = (await tasksOf(/start$/)).filter(({ endtime }) => endtime === undefined)
+    for (const [node, own] of Map.groupBy(running, (task) => task.node))
+      mostAtOnce.set(node, Math.max(own.length, mostAtOnce.get(node) ?? 0))
     const row = (await world.root.call('listRuns', { params })).find((candidate) => candidate.id === id)
     return row?.endedAt === null ? null : (row ?? null)
   })
@@ -102,23 +107,9 @@ test('starting 500 guests respects the limit of four per node, and needs few req
 
   const tasks = (await tasksOf(/start$/)).filter(({ upid }) => !before.has(upid))
   expect(tasks).toHaveLength(bulk)
-  expect(Math.max(...busiest(tasks))).toBeLessThanOrEqual(4)
-  expect(busiest(tasks)).toHaveLength(nodes)
+  expect([...mostAtOnce.values()]).toEqual(Array.from({ length: nodes }, () => 4))
   const { byCall } = await world.simulator.ask<{ byCall: Record<string, number> }>('/requests')
   const ofGuests = Object.entries(byCall).filter(([call]) => call.includes('{vmid}/status'))
   // Its plan, guard, start and verification, and the poller's reading after the task.
   expect(ofGuests.reduce((sum, [, count]) => sum + count, 0)).toBeLessThanOrEqual(bulk * 5)
 })
-
-/** The highest number of these tasks that ran at the same time on each node. */
-function busiest(tasks: readonly Task[]): number[] {
-  const byNode = Map.groupBy(tasks, ({ node }) => node)
-  return [...byNode.values()].map((own) =>
-    Math.max(
-      ...own.map(
-        ({ starttime }) =>
-          own.filter((task) => task.starttime <= starttime && (task.endtime ?? Infinity) > starttime).length,
-      ),
-    ),
-  )
-}

@@ -3,13 +3,14 @@ import { afterEach, beforeEach, expect, test } from 'vitest'
 import type { RunReply } from '@steward/contracts'
 import { eventually, passTime } from '../../../testing/steward.ts'
 import { attachmentsWorld } from '../testing/attachments-world.ts'
+import { setUpSsh } from '../testing/ssh.ts'
 import { cluster, openWorldOf, type RunWorld } from '../testing/world.ts'
-import { setUpSsh, waitForProblem } from './safety/testing.ts'
+import { waitForProblem } from './safety/testing.ts'
 
 let world: RunWorld
 beforeEach(async () => {
   world = await openWorldOf(attachmentsWorld)
-  await setUpSsh(world)
+  await setUpSsh(world, 'pve')
 })
 afterEach(() => world.end())
 

@@ -4,6 +4,7 @@ import { advanceClocks } from '../../../outbound/notifications/testing/helpers.t
 import { callAsRoot, eventually, guestsOf } from '../../../testing/steward.ts'
 import { testTile } from '../../../boards/testing/helpers.ts'
 import type { WorldDump } from '../testing/harness-rig.ts'
+import { tickUntil } from '../testing/steps.ts'
 import { cluster, openWorldOf, params, type RunWorld } from '../testing/world.ts'
 import { thin } from './safety/testing.ts'
 
@@ -45,16 +46,14 @@ async function begin(description: object = lab, pve = '9.2'): Promise<number> {
   return (await world.start('cluster-shutdown', {}, { confirm: 'lab' })).id
 }
 
+async function waitFor<T>(what: string, look: () => Promise<T | false>): Promise<T> {
+  return (await tickUntil(world, { ticks: 600, tickSec: 2 }, look)) ?? expect.fail(`timed out waiting for ${what}`)
+}
 const until = (id: number, what: string, isReached: (run: RunReply) => boolean): Promise<RunReply> =>
-  eventually(
-    async () => {
-      world.steward.clock.jump(2)
-      const run = await world.read(id)
-      return isReached(run) ? run : null
-    },
-    what,
-    { withinSec: 30 },
-  )
+  waitFor(what, async () => {
+    const run = await world.read(id)
+    return isReached(run) && run
+  })
 const untilOff = (id: number) => until(id, 'all to be off', ({ power }) => power?.phase === 'off')
 const untilSettled = (id: number) =>
   until(id, 'the end', ({ endedAt, state }) => endedAt !== null || state === 'needs-attention')
@@ -115,14 +114,7 @@ test('goes on without a sign-in after Steward was off with the nodes, and one no
     await world.simulator.advance(60)
     await powerOn('pve2')
   })
-  await eventually(
-    async () => {
-      world.steward.clock.jump(2)
-      return String(await guestStates()) === String(asBefore)
-    },
-    'the guests',
-    { withinSec: 30 },
-  )
+  await waitFor('the guests', async () => String(await guestStates()) === String(asBefore))
   await world.root.signIn(cluster)
   expect(await untilSettled(id)).toMatchObject({ state: 'succeeded' })
 })

@@ -1,17 +1,13 @@
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
 import { eventually } from '../../../testing/steward.ts'
+import { setUpSsh } from '../testing/ssh.ts'
 import { cluster, openWorld, type RunWorld } from '../testing/world.ts'
 
 const node = 'beech'
 let world: RunWorld
 beforeAll(async () => {
   world = await openWorld('healthy', 2)
-  const at = { params: { cluster, node } }
-  const body = { host: '127.0.0.1', port: world.simulator.nodes.find(({ name }) => name === node)?.sshPort ?? 0 }
-  const { nodes } = await world.root.call('setUpChannel', { ...at, body })
-  const fingerprint = nodes.find((candidate) => candidate.node === node)?.seenHostKey ?? ''
-  await world.root.call('confirmHostKey', { ...at, body: { fingerprint } })
-  await world.root.call('proveChannel', at)
+  await setUpSsh(world, node)
 })
 afterAll(() => world.end())
 

@@ -1,19 +1,13 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { expectEventually } from '../../../testing/expect-eventually.ts'
 import { eventually } from '../../../testing/time.ts'
+import { setUpSsh } from '../testing/ssh.ts'
 import { cluster, openWorld, type RunWorld } from '../testing/world.ts'
 
 let world: RunWorld
 beforeAll(async () => {
   world = await openWorld('maintenance', 60)
-  for (const { name: node, sshPort } of world.simulator.nodes) {
-    const at = { params: { cluster, node } }
-    const body = { host: '127.0.0.1', port: sshPort ?? 0 }
-    const { nodes } = await world.root.call('setUpChannel', { ...at, body })
-    const fingerprint = nodes.find((candidate) => candidate.node === node)?.seenHostKey ?? ''
-    await world.root.call('confirmHostKey', { ...at, body: { fingerprint } })
-    await world.root.call('proveChannel', at)
-  }
+  await setUpSsh(world)
 })
 afterAll(() => world.end())
 

@@ -1,11 +1,19 @@
-import { afterEach, beforeEach, expect, test } from 'vitest'
+import { afterEach, expect, test } from 'vitest'
 import { eventually, guestsOf } from '../../../testing/steward.ts'
-import { cluster, openWorld, params, type RunWorld } from '../testing/world.ts'
+import { thin } from '../scenarios/safety/testing.ts'
+import { cluster, openWorldOf, params, type RunWorld } from '../testing/world.ts'
 
 let world: RunWorld
-beforeEach(async () => {
-  world = await openWorld('home-lab')
-})
+/** Each hour that passes makes Steward read everything again, so the worlds are small. */
+async function open(nodes = ['pve1']) {
+  const guests = [101, 102, 105].map((vmid, at) => ({
+    vmid,
+    node: nodes[at] ?? nodes[0],
+    config: { scsi0: `local-lvm:vm-${vmid}-disk-0,size=8G` },
+  }))
+  const members = { ...(nodes.length > 1 && { cluster: { name: 'lab' } }), nodes: nodes.map((name) => ({ name })) }
+  world = await openWorldOf({ ...members, storages: [thin], guests })
+}
 afterEach(() => world.end())
 
 const hour = 3600
@@ -37,6 +45,7 @@ async function pass(hours: number) {
 }
 
 test('a save point is removed at its time, with its user signed out, and other snapshots stay', async () => {
+  await open()
   const { id, name, plan } = await save([101, 105])
   expect(plan.checks.map((check) => check.id)).toContain('expires')
   await world.settled(id)
@@ -57,6 +66,7 @@ test('a save point is removed at its time, with its user signed out, and other s
 })
 
 test('it waits for a guest that is locked at that time', async () => {
+  await open()
   const { id, name } = await save([101, 105])
   await world.settled(id)
   const removal = await removalAfter(id)
@@ -76,6 +86,7 @@ test('it waits for a guest that is locked at that time', async () => {
 })
 
 test('a node that is off does not keep the snapshots on the others', async () => {
+  await open(['pve1', 'pve2', 'pve3'])
   const { id, name } = await save([101, 105])
   await world.settled(id)
   const removal = await removalAfter(id)
@@ -94,6 +105,7 @@ test('a node that is off does not keep the snapshots on the others', async () =>
 })
 
 test('a removal by hand ends the scheduled one, and cancelling that keeps the save point', async () => {
+  await open()
   const first = await save([101])
   await world.settled(first.id)
   const scheduled = await removalAfter(first.id)
@@ -111,6 +123,7 @@ test('a removal by hand ends the scheduled one, and cancelling that keeps the sa
 })
 
 test('the removal is scheduled once, although Steward ends during the save point and after it', async () => {
+  await open()
   const { id } = await save([101, 105])
   await world.restart()
   await world.root.signIn(cluster)

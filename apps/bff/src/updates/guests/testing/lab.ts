@@ -1,7 +1,8 @@
-import type { GuestUpdateSettings, RunReply } from '@steward/contracts'
-import { finishWork } from '../../../testing/idle.ts'
+import type { GuestUpdateSettings, RunReply, ScheduleResult } from '@steward/contracts'
 import { callAsRoot, eventually, passTime } from '../../../testing/steward.ts'
-import { setUpSsh } from '../../../changes/runs/testing/outages/lab.ts'
+import { setUpSsh } from '../../../changes/runs/testing/ssh.ts'
+import { stepTime } from '../../../changes/runs/testing/steps.ts'
+import { passToNextTime, readSchedule } from '../../../changes/schedules/testing.ts'
 import { cluster, openWorldOf, params, type RunWorld } from '../../../changes/runs/testing/world.ts'
 
 export const [vm, container, bound, dns] = [101, 102, 103, 104]
@@ -44,7 +45,7 @@ export async function openLab({ pve = '9.2', ssh = true, nodes = ['pve'], storag
     },
     { pve },
   )
-  if (ssh) await setUpSsh(world, 'pve')
+  if (ssh) await setUpSsh(world)
   return world
 }
 
@@ -68,10 +69,7 @@ export const untilRun = (
 ): Promise<RunReply> =>
   eventually(
     async () => {
-      // A run that polls never becomes idle, so `passTime` would let it poll twenty times.
-      await world.simulator.advance(stepSec)
-      world.steward.clock.jump(stepSec)
-      await finishWork()
+      await stepTime(world, stepSec)
       const run = await world.read(id)
       return isReached(run) && run
     },
@@ -81,6 +79,17 @@ export const untilRun = (
 
 export const ended = (world: RunWorld, id: number): Promise<RunReply> =>
   untilRun(world, id, ({ endedAt, state }) => endedAt !== null || state === 'needs-attention', 10)
+
+/** Lets a schedule of updates run at its next time, and returns the result. */
+export async function fire(world: RunWorld, id: number): Promise<ScheduleResult> {
+  const dueAt = await passToNextTime(world, id, stepTime)
+  async function resultOf() {
+    await stepTime(world, 10)
+    const [result] = (await readSchedule(world, id)).results
+    return result && result.dueAt >= dueAt && result.state !== 'running' && result
+  }
+  return eventually(resultOf, 'the result', { withinSec: 60 })
+}
 
 export const isAt = (step: string) => (run: RunReply) =>
   run.steps.some(({ id, state }) => id === step && state !== 'waiting')

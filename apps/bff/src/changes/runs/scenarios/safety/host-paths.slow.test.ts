@@ -1,6 +1,7 @@
 import { afterEach, expect, test } from 'vitest'
+import { setUpSsh } from '../../testing/ssh.ts'
 import { openWorldOf, type RunWorld } from '../../testing/world.ts'
-import { checkOf, failedChecksOf, setUpSsh, thin } from './testing.ts'
+import { checkOf, failedChecksOf, thin } from './testing.ts'
 
 let world: RunWorld
 afterEach(() => world.end())
@@ -25,7 +26,7 @@ test.each([
   await remove(path)
   expect((await world.run('guest-power', start)).state).toBe('failed')
 
-  await setUpSsh(world)
+  await setUpSsh(world, 'pve')
   const plan = await world.plan('guest-power', start)
   expect(failedChecksOf(plan)).toEqual(['block power.no-path'])
   expect(checkOf(plan, 'power.no-path')?.says.params).toMatchObject({ path })
@@ -38,7 +39,7 @@ test('paths that exist and optional ones do not concern a start', async () => {
     lxc: ['lxc.mount.entry: /dev/ttyACM0 dev/ttyACM0 none bind,optional,create=file'],
   })
   await remove('/dev/ttyACM0')
-  await setUpSsh(world)
+  await setUpSsh(world, 'pve')
   expect(failedChecksOf(await world.plan('guest-power', start))).toEqual([])
   expect((await world.run('guest-power', start)).state).toBe('succeeded')
 })
@@ -46,7 +47,7 @@ test('paths that exist and optional ones do not concern a start', async () => {
 test('a reboot is blocked before it shuts down a guest that could not start again', async () => {
   await open({ type: 'lxc', run: 'running', config: { mp0: '/srv/media,mp=/media' } })
   await remove('/srv/media')
-  await setUpSsh(world)
+  await setUpSsh(world, 'pve')
   expect(failedChecksOf(await world.plan('guest-power', { vmid: 101, action: 'reboot' }))).toEqual([
     'block power.no-path',
   ])

@@ -1,7 +1,8 @@
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { eventually } from '../../../../testing/steward.ts'
+import { setUpSsh } from '../../testing/ssh.ts'
 import { openWorldOf, type RunWorld } from '../../testing/world.ts'
-import { checkOf, failedChecksOf, setUpSsh, thin } from './testing.ts'
+import { checkOf, failedChecksOf, thin } from './testing.ts'
 
 let world: RunWorld
 beforeEach(async () => {
@@ -18,7 +19,7 @@ const stop = { vmid: 101, action: 'stop' }
 const hold = (vmid: number) => world.simulator.event('guest-lock-file-hold', { vmid, seconds: 1e6, command: 'rsync' })
 
 test('a foreign process that holds the lock file blocks changes to the guest, and is named', async () => {
-  await Promise.all([hold(101), hold(102), setUpSsh(world)])
+  await Promise.all([hold(101), hold(102), setUpSsh(world, 'pve')])
   for (const [runbook, input] of [
     ['guest-power', stop],
     ['guest-snapshot', { vmid: 101, name: 'before' }],
@@ -34,7 +35,7 @@ test('a foreign process that holds the lock file blocks changes to the guest, an
 
 test('PVE’s own clean-up blocks nothing, because a run waits for it', async () => {
   await world.simulator.event('guest-cleanup-wait', { vmid: 101, seconds: 1e6 })
-  await setUpSsh(world)
+  await setUpSsh(world, 'pve')
   expect(failedChecksOf(await world.plan('guest-power', stop))).toEqual([])
 })
 

@@ -1,7 +1,8 @@
 import { afterEach, describe, expect, test } from 'vitest'
 import { callAsRoot, eventually, passTime } from '../../../../testing/steward.ts'
+import { setUpSsh } from '../../testing/ssh.ts'
 import { cluster, openWorldOf, params, type RunWorld } from '../../testing/world.ts'
-import { checkOf, failedChecksOf, gib, setUpSsh, thin } from './testing.ts'
+import { checkOf, failedChecksOf, gib, thin } from './testing.ts'
 
 let world: RunWorld
 afterEach(() => world.end())
@@ -125,7 +126,7 @@ describe('snapshots', () => {
     const back = () => world.plan('save-point-return', input)
     expect(failedChecksOf(await back())).toContain('warning safety.zfs-other-tools')
 
-    await setUpSsh(world)
+    await setUpSsh(world, 'pve')
     const plan = await back()
     expect([plan.blocked, checkOf(plan, 'safety.zfs-newer')?.says.params?.['count']]).toEqual([true, 2])
   })

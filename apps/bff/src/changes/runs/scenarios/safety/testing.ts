@@ -1,6 +1,6 @@
 import type { RunCheck, RunPlan, FindingRow } from '@steward/contracts'
 import { passTime, eventually } from '../../../../testing/steward.ts'
-import { cluster, params, type RunWorld } from '../../testing/world.ts'
+import { params, type RunWorld } from '../../testing/world.ts'
 
 export const gib = 1024 ** 3
 export const thin = { id: 'local-lvm', type: 'lvmthin', content: 'images,rootdir', total: 400 * gib, used: 100 * gib }
@@ -20,12 +20,3 @@ export const waitForProblem = (world: RunWorld, rule: string): Promise<FindingRo
     const { rows } = await world.root.call('listFindings', { params })
     return rows.find((row) => row.rule === rule && row.state === 'open')
   }, rule)
-
-/** For the first node, which is named `pve`. */
-export async function setUpSsh(world: RunWorld): Promise<void> {
-  const at = { params: { cluster, node: 'pve' } }
-  const body = { host: '127.0.0.1', port: world.simulator.nodes[0]?.sshPort ?? 0 }
-  const { nodes } = await world.root.call('setUpChannel', { ...at, body })
-  await world.root.call('confirmHostKey', { ...at, body: { fingerprint: nodes[0]?.seenHostKey ?? '' } })
-  await world.root.call('proveChannel', at)
-}

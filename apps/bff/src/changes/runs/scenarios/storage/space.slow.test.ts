@@ -1,7 +1,8 @@
 import { afterEach, expect, test } from 'vitest'
 import { eventually, passTime } from '../../../../testing/steward.ts'
+import { setUpSsh } from '../../testing/ssh.ts'
 import { cluster, openWorldOf, params, type RunWorld } from '../../testing/world.ts'
-import { gib, nas, setUpSsh, thin, waitForProblem } from '../safety/testing.ts'
+import { gib, nas, thin, waitForProblem } from '../safety/testing.ts'
 
 let world: RunWorld
 afterEach(() => world.end())
@@ -68,7 +69,7 @@ test.each([
   ['over SSH', []],
 ])('a full thin pool is repaired %s: its VM runs, and the problem is gone', async (way, typed) => {
   world = await openWorldOf(description)
-  if (way === 'over SSH') await setUpSsh(world)
+  if (way === 'over SSH') await setUpSsh(world, 'pve')
   await waitForProblem(world, 'thin-pool-data-filling')
   expect(await freeAll({ storage: 'local-lvm' })).toEqual(typed)
   await eventually(async () => {
@@ -79,7 +80,7 @@ test.each([
 
 test('on a root disk, SSH only measures and empties the package cache', async () => {
   world = await openWorldOf(description)
-  await setUpSsh(world)
+  await setUpSsh(world, 'pve')
   await world.simulator.event('mount-point-fill', { node, storage: 'nas', bytes: 70 * gib })
   expect(await freeAll({})).toEqual(['journalctl --vacuum-size=200M', 'unshare -m', 'proxmox-boot-tool kernel'])
   expect((await world.root.call('readSpace', { params: { cluster, node }, query: {} })).proposals).toEqual([])
@@ -94,7 +95,7 @@ test('a user sees only their own guests, and cannot use the proposals of an admi
     ...description,
     access: { users: [{ userid: 'tom@pve', password: 'correct horse' }], acl },
   })
-  await setUpSsh(world)
+  await setUpSsh(world, 'pve')
   const tom = world.steward.browser()
   await tom.signIn(cluster, 'tom@pve', 'correct horse')
   const request = { params: { cluster, node }, query: { storage: 'local-lvm' } }

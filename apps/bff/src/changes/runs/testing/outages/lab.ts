@@ -1,8 +1,9 @@
 import type { RunPlan, RunReply } from '@steward/contracts'
 import type { Simulator } from '@steward/testing/start-simulator'
-import { advanceOneTick } from '../../../../testing/time.ts'
 import type { SimulatorState } from '../promises/broken-promises.ts'
-import { cluster, params, pressKey, type RunWorld } from '../world.ts'
+import { setUpSsh } from '../ssh.ts'
+import { tickUntil } from '../steps.ts'
+import { params, pressKey, type RunWorld } from '../world.ts'
 
 export type LabRequest = { runbook: string; input: unknown }
 export type ClusterTruth = SimulatorState & {
@@ -43,23 +44,15 @@ export const obstaclesOf = ({ checks }: RunPlan): string =>
   JSON.stringify(checks.flatMap(({ level, says }) => (level === 'block' ? [says] : [])))
 
 export async function openLab(world: RunWorld): Promise<OutageLab> {
-  const { root, simulator, steward } = world
+  const { root, simulator } = world
   const endpoints = simulator.nodes.map(({ name, host, port }) => ({ node: name, host, port }))
   await root.call('updateConnection', { params, body: { endpoints } })
-  await Promise.all(simulator.nodes.map(({ name }) => setUpSsh(world, name)))
+  await setUpSsh(world)
   const lab: OutageLab = {
     ...world,
     truth: () => simulator.ask<ClusterTruth>('/world'),
-    async within(seconds, look) {
-      for (let second = 0; second <= seconds; second += 1) {
-        const found = await look()
-        if (found) return found
-        steward.clock.jump(1)
-        // A step is one simulated second at the speed of the worlds.
-        await advanceOneTick()
-      }
-      return null
-    },
+    // A tick is one simulated second at the speed of the worlds.
+    within: (seconds, look) => tickUntil(world, { ticks: seconds, tickSec: 1 }, look),
     async until(what, look) {
       const found = await lab.within(600, look)
       if (found === null) throw new Error(`timed out waiting for ${what}`)
@@ -94,13 +87,4 @@ export async function openLab(world: RunWorld): Promise<OutageLab> {
     },
   }
   return lab
-}
-
-export async function setUpSsh({ root, simulator }: RunWorld, node: string): Promise<void> {
-  const port = simulator.nodes.find(({ name }) => name === node)?.sshPort ?? 0
-  const at = { params: { cluster, node } }
-  const { nodes } = await root.call('setUpChannel', { ...at, body: { host: '127.0.0.1', port } })
-  const fingerprint = nodes.find((candidate) => candidate.node === node)?.seenHostKey ?? ''
-  await root.call('confirmHostKey', { ...at, body: { fingerprint } })
-  await root.call('proveChannel', at)
 }

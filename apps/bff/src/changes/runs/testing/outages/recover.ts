@@ -90,11 +90,7 @@ export async function decideUntilSettled(
   const decide = (run: number, what: 'retry' | 'give-up' | 'cancel') =>
     lab.root.call('decideRun', { params: { cluster, run: String(run) }, body: { what } })
   async function stopped(run: number): Promise<RunReply> {
-    let second = 0
     await lab.within(longestWaitSec, async () => {
-      // Simulated seconds pass faster than Steward lets one browser send requests.
-      second += 1
-      if (second % 4 !== 1) return false
       const now = await lab.read(run)
       // The run waits for a manual command because its node was offline.
       for (const guest of [now, ...now.runs].filter(({ pausedFor }) => pausedFor === 'person'))

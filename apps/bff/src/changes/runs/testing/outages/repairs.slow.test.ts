@@ -229,15 +229,17 @@ test('corosync.conf is changed on the side of a split that has quorum', async ()
   expect(run.steps[0]).toMatchObject({ id: 'write', state: 'done' })
 })
 
-test.each([103, 104])('guest %i of a dead node is removed, also if it was protected just before', async (vmid) => {
+test('a VM and a container of a dead node are removed, also if they were protected just before', async () => {
   await open()
-  await event('guest-set', { vmid, lock: 'migrate', config: { protection: 1 } })
+  for (const vmid of [103, 104]) await event('guest-set', { vmid, lock: 'migrate', config: { protection: 1 } })
   await event('node-power-off', { node: 'beech' })
   await becomes('beech', 'offline')
-  const run = await lab.carryOut({ runbook: 'guest-discard', input: { vmid, by: 'ash' } })
-  expect(run.checks).toContainEqual(expect.objectContaining({ id: 'protection', level: 'warning' }))
-  expect(run.steps.some(({ id }) => id === 'end-incoming')).toBe(vmid === 103)
-  expect([run.state, await truthOf(vmid)]).toEqual(['succeeded', undefined])
+  for (const vmid of [103, 104]) {
+    const run = await lab.carryOut({ runbook: 'guest-discard', input: { vmid, by: 'ash' } })
+    expect(run.checks).toContainEqual(expect.objectContaining({ id: 'protection', level: 'warning' }))
+    expect(run.steps.some(({ id }) => id === 'end-incoming')).toBe(vmid === 103)
+    expect([run.state, await truthOf(vmid)]).toEqual(['succeeded', undefined])
+  }
 })
 
 test('a migration whose node has died offers no start from the disk that it was copying', async () => {

@@ -1,9 +1,10 @@
 import type { PlannedAction, RunReply } from '@steward/contracts'
 import { seededRandom, type SeededRandom } from '../promises/draw.ts'
 import { randomWorld, type RandomWorld } from '../promises/worlds.ts'
+import { setUpSsh } from '../ssh.ts'
 import { openWorldOf } from '../world.ts'
 import { drawGuestChange, drawNodeChange } from './changes.ts'
-import { hasStopped, obstaclesOf, openLab, setUpSsh, type ClusterTruth, type OutageLab } from './lab.ts'
+import { hasStopped, obstaclesOf, openLab, type ClusterTruth, type OutageLab } from './lab.ts'
 import { repairOffersFor, rejoin, removeNode, decideUntilSettled } from './recover.ts'
 
 const outages = ['dies', 'restarts', 'is cut off', 'is reinstalled'] as const
