@@ -42,7 +42,9 @@ function RouteAnnouncer() {
         if (!heading && tries++ < 60) return void requestAnimationFrame(findHeading)
         // A tab keeps the focus, so that the next one is a single key away.
         const tab = document.activeElement?.closest('[data-tabs] a')
-        if (!tab) heading?.focus({ preventScroll: true })
+        // A page that needs no loading has already put the focus into its first field.
+        const isInField = document.activeElement?.matches('main :is(input, select, textarea)')
+        if (!tab && !isInField) heading?.focus({ preventScroll: true })
         setTitle((tab ?? heading)?.textContent ?? '')
       }
       requestAnimationFrame(findHeading)
