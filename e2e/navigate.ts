@@ -24,7 +24,6 @@ export async function navigate(page: Page, path: string): Promise<void> {
       }
     }
     await waitFor('the app', () => heading() !== undefined)
-    // Leaving the cluster would close its live stream.
     history.pushState(null, '', `${/^\/c\/[^/?]+/.exec(target)?.[0] ?? '/c/nowhere'}/nothing`)
     await waitFor('the not-found page', isNotFound)
     history.replaceState(null, '', target)

@@ -1,25 +1,50 @@
 import type { Page } from '@playwright/test'
 import axe from 'axe-core'
 
+declare module 'axe-core' {
+  interface Utils {
+    getRule(id: string): Rule
+  }
+}
+
+export const desktop = { width: 1440, height: 900 }
+
+/** Turns off the rules whose violations are neither serious nor critical. */
+const minorRules = Object.fromEntries(
+  axe
+    .getRules()
+    .filter(({ ruleId }) => /^(minor|moderate)$/.test(axe.utils.getRule(ruleId).impact ?? ''))
+    .map(({ ruleId }) => [ruleId, { enabled: false }]),
+)
+
 /** Returns the serious accessibility violations on a page. */
 export async function accessibilityViolations(page: Page): Promise<string[]> {
   // Loading axe takes longer than most of its checks, so it is injected once per document.
   if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(axe.source)
-  const violations = await page.evaluate(async () => {
-    // This rule is slow, and what it finds is never serious.
-    const rules = { region: { enabled: false } }
-    return (await axe.run({ resultTypes: ['violations'], selectors: false, rules })).violations
-  })
-  return violations
-    .filter((item) => item.impact === 'serious' || item.impact === 'critical')
-    .flatMap((item) =>
-      item.nodes.map((node) => `${item.id}: ${node.html.slice(0, 160)} ${node.failureSummary?.split('\n')[1] ?? ''}`),
-    )
+  const violations = await page.evaluate(
+    async (rules) => (await axe.run({ resultTypes: ['violations'], selectors: false, rules })).violations,
+    minorRules,
+  )
+  return violations.flatMap((item) =>
+    item.nodes.map((node) => `${item.id}: ${node.html.slice(0, 160)} ${node.failureSummary?.split('\n')[1] ?? ''}`),
+  )
 }
 
-/** Whether the page fits the window without horizontal scrolling. */
+/** For a journey on a phone: the violations there, and those of the same state in a desktop's window. */
+export async function violationsAtBothWidths(page: Page): Promise<string[]> {
+  const viewport = page.viewportSize() ?? desktop
+  const onPhone = await accessibilityViolations(page)
+  await page.setViewportSize(desktop)
+  // Components learn of the new width in the next frame.
+  await page.evaluate(() => new Promise(requestAnimationFrame))
+  const onDesktop = await accessibilityViolations(page)
+  await page.setViewportSize(viewport)
+  return [...onPhone, ...onDesktop.map((violation) => `on a desktop: ${violation}`)]
+}
+
+/** Whether the page fits the window. On a phone, `innerWidth` would grow with a page that is too wide. */
 export const fitsViewportWidth = (page: Page) =>
-  page.evaluate(() => document.documentElement.scrollWidth <= window.innerWidth + 1)
+  page.evaluate(() => document.documentElement.scrollWidth <= document.documentElement.clientWidth + 1)
 
 /**
  * Finds controls that are too small to tap: 19 px from their center, something else is hit. Links inside text are

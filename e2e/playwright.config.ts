@@ -26,6 +26,9 @@ const pageV8Flags = [
 export default defineConfig({
   testDir: 'journeys',
   testMatch: '**/*.e2e.ts',
+  globalSetup: './global-setup.ts',
+  // Node runs TypeScript itself.
+  build: { external: ['**/*.ts'] },
   fullyParallel: true,
   // One worker is usually waiting for a simulated cluster. More would only slow each test down.
   workers: Math.min(5, availableParallelism() + 1),

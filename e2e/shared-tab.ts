@@ -2,29 +2,24 @@ import type { Browser, BrowserContextOptions, Page } from '@playwright/test'
 import { reportPolicyViolations } from './page-errors.ts'
 
 /** The options in which the tests that share a tab may differ. */
-type Device = Required<Pick<BrowserContextOptions, 'viewport' | 'isMobile' | 'hasTouch' | 'timezoneId' | 'baseURL'>>
+type Device = Required<Pick<BrowserContextOptions, 'isMobile' | 'hasTouch' | 'timezoneId' | 'baseURL'>>
 
 const tabs = new Map<string, Page>()
 
 /**
- * Lends this worker's tab for a kind of device to one test. In a new tab, downloading and compiling the app takes as
- * long as a short journey. Playwright's `reuseContext` does not help, because it clears the cache.
+ * Lends this worker's tab for a kind of device until `cleanups` is disposed. In a new tab, downloading and compiling the
+ * app takes as long as a short journey. Playwright's `reuseContext` does not help, because it clears the cache.
  */
-export async function withSharedTab(
-  browser: Browser,
-  { viewport, ...device }: Device,
-  use: (page: Page) => Promise<void>,
-): Promise<void> {
+export async function borrowTab(browser: Browser, device: Device, cleanups: AsyncDisposableStack): Promise<Page> {
   const key = JSON.stringify(device)
   const page = tabs.get(key) ?? (await openTab(browser, device))
   // A tab is only used again after it has been reset.
   tabs.delete(key)
-  if (viewport) await page.setViewportSize(viewport)
-  const scripts = scopeInitScripts(page)
-  await use(page)
-  await scripts.disposeAsync()
-  await reset(page)
-  tabs.set(key, page)
+  cleanups.defer(async () => {
+    await reset(page)
+    tabs.set(key, page)
+  })
+  return page
 }
 
 async function openTab(browser: Browser, options: BrowserContextOptions): Promise<Page> {
@@ -36,18 +31,20 @@ async function openTab(browser: Browser, options: BrowserContextOptions): Promis
   return page
 }
 
-/** Removes the init scripts that are added to the page until the result is disposed. */
-function scopeInitScripts(page: Page): AsyncDisposableStack {
-  const scripts = new AsyncDisposableStack()
+/** Removes the init scripts, listeners and routes that are added to the page until the result is disposed. */
+export function scopeAdditions(page: Page): AsyncDisposableStack {
+  const additions = new AsyncDisposableStack()
   const add = page.addInitScript.bind(page)
-  page.addInitScript = async (...args) => scripts.use(await add(...args))
-  scripts.defer(() => void (page.addInitScript = add))
-  return scripts
+  page.addInitScript = async (...args) => additions.use(await add(...args))
+  additions.defer(async () => {
+    page.addInitScript = add
+    await page.removeAllListeners(undefined, { behavior: 'ignoreErrors' })
+    await page.unrouteAll({ behavior: 'ignoreErrors' })
+  })
+  return additions
 }
 
 async function reset(page: Page): Promise<void> {
-  await page.removeAllListeners(undefined, { behavior: 'ignoreErrors' })
-  await page.unrouteAll({ behavior: 'ignoreErrors' })
   // Stops the app. An empty page would also end the process, which holds the compiled code.
   await page.goto('/favicon.svg')
   await page.evaluate(() => sessionStorage.clear())

@@ -3,16 +3,20 @@ import { once } from 'node:events'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { setTimeout } from 'node:timers/promises'
 import type { Page } from '@playwright/test'
 import { killChildOnExit } from '@steward/testing/end-with-parent'
 import { acquireSimulator } from '@steward/testing/open-simulator'
 import type { Simulator } from '@steward/testing/start-simulator'
 import { testV8Flags } from '@steward/testing/v8-flags'
 import { writeDispatcherFile } from '../apps/bff/src/channel/dispatcher-file.ts'
+import type { HostMessage } from '../apps/bff/src/testing/steward-host.ts'
+import { progress } from './locators.ts'
 import { measuredTest as base } from './measured-test.ts'
+import { navigate } from './navigate.ts'
 import { collectPageErrors, reportPolicyViolations } from './page-errors.ts'
 import { relayTo } from './relay.ts'
-import { withSharedTab } from './shared-tab.ts'
+import { borrowTab, scopeAdditions } from './shared-tab.ts'
 
 export { expect } from '@playwright/test'
 
@@ -74,11 +78,13 @@ async function end(child: ChildProcess) {
 
 /** One host process is shared by all tests in this worker. */
 let host: ChildProcess | null = null
+/** The simulator that the host's server reads. */
+let hostedSimulator: Simulator | null = null
 
 type Settings = Record<string, string | undefined>
 type HostedServer = { url: string; setupCode: string | null }
 
-async function sendToHost(env: Settings): Promise<HostedServer> {
+async function sendToHost(message: HostMessage): Promise<HostedServer> {
   if (host?.exitCode !== null) {
     host = fork(join(import.meta.dirname, '../apps/bff/src/testing/steward-host.ts'), {
       env: ownEnv,
@@ -89,7 +95,7 @@ async function sendToHost(env: Settings): Promise<HostedServer> {
   const done = new AbortController()
   const answered = once(host, 'message', done)
   const ended = once(host, 'exit', done).then(() => Promise.reject(new Error('Steward ended')))
-  host.send(env)
+  host.send(message)
   try {
     const [server]: HostedServer[] = await Promise.race([answered, ended])
     if (!server) throw new Error('Steward did not answer')
@@ -129,18 +135,38 @@ export async function openServer(
 ): Promise<HostedServer & Pick<Server, 'stop'>> {
   const dataDir = mkdtempSync(join(tmpdir(), 'steward-e2e-'))
   const { url, setupCode } = await sendToHost({
-    ...settings(dataDir),
-    STEWARD_DEMO_CONTROL_URL: simulator.control,
-    STEWARD_SOURCE_ADDRESS: '192.168.1.20',
-    ...env,
+    type: 'start',
+    env: {
+      ...settings(dataDir),
+      STEWARD_DEMO_CONTROL_URL: simulator.control,
+      STEWARD_SOURCE_ADDRESS: '192.168.1.20',
+      ...env,
+    },
   })
+  hostedSimulator = simulator
   return {
     url: await relayTo(url),
     setupCode,
     async stop() {
-      await sendToHost({})
+      await sendToHost({ type: 'stop' })
       rmSync(dataDir, { recursive: true, force: true })
     },
+  }
+}
+
+const skippedSeconds = 10
+
+/**
+ * Awaits something that takes one of Steward's longer intervals. Each second, the clocks of the simulator and the server
+ * skip ten, and so do those of `pages`, whose clocks must be installed.
+ */
+export async function skippingTime(waiting: Promise<unknown>, ...pages: Page[]): Promise<void> {
+  const done = waiting.then(() => true)
+  while (!(await Promise.race([done, setTimeout(1000, false)]))) {
+    // The simulator goes first, or its statistics would seem to have stalled.
+    await hostedSimulator?.advance(skippedSeconds)
+    await sendToHost({ type: 'skip', seconds: skippedSeconds })
+    for (const page of pages) await page.clock.fastForward(skippedSeconds * 1000)
   }
 }
 
@@ -156,7 +182,18 @@ export async function signInByApi(page: Page, simulator: Simulator, user = 'root
   await base.expect.poll(async () => (await page.request.get('/readyz')).status(), { intervals: [100] }).toBe(200)
 }
 
+/** What a journey has opened, or several that continue in one world. */
+type Opened = {
+  cleanups: AsyncDisposableStack
+  simulator?: Simulator
+  server?: HostedServer
+  tab?: Page
+  /** Who is signed in in the tab. */
+  user?: string
+}
+
 type World = WorldOptions & {
+  opened: Opened
   /** Whether `page` is a new tab in `context`. Otherwise it is the tab that the worker's tests share. */
   withOwnContext: boolean
   /** Further settings of the server. */
@@ -181,16 +218,20 @@ export const test = base.extend<World>({
   speed: [defaults.speed, { option: true }],
   withPast: [defaults.withPast, { option: true }],
   withBackgroundActivity: [defaults.withBackgroundActivity, { option: true }],
-  simulator: async ({ scenario, speed, withPast, withBackgroundActivity }, use) => {
-    const simulator = await openSimulator({ scenario, speed, withPast, withBackgroundActivity })
-    await use(simulator)
-    await simulator.stop()
+  // oxlint-disable-next-line no-empty-pattern -- Playwright reads a fixture's dependencies from this pattern
+  opened: async ({}, use) => {
+    await using cleanups = new AsyncDisposableStack()
+    await use({ cleanups })
+  },
+  simulator: async ({ opened, scenario, speed, withPast, withBackgroundActivity }, use) => {
+    const options = { scenario, speed, withPast, withBackgroundActivity }
+    opened.simulator ??= opened.cleanups.adopt(await openSimulator(options), (simulator) => simulator.stop())
+    await use(opened.simulator)
   },
   serverEnv: [{}, { option: true }],
-  server: async ({ simulator, serverEnv }, use) => {
-    const server = await openServer(simulator, serverEnv)
-    await use(server)
-    await server.stop()
+  server: async ({ opened, simulator, serverEnv }, use) => {
+    opened.server ??= opened.cleanups.adopt(await openServer(simulator, serverEnv), (server) => server.stop())
+    await use(opened.server)
   },
   startOwnServer: async ({ page }, use) => {
     const servers: Server[] = []
@@ -204,8 +245,10 @@ export const test = base.extend<World>({
     await Promise.all(servers.map((server) => server.stop()))
   },
   baseURL: async ({ server }, use) => use(server.url),
-  openSignedIn: async ({ simulator }, use) => {
-    await use(async (page, path, user) => {
+  openSignedIn: async ({ opened, simulator }, use) => {
+    await use(async (page, path, user = 'root@pam') => {
+      if (page === opened.tab && user === opened.user) return continueAt(page, path)
+      if (page === opened.tab) opened.user = user
       await signInByApi(page, simulator, user)
       await page.goto(path)
     })
@@ -224,7 +267,7 @@ export const test = base.extend<World>({
   },
   withOwnContext: [false, { option: true }],
   page: async (
-    { browser, context, withOwnContext, serviceWorkers, viewport, isMobile, hasTouch, timezoneId, server },
+    { browser, context, withOwnContext, serviceWorkers, viewport, isMobile, hasTouch, timezoneId, server, opened },
     use,
   ) => {
     // Every test also verifies that nothing violates the content security policy, and that no error is logged.
@@ -237,11 +280,36 @@ export const test = base.extend<World>({
       const page = await context.newPage()
       await reportPolicyViolations(page)
       await run(page)
-    } else
-      await withSharedTab(
-        browser,
-        { viewport, isMobile, hasTouch, timezoneId: timezoneId ?? 'UTC', baseURL: server.url },
-        run,
-      )
+    } else {
+      const device = { isMobile, hasTouch, timezoneId: timezoneId ?? 'UTC', baseURL: server.url }
+      opened.tab ??= await borrowTab(browser, device, opened.cleanups)
+      if (viewport) await opened.tab.setViewportSize(viewport)
+      const additions = scopeAdditions(opened.tab)
+      await run(opened.tab)
+      await additions.disposeAsync()
+    }
   },
 })
+
+/** Opens a path in the app that an earlier journey has loaded, without the reports of that journey's changes. */
+async function continueAt(page: Page, path: string): Promise<void> {
+  await navigate(page, path)
+  await progress(page)
+    .getByRole('button', { name: 'Close' })
+    .evaluateAll((buttons: HTMLElement[]) => buttons.forEach((button) => button.click()))
+}
+
+/**
+ * The journeys that `declare` adds run in order, with one simulator, one server and one load of the app. Each must also
+ * pass alone, and they cannot differ in their options.
+ */
+export function inOneWorld(declare: () => void): void {
+  test.describe(() => {
+    // Keeps the tests in one worker, without skipping the rest after a failure.
+    test.describe.configure({ mode: 'default' })
+    const opened: Opened = { cleanups: new AsyncDisposableStack() }
+    test.use({ opened })
+    test.afterAll(() => opened.cleanups.disposeAsync())
+    declare()
+  })
+}

@@ -4,7 +4,7 @@ import type { AddressInfo } from 'node:net'
 import { text } from 'node:stream/consumers'
 import { navigate } from '../navigate.ts'
 import { accessibilityViolations } from '../page-checks.ts'
-import { expect, phone, signInByApi, test } from '../world.ts'
+import { expect, phone, signInByApi, skippingTime, test } from '../world.ts'
 
 // Notifications never link to a loopback address. The test only uses the path of the link.
 test.use({ ...phone, serverEnv: { STEWARD_URL: 'http://steward.test' } })
@@ -93,6 +93,6 @@ test('the household reports that the films stutter, and the owner repairs the ca
     .getByRole('button', { name: /minecraft/ })
     .click()
   await expect(page.getByRole('heading', { level: 1 })).toContainText('no longer held back', soon)
-  await expect(films).toContainText('Fixed at', soon)
+  await skippingTime(expect(films).toContainText('Fixed at', soon))
   await household.close()
 })

@@ -1,6 +1,6 @@
 import { parse } from 'yaml'
 import { fitsViewportWidth, accessibilityViolations } from '../page-checks.ts'
-import { expect, test } from '../world.ts'
+import { expect, skippingTime, test } from '../world.ts'
 
 test(
   'a tablet is paired by its code, shows a service that fails, and starts it by PIN',
@@ -33,6 +33,7 @@ test(
       baseURL: home,
       serviceWorkers: 'allow',
     })
+    await tablet.clock.install()
     await tablet.goto('/board')
     await expect(tablet.getByRole('heading', { name: 'Connect this screen' })).toBeVisible()
     const code = await tablet.getByText(/^[A-Z0-9]{3} [A-Z0-9]{3}$/).textContent()
@@ -48,14 +49,14 @@ test(
     const widget = await page.getByRole('group', { name: 'Widget for homepage' }).textContent()
     expect(await asHomepageShowsIt(widget ?? '')).toEqual([expect.any(Number), '–', '–'])
     await expect(page.getByRole('table', { name: 'Devices' })).toContainText('Kitchen tablet')
-    await expect(tablet.getByRole('heading', { name: 'Everything works' })).toBeVisible()
+    await skippingTime(expect(tablet.getByRole('heading', { name: 'Everything works' })).toBeVisible(), tablet)
     const films = tablet.getByRole('listitem').filter({ hasText: 'Films' })
     await expect(films).toContainText('Works')
 
     const { guests } = await simulator.ask<{ guests: { vmid: number; state: string }[] }>('/world')
     const first = guests.filter(({ state }) => state === 'running').map(({ vmid }) => vmid)
     for (const vmid of first) await simulator.event('guest-power-off-inside', { vmid })
-    await expect(films).toContainText('Does not work', { timeout: 60_000 })
+    await skippingTime(expect(films).toContainText('Does not work', { timeout: 60_000 }), tablet)
     const row = page.getByRole('region', { name: 'Tiles' }).getByRole('listitem').first()
     await expect(row).toContainText(/\(\d+\).*Does not work.*Stopped unexpectedly/)
 
@@ -73,7 +74,7 @@ test(
     await tablet.getByLabel('PIN').fill('2468')
     await tablet.keyboard.press('Enter')
     await expect(films).toContainText('Starting, about a minute')
-    await expect(films).toContainText('Works', { timeout: 60_000 })
+    await skippingTime(expect(films).toContainText('Works', { timeout: 60_000 }), tablet)
 
     // After a power cut, the tablet is back before Steward. It knows its tiles, but not their states.
     const worker = () =>
@@ -84,10 +85,10 @@ test(
     await expect(tablet.getByRole('heading', { name: 'No connection' })).toBeVisible()
     await expect(films).toContainText('Cannot tell')
     await tablet.context().setOffline(false)
-    await expect(films).toContainText('Works')
+    await skippingTime(expect(films).toContainText('Works'), tablet)
 
     await page.getByRole('button', { name: 'Remove device Kitchen tablet' }).click()
-    await expect(tablet.getByText('This screen was removed in Steward, or')).toBeVisible()
+    await skippingTime(expect(tablet.getByText('This screen was removed in Steward, or')).toBeVisible(), tablet)
     await tablet.close()
   },
 )

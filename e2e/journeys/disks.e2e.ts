@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test'
 import { tryFailure } from '../navigate.ts'
 import { headline, pressCounter, runCommand } from '../locators.ts'
-import { accessibilityViolations, fitsViewportWidth } from '../page-checks.ts'
+import { violationsAtBothWidths, fitsViewportWidth } from '../page-checks.ts'
 import { expect, phone, test } from '../world.ts'
 
 const soon = { timeout: 60_000 }
@@ -27,7 +27,7 @@ test.describe('a new disk, on a phone', () => {
     await presses.on(page.getByRole('main').getByRole('link', { name: /^Disks/ }))
     await presses.on(row.getByRole('button', { name: /^Use as storage/ }))
     await expect(row).toContainText('sdc is empty, and no guest uses it', soon)
-    expect(await accessibilityViolations(page)).toEqual([])
+    expect(await violationsAtBothWidths(page)).toEqual([])
     expect(await fitsViewportWidth(page)).toBe(true)
     await presses.on(row.getByRole('button', { name: 'Use as storage', exact: true }))
     await presses.on(row.getByRole('button', { name: /^Move a disk here/ }))

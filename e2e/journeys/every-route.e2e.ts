@@ -1,10 +1,9 @@
 import { expect, type Page } from '@playwright/test'
 import { crawl, type Visit } from '../crawl.ts'
-import { accessibilityViolations, fitsViewportWidth, smallTouchTargets } from '../page-checks.ts'
+import { accessibilityViolations, desktop, fitsViewportWidth, smallTouchTargets } from '../page-checks.ts'
 import { homeLabRouteParams as params, routes } from '../routes.ts'
 import { phone, test } from '../world.ts'
 
-const desktop = { width: 1440, height: 900 }
 const narrowWidths = [1024, 820, 320]
 
 async function expectToFit(page: Page, widths: readonly number[]) {
@@ -27,12 +26,16 @@ async function switchLanguageAndTheme({ page, loaded }: Visit) {
   await loaded()
 }
 
-/** Runs the checks in a window of a phone's size, with a finger as the pointer. */
+/** Runs the checks as on a phone, which takes the page's width from its viewport tag and has a finger as the pointer. */
 async function asPhone(page: Page, check: () => Promise<void>) {
   const devtools = await page.context().newCDPSession(page)
   await devtools.send('Emulation.setTouchEmulationEnabled', { enabled: true })
+  // Playwright must know the size too, or it would not restore the previous one.
   await page.setViewportSize(phone.viewport)
-  expect(await page.evaluate(() => matchMedia('(pointer: coarse)').matches)).toBe(true)
+  await devtools.send('Emulation.setDeviceMetricsOverride', { ...phone.viewport, deviceScaleFactor: 1, mobile: true })
+  expect(
+    await page.evaluate(() => [matchMedia('(pointer: coarse)').matches, document.documentElement.clientWidth]),
+  ).toEqual([true, phone.viewport.width])
   await check()
   await devtools.send('Emulation.setTouchEmulationEnabled', { enabled: false })
   await devtools.detach()

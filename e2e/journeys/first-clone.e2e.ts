@@ -1,7 +1,7 @@
 import type { Locator, Page } from '@playwright/test'
 import { headline } from '../locators.ts'
 import { navigate } from '../navigate.ts'
-import { accessibilityViolations, fitsViewportWidth } from '../page-checks.ts'
+import { violationsAtBothWidths, fitsViewportWidth } from '../page-checks.ts'
 import { expect, fastTasks, phone, test } from '../world.ts'
 
 const key = 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ0wqW3H8v0m5wq7lqv9m6d2sJq8yTtYd0m1rjv2yQx9 lena@laptop'
@@ -51,7 +51,7 @@ test('on a phone, the defaults lead from a cloud image to a clone with a working
   await press(page.getByRole('link', { name: /^Clone/ }))
   await expect(page.getByRole('checkbox', { name: /lena@laptop/ })).toBeChecked()
   await page.getByLabel('Name', { exact: true }).fill('web')
-  expect(await accessibilityViolations(page)).toEqual([])
+  expect(await violationsAtBothWidths(page)).toEqual([])
   await press(page.getByRole('button', { name: 'Show plan' }))
   const confirm = page.getByRole('button', { name: /^Clone debian-13/ })
   await expect(confirm).toBeVisible()

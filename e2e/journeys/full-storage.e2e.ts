@@ -1,5 +1,5 @@
 import { headline, pressCounter, runCommand } from '../locators.ts'
-import { accessibilityViolations, fitsViewportWidth } from '../page-checks.ts'
+import { desktop, fitsViewportWidth, violationsAtBothWidths } from '../page-checks.ts'
 import { expect, phone, test } from '../world.ts'
 
 const soon = { timeout: 60_000 }
@@ -20,10 +20,16 @@ test.describe('a full share, on a phone', () => {
     await simulator.event('storage-fill-with-file', { storage: 'nas', file: 'old-laptop.raw', percent: 100 })
     await simulator.event('guest-set', { vmid: 105, state: 'io-error' })
     await simulator.event('status-refresh', {})
-    await expect(headline(page)).toHaveText(/nas is 100\s% full/, soon)
+    await expect(headline(page)).toHaveText(/^Storage nas is 100\s% full$/, soon)
+    await expect(page.getByRole('list', { name: 'At a glance' })).toContainText(/nas is (nearly )?full/)
+    // A phone has no room for the chart.
+    await page.setViewportSize(desktop)
+    await expect(page.getByRole('application', { name: /^Usage of nas/ })).toBeVisible()
+    await page.setViewportSize(phone.viewport)
     await expect(page.getByRole('main')).toContainText('Largest addition: old-laptop.raw')
 
     await presses.on(page.getByRole('link', { name: 'Free up space' }).first())
+    await expect(page).toHaveURL(/storage\/\w+\/nas$/)
     const laptop = page.getByRole('checkbox', { name: /^Delete old-laptop.raw/ })
     await expect(laptop).toHaveAccessibleDescription(/perhaps the only copy/)
     await expect(page.getByRole('checkbox', { checked: true })).toHaveCount(0)
@@ -31,7 +37,7 @@ test.describe('a full share, on a phone', () => {
     await presses.on(laptop)
     await presses.on(page.getByRole('checkbox', { name: /^Delete old-desktop.raw/ }))
     await expect(page.getByRole('region', { name: 'Free up space' })).toContainText(/100\s?% → (49|50)\s?%/)
-    expect(await accessibilityViolations(page)).toEqual([])
+    expect(await violationsAtBothWidths(page)).toEqual([])
     expect(await fitsViewportWidth(page)).toBe(true)
     await presses.on(page.getByRole('link', { name: 'Show plan' }))
     await page.getByLabel('Type nas to confirm').fill('nas')

@@ -1,6 +1,6 @@
 import { navigate } from '../navigate.ts'
 import { fitsViewportWidth, accessibilityViolations } from '../page-checks.ts'
-import { expect, fastTasks, test } from '../world.ts'
+import { expect, fastTasks, inOneWorld, test } from '../world.ts'
 
 test.use(fastTasks)
 
@@ -17,83 +17,87 @@ function image(): Buffer {
   return file
 }
 
-test('a disk image becomes a VM, and a disk of another one, without a shell', async ({
-  page,
-  openSignedIn,
-  simulator,
-}) => {
-  await simulator.event('storage-set', { storage: 'local', content: 'iso,vztmpl,backup' })
-  await openSignedIn(page, '/c/home-lab/guests')
-  await page.getByRole('button', { name: 'Create', exact: true }).click()
-  await page.getByRole('menuitem', { name: 'Import disk' }).click()
-  await page.getByLabel('Storage for the image file').selectOption('local')
-  // The storage does not accept imports yet. Enabling that is a separate change, with its own plan.
-  const allow = page.getByRole('button', { name: 'Enable content type Import on local' })
-  await allow.click()
-  await page.getByRole('dialog').getByRole('button', { name: 'Enable content type Import on local' }).click()
-  const input = page.locator('input[type=file]')
-  await expect(input).toBeAttached({ timeout: 30_000 })
+inOneWorld(() => {
+  test('a disk image becomes a VM, and a disk of another one, without a shell', async ({
+    page,
+    openSignedIn,
+    simulator,
+  }) => {
+    await simulator.event('storage-set', { storage: 'local', content: 'iso,vztmpl,backup' })
+    await openSignedIn(page, '/c/home-lab/guests')
+    await page.getByRole('button', { name: 'Create', exact: true }).click()
+    await page.getByRole('menuitem', { name: 'Import disk' }).click()
+    await page.getByLabel('Storage for the image file').selectOption('local')
+    // The storage does not accept imports yet. Enabling that is a separate change, with its own plan.
+    const allow = page.getByRole('button', { name: 'Enable content type Import on local' })
+    await allow.click()
+    await page.getByRole('dialog').getByRole('button', { name: 'Enable content type Import on local' }).click()
+    const input = page.locator('input[type=file]')
+    await expect(input).toBeAttached({ timeout: 30_000 })
 
-  const choose = (name: string, buffer: Buffer) =>
-    input.setInputFiles({ name, mimeType: 'application/octet-stream', buffer })
-  await choose('haos.qcow2.xz', Buffer.from('fd377a585a00', 'hex'))
-  await expect(page.getByText("xz -dk 'haos.qcow2.xz'")).toBeVisible()
-  await choose('my server.img', image())
-  await expect(page.getByText('Disk of 8 GiB, stored as my_server.qcow2')).toBeVisible()
-  await page.getByRole('button', { name: 'Upload', exact: true }).click()
-  await expect(page.getByLabel('Image file', { exact: true })).toHaveValue('local:import/my_server.qcow2', {
-    timeout: 30_000,
-  })
-  expect(await accessibilityViolations(page)).toEqual([])
-  await page.getByRole('button', { name: 'Next', exact: true }).click()
-  await expect(page.getByLabel('Name', { exact: true })).toHaveValue('my-server')
-  expect(await fitsViewportWidth(page)).toBe(true)
-  await page.getByRole('button', { name: 'Show plan' }).click()
-  await expect(page.getByText('my_server.qcow2, 1 disk, 8 GiB')).toBeVisible()
-  await page.getByRole('button', { name: 'Import disk as my-server' }).click()
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('The disk was imported as my-server', {
-    timeout: 60_000,
+    const choose = (name: string, buffer: Buffer) =>
+      input.setInputFiles({ name, mimeType: 'application/octet-stream', buffer })
+    await choose('haos.qcow2.xz', Buffer.from('fd377a585a00', 'hex'))
+    await expect(page.getByText("xz -dk 'haos.qcow2.xz'")).toBeVisible()
+    await choose('my server.img', image())
+    await expect(page.getByText('Disk of 8 GiB, stored as my_server.qcow2')).toBeVisible()
+    await page.getByRole('button', { name: 'Upload', exact: true }).click()
+    await expect(page.getByLabel('Image file', { exact: true })).toHaveValue('local:import/my_server.qcow2', {
+      timeout: 30_000,
+    })
+    expect(await accessibilityViolations(page)).toEqual([])
+    await page.getByRole('button', { name: 'Next', exact: true }).click()
+    await expect(page.getByLabel('Name', { exact: true })).toHaveValue('my-server')
+    expect(await fitsViewportWidth(page)).toBe(true)
+    await page.getByRole('button', { name: 'Show plan' }).click()
+    await expect(page.getByText('my_server.qcow2, 1 disk, 8 GiB')).toBeVisible()
+    await page.getByRole('button', { name: 'Import disk as my-server' }).click()
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText('The disk was imported as my-server', {
+      timeout: 60_000,
+    })
+
+    await navigate(page, '/c/home-lab/guests/101/hardware')
+    await page.getByRole('link', { name: 'Import disk' }).click()
+    await expect(page.getByLabel('Import to')).toHaveValue('existing')
+    await page.getByLabel('Storage for the image file').selectOption('local')
+    await page.getByLabel('Image file', { exact: true }).selectOption('local:import/my_server.qcow2')
+    await page.getByRole('button', { name: 'Next', exact: true }).click()
+    await page.getByRole('button', { name: 'Show plan' }).click()
+    await page.getByRole('button', { name: 'Import disk to home-assistant' }).click()
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText('The disk was imported to home-assistant', {
+      timeout: 60_000,
+    })
+    // One run deletes the uploaded image that is left over.
+    await page.getByRole('link', { name: 'Delete my_server.qcow2' }).click()
+    await page.getByRole('button', { name: 'Delete my_server.qcow2 from local' }).click()
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText('my_server.qcow2 was deleted from local', {
+      timeout: 60_000,
+    })
   })
 
-  await navigate(page, '/c/home-lab/guests/101/hardware')
-  await page.getByRole('link', { name: 'Import disk' }).click()
-  await expect(page.getByLabel('Import to')).toHaveValue('existing')
-  await page.getByLabel('Storage for the image file').selectOption('local')
-  await page.getByLabel('Image file', { exact: true }).selectOption('local:import/my_server.qcow2')
-  await page.getByRole('button', { name: 'Next', exact: true }).click()
-  await page.getByRole('button', { name: 'Show plan' }).click()
-  await page.getByRole('button', { name: 'Import disk to home-assistant' }).click()
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('The disk was imported to home-assistant', {
-    timeout: 60_000,
+  test('an ISO image is downloaded from a URL on the storage’s page', async ({ page, openSignedIn }) => {
+    await openSignedIn(page, '/c/home-lab/storage/alder/nas')
+    await page.getByRole('link', { name: 'Download from URL' }).click()
+    await page.getByLabel('URL', { exact: true }).fill('https://downloads.example.org/redirect/rescue.iso')
+    await expect(page.getByLabel('Content')).toHaveValue('iso')
+    await expect(page.getByLabel('Storage')).toHaveValue('nas')
+    await page.getByRole('button', { name: 'Show plan' }).click()
+    await expect(page.getByText('Redirected by downloads.example.org')).toBeVisible()
+    await page.getByRole('button', { name: 'Download rescue.iso to nas' }).click()
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText('rescue.iso was downloaded to nas', {
+      timeout: 60_000,
+    })
   })
-  // One run deletes the uploaded image that is left over.
-  await page.getByRole('link', { name: 'Delete my_server.qcow2' }).click()
-  await page.getByRole('button', { name: 'Delete my_server.qcow2 from local' }).click()
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('my_server.qcow2 was deleted from local', {
-    timeout: 60_000,
-  })
-})
 
-test('an ISO image is downloaded from a URL on the storage’s page', async ({ page, openSignedIn }) => {
-  await openSignedIn(page, '/c/home-lab/storage/alder/nas')
-  await page.getByRole('link', { name: 'Download from URL' }).click()
-  await page.getByLabel('URL', { exact: true }).fill('https://downloads.example.org/redirect/rescue.iso')
-  await expect(page.getByLabel('Content')).toHaveValue('iso')
-  await expect(page.getByLabel('Storage')).toHaveValue('nas')
-  await page.getByRole('button', { name: 'Show plan' }).click()
-  await expect(page.getByText('Redirected by downloads.example.org')).toBeVisible()
-  await page.getByRole('button', { name: 'Download rescue.iso to nas' }).click()
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('rescue.iso was downloaded to nas', {
-    timeout: 60_000,
+  test('Create VM leads to a running Home Assistant OS and its web page', async ({ page, openSignedIn }) => {
+    await openSignedIn(page, '/c/home-lab/runs/ask?runbook=vm-create')
+    await page.getByRole('link', { name: 'Use a ready-made system' }).click()
+    await page.getByRole('button', { name: 'Show plan' }).click()
+    await page.getByRole('button', { name: 'Create VM haos' }).click()
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText('Home Assistant OS is running', {
+      timeout: 90_000,
+    })
+    await expect(page.getByRole('link', { name: 'Open page' })).toHaveAttribute('href', /^http:\/\/[\d.]+:8123$/)
+    await expect(page.getByRole('button', { name: 'Start at boot' })).toBeHidden()
   })
-})
-
-test('Create VM leads to a running Home Assistant OS and its web page', async ({ page, openSignedIn }) => {
-  await openSignedIn(page, '/c/home-lab/runs/ask?runbook=vm-create')
-  await page.getByRole('link', { name: 'Use a ready-made system' }).click()
-  await page.getByRole('button', { name: 'Show plan' }).click()
-  await page.getByRole('button', { name: 'Create VM haos' }).click()
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Home Assistant OS is running', { timeout: 90_000 })
-  await expect(page.getByRole('link', { name: 'Open page' })).toHaveAttribute('href', /^http:\/\/[\d.]+:8123$/)
-  await expect(page.getByRole('button', { name: 'Start at boot' })).toBeHidden()
 })

@@ -11,7 +11,7 @@ const labs = [
 ]
 
 /** These show the same for every cluster, or the same as another route, so the home lab's crawl covers them. */
-const repeats = /^\/(settings(\/clusters\/add|\/backup|\/audit)?|about\/api|c\/\{cluster\}\/(quorum|runs))$/
+const repeats = /^\/(settings(\/clusters\/add|\/backup|\/audit)?|about\/api|c\/\{cluster\}\/runs)$/
 
 /** The pages of a signed-in user. No change has run yet, so there is none with the number 1. */
 const pages = routes.filter(

@@ -1,6 +1,6 @@
 import { navigate } from '../navigate.ts'
 import { fitsViewportWidth, accessibilityViolations } from '../page-checks.ts'
-import { expect, test } from '../world.ts'
+import { expect, skippingTime, test } from '../world.ts'
 
 test('a stopped service appears in the live log, and its problem leads to its unit and time', async ({
   page,
@@ -25,7 +25,7 @@ test('a stopped service appears in the live log, and its problem leads to its un
     .getByRole('article')
     .filter({ hasText: 'alder' })
     .filter({ hasText: /pvestatd|statistics/i })
-  await problem.first().getByRole('heading').getByRole('button').click({ timeout: 90_000 })
+  await skippingTime(problem.first().getByRole('heading').getByRole('button').click({ timeout: 90_000 }))
   await page.getByRole('link', { name: 'Log of alder at that time' }).click()
   await expect(page).toHaveURL(/\/log\?unit=pvestatd&at=\d+$/)
   await expect(log.getByText('Selected time')).toBeInViewport()

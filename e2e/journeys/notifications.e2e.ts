@@ -1,67 +1,69 @@
 import { createECDH, randomBytes } from 'node:crypto'
 import { fitsViewportWidth, accessibilityViolations } from '../page-checks.ts'
 import { navigate } from '../navigate.ts'
-import { expect, test } from '../world.ts'
+import { expect, inOneWorld, test } from '../world.ts'
 
-test('an admin adds a notification target, tests it, and replaces it by a heartbeat that Steward calls', async ({
-  page,
-  openSignedIn,
-}) => {
-  await openSignedIn(page, '/settings')
-  await page.getByRole('main').getByRole('link', { name: 'Notifications', exact: true }).click()
-  await expect(page.getByText('No notification target')).toBeVisible()
-  await page.getByLabel('Service', { exact: true }).selectOption('ntfy')
-  await page.getByLabel('Topic').fill('home-lab')
-  await page.getByLabel('Token').fill('tk_secret_token')
-  await page.getByRole('combobox', { name: 'Areas' }).selectOption('selected only')
-  await page.getByRole('group', { name: 'Areas' }).getByLabel('storage').check()
-  await page.getByLabel('Only guests with a tag').fill('media')
-  await expect(page.getByLabel('Quiet hours')).toBeChecked()
-  await page.getByRole('button', { name: 'Send test' }).click()
-  await expect(page.getByRole('status').filter({ hasText: 'Sent.' })).toContainText('200 ok')
-  expect(await accessibilityViolations(page)).toEqual([])
-  await page.getByRole('button', { name: 'Save' }).click()
+inOneWorld(() => {
+  test('an admin adds a notification target, tests it, and replaces it by a heartbeat that Steward calls', async ({
+    page,
+    openSignedIn,
+  }) => {
+    await openSignedIn(page, '/settings')
+    await page.getByRole('main').getByRole('link', { name: 'Notifications', exact: true }).click()
+    await expect(page.getByText('No notification target')).toBeVisible()
+    await page.getByLabel('Service', { exact: true }).selectOption('ntfy')
+    await page.getByLabel('Topic').fill('home-lab')
+    await page.getByLabel('Token').fill('tk_secret_token')
+    await page.getByRole('combobox', { name: 'Areas' }).selectOption('selected only')
+    await page.getByRole('group', { name: 'Areas' }).getByLabel('storage').check()
+    await page.getByLabel('Only guests with a tag').fill('media')
+    await expect(page.getByLabel('Quiet hours')).toBeChecked()
+    await page.getByRole('button', { name: 'Send test' }).click()
+    await expect(page.getByRole('status').filter({ hasText: 'Sent.' })).toContainText('200 ok')
+    expect(await accessibilityViolations(page)).toEqual([])
+    await page.getByRole('button', { name: 'Save' }).click()
 
-  const row = page.getByRole('table', { name: 'Notification targets' }).getByRole('row', { name: /ntfy/ })
-  await expect(row).toContainText('critical problems and warnings')
-  await expect(row).toContainText('limited to clusters, areas or tags')
-  expect(await fitsViewportWidth(page)).toBe(true)
-  await row.getByRole('link').click()
-  await expect(page.getByLabel('Topic')).toHaveValue('home-lab')
-  await expect(page.getByLabel('Token')).toHaveValue('')
-  await expect(page.getByLabel('From', { exact: true })).toHaveValue('22:00')
-  await expect(page.getByRole('group', { name: 'Areas' }).getByLabel('storage')).toBeChecked()
-  await expect(page.getByLabel('Only guests with a tag')).toHaveValue('media')
-  await page.getByRole('button', { name: 'Remove' }).click()
-  await page.getByRole('dialog').getByRole('button', { name: 'Remove' }).click()
-  await expect(page.getByText('No notification target')).toBeVisible()
+    const row = page.getByRole('table', { name: 'Notification targets' }).getByRole('row', { name: /ntfy/ })
+    await expect(row).toContainText('critical problems and warnings')
+    await expect(row).toContainText('limited to clusters, areas or tags')
+    expect(await fitsViewportWidth(page)).toBe(true)
+    await row.getByRole('link').click()
+    await expect(page.getByLabel('Topic')).toHaveValue('home-lab')
+    await expect(page.getByLabel('Token')).toHaveValue('')
+    await expect(page.getByLabel('From', { exact: true })).toHaveValue('22:00')
+    await expect(page.getByRole('group', { name: 'Areas' }).getByLabel('storage')).toBeChecked()
+    await expect(page.getByLabel('Only guests with a tag')).toHaveValue('media')
+    await page.getByRole('button', { name: 'Remove' }).click()
+    await page.getByRole('dialog').getByRole('button', { name: 'Remove' }).click()
+    await expect(page.getByText('No notification target')).toBeVisible()
 
-  await navigate(page, '/settings/notifications/new')
-  await page.getByLabel('Service', { exact: true }).selectOption('heartbeat')
-  await expect(page.getByLabel('Quiet hours')).toBeHidden()
-  await page.getByLabel('URL').fill('https://hc-ping.com/3f0c2a7e')
-  await page.getByRole('button', { name: 'Send test' }).click()
-  await expect(page.getByRole('status').filter({ hasText: 'Sent.' })).toContainText('200 OK')
-  await page.getByRole('button', { name: 'Save' }).click()
-  const heartbeat = page.getByRole('table', { name: 'Notification targets' }).getByRole('row', { name: /Heartbeat/ })
-  await expect(heartbeat).toContainText('every 5 minutes')
-  await expect(heartbeat).toContainText('200 OK', { timeout: 20_000 })
-})
-
-test('PVE sends its own notifications to Steward after one run', async ({ page, openSignedIn }) => {
-  await openSignedIn(page, '/settings/notifications')
-  await page.getByRole('link', { name: 'Set up' }).click()
-  await expect(page.getByLabel('URL of Steward')).toHaveValue(/\/api\/clusters\/home-lab\/pve-notifications$/)
-  await page.getByRole('button', { name: 'Show plan' }).click()
-  await page.getByRole('button', { name: 'Send PVE notifications to Steward' }).click()
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('PVE now sends its notifications to Steward', {
-    timeout: 60_000,
+    await navigate(page, '/settings/notifications/new')
+    await page.getByLabel('Service', { exact: true }).selectOption('heartbeat')
+    await expect(page.getByLabel('Quiet hours')).toBeHidden()
+    await page.getByLabel('URL').fill('https://hc-ping.com/3f0c2a7e')
+    await page.getByRole('button', { name: 'Send test' }).click()
+    await expect(page.getByRole('status').filter({ hasText: 'Sent.' })).toContainText('200 OK')
+    await page.getByRole('button', { name: 'Save' }).click()
+    const heartbeat = page.getByRole('table', { name: 'Notification targets' }).getByRole('row', { name: /Heartbeat/ })
+    await expect(heartbeat).toContainText('every 5 minutes')
+    await expect(heartbeat).toContainText('200 OK', { timeout: 20_000 })
   })
-  await navigate(page, '/settings/notifications')
-  const row = page.getByRole('table', { name: 'Notifications from PVE' }).getByRole('row').last()
-  await expect(row).toContainText('Test notification')
-  expect(await fitsViewportWidth(page)).toBe(true)
-  expect(await accessibilityViolations(page)).toEqual([])
+
+  test('PVE sends its own notifications to Steward after one run', async ({ page, openSignedIn }) => {
+    await openSignedIn(page, '/settings/notifications')
+    await page.getByRole('link', { name: 'Set up' }).click()
+    await expect(page.getByLabel('URL of Steward')).toHaveValue(/\/api\/clusters\/home-lab\/pve-notifications$/)
+    await page.getByRole('button', { name: 'Show plan' }).click()
+    await page.getByRole('button', { name: 'Send PVE notifications to Steward' }).click()
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText('PVE now sends its notifications to Steward', {
+      timeout: 60_000,
+    })
+    await navigate(page, '/settings/notifications')
+    const row = page.getByRole('table', { name: 'Notifications from PVE' }).getByRole('row').last()
+    await expect(row).toContainText('Test notification')
+    expect(await fitsViewportWidth(page)).toBe(true)
+    expect(await accessibilityViolations(page)).toEqual([])
+  })
 })
 
 test.describe('with a service worker', () => {

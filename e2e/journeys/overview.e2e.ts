@@ -102,19 +102,3 @@ test.describe('several clusters', () => {
     expect(await accessibilityViolations(page)).toEqual([])
   })
 })
-
-test('a full storage becomes the headline, with its chart and the way to free space', async ({
-  page,
-  signIn,
-  simulator,
-}) => {
-  await signIn(page)
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(noProblemsHeadline)
-  await simulator.event('storage-fill', { storage: 'nas', percent: 99 })
-  await simulator.advance(15)
-  await expect(page.getByRole('list', { name: 'At a glance' })).toContainText(/nas is (nearly )?full/)
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(/^Storage nas is \d+\s% full$/)
-  await expect(page.getByRole('application', { name: /^Usage of nas/ })).toBeVisible()
-  await page.getByRole('link', { name: 'Free up space' }).click()
-  await expect(page).toHaveURL(/storage\/\w+\/nas$/)
-})

@@ -1,7 +1,7 @@
 import { fitsViewportWidth } from '../page-checks.ts'
 import { waitForOfflineCache } from '../offline-cache.ts'
 import { inGuestList, inMainMenu } from '../locators.ts'
-import { noProblemsHeadline, expect, phone, signInByApi, test } from '../world.ts'
+import { expect, noProblemsHeadline, phone, signInByApi, skippingTime, test } from '../world.ts'
 
 test.use(phone)
 
@@ -66,8 +66,6 @@ test.describe('a service that is down', () => {
   test.use({ scenario: 'healthy' })
 
   test('from the headline to a web page that answers in two taps', async ({ page, simulator }) => {
-    // Three checks take two minutes.
-    test.slow()
     const post = async (path: string, data: object) =>
       (await page.request.post(`/api${path}`, { headers: { 'x-steward': '1' }, data })).json()
     const watches = [{ cluster: 'healthy', kind: 'guest', id: '105' }]
@@ -79,7 +77,7 @@ test.describe('a service that is down', () => {
     const link = { runbook: 'guest-web-page', input: { vmid: 105, url: 'http://photos.home.arpa/' } }
     const { hash } = await post('/clusters/healthy/runs/plan', link)
     await post('/clusters/healthy/runs', { ...link, hash, key: 'confirm-photos' })
-    await expect.poll(tileState, { timeout: 200_000, intervals: [5000] }).toBe('broken')
+    await skippingTime(expect.poll(tileState, { timeout: 60_000 }).toBe('broken'))
 
     await page.goto('/c/healthy')
     await expect(page.getByRole('heading', { level: 1 })).toHaveText('photos runs, but its web page answers 502')

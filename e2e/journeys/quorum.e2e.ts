@@ -1,5 +1,5 @@
 import { accessibilityViolations } from '../page-checks.ts'
-import { expect, test } from '../world.ts'
+import { expect, skippingTime, test } from '../world.ts'
 
 test('a healthy cluster shows who votes, and is no longer shown as healthy once it has gone silent', async ({
   page,
@@ -20,7 +20,7 @@ test('a healthy cluster shows who votes, and is no longer shown as healthy once 
 
   await expect(page.getByRole('img', { name: 'Status: OK' })).toBeVisible()
   for (const node of ['alder', 'birch', 'cedar']) await simulator.event('pveproxy-stop', { node })
-  await expect(page.getByText(/^Outdated: data from/)).toBeVisible({ timeout: 60_000 })
+  await skippingTime(expect(page.getByText(/^Outdated: data from/)).toBeVisible({ timeout: 60_000 }))
   await expect(page.getByRole('img', { name: 'Status: OK' })).toHaveCount(0)
 })
 

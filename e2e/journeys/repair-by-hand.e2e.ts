@@ -2,7 +2,7 @@ import type { Page } from '@playwright/test'
 import type { Simulator } from '@steward/testing/start-simulator'
 import { headline, manualStep, pressCounter, runCommand } from '../locators.ts'
 import { navigate } from '../navigate.ts'
-import { accessibilityViolations, fitsViewportWidth } from '../page-checks.ts'
+import { violationsAtBothWidths, fitsViewportWidth } from '../page-checks.ts'
 import { expect, phone, test } from '../world.ts'
 
 const soon = { timeout: 60_000 }
@@ -35,7 +35,7 @@ test.describe('two of three nodes have no power, on a phone', () => {
     await expect(page.getByText('If an offline node (birch, cedar) is in fact running')).toBeInViewport()
     await expect(runCommand(page)).toBeInViewport()
     expect(await fitsViewportWidth(page)).toBe(true)
-    expect(await accessibilityViolations(page)).toEqual([])
+    expect(await violationsAtBothWidths(page)).toEqual([])
     expect((await change()).status).toBe(1)
     await presses.on(runCommand(page))
     await expect(page.getByText('alder has quorum again')).toBeVisible(soon)
@@ -57,7 +57,7 @@ test.describe('a node is dead, on a phone', () => {
     await presses.on(theFix(page))
     await expect(page.getByText('local-lvm:vm-303-disk-0 exists only on blue')).toBeVisible()
     expect(await fitsViewportWidth(page)).toBe(true)
-    expect(await accessibilityViolations(page)).toEqual([])
+    expect(await violationsAtBothWidths(page)).toEqual([])
     const mail = page
       .getByRole('region', { name: /affected$/ })
       .getByRole('listitem')

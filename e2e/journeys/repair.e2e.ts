@@ -1,7 +1,7 @@
 import { openDetails } from '../navigate.ts'
 import { fitsViewportWidth, accessibilityViolations } from '../page-checks.ts'
 import { headline, manualStep, runCommand } from '../locators.ts'
-import { expect, fastTasks, phone, test } from '../world.ts'
+import { expect, fastTasks, inOneWorld, phone, skippingTime, test } from '../world.ts'
 
 test.describe('a node is permanently dead', () => {
   test.use({ scenario: 'three-nodes-one-dead' })
@@ -83,56 +83,58 @@ test.describe('a node needs maintenance', () => {
 test.describe('corosync.conf', () => {
   test.use({ scenario: 'maintenance' })
 
-  test('votes and links are edited in a form, and the plan shows the difference', async ({ page, openSignedIn }) => {
-    await openSignedIn(page, '/c/maintenance/cluster/quorum')
-    await page.getByRole('button', { name: 'Edit links and votes' }).click()
-    const alder = page.getByRole('group', { name: 'alder' })
-    await alder.getByLabel('Votes').fill('2')
-    await page.getByRole('link', { name: 'Show plan' }).click()
-    await expect(headline(page)).toHaveText('Change corosync links and votes')
-    await expect(page.getByText('alder quorum_votes')).toBeVisible()
-    await expect(page.getByText('Online afterwards: 4 votes, 3 needed')).toBeVisible()
-    await page.getByLabel('Type corosync.conf to confirm').fill('corosync.conf')
-    await page.getByRole('button', { name: 'Change corosync links and votes' }).click()
-    await expect(manualStep(page)).toContainText('nano /etc/pve/corosync.conf.new')
-    await expect(page.getByText('continues automatically')).toBeVisible()
-    await runCommand(page).click()
-    await manualStep(page).getByText('^X Exit').waitFor()
-    await manualStep(page).getByRole('textbox').focus()
-    // Down to the votes of the first node, then to the version.
-    for (const [lines, digit] of [
-      [9, '2'],
-      [23, '4'],
-    ] as const) {
-      for (let line = 0; line < lines; line += 1) await page.keyboard.press('ArrowDown')
-      for (const key of ['End', 'Backspace', digit]) await page.keyboard.press(key)
-    }
-    for (const key of ['Control+x', 'y']) await page.keyboard.press(key)
-    await page.getByRole('button', { name: 'Next command' }).click()
-    await runCommand(page).click()
-    await expect(headline(page)).toHaveText('The corosync links and votes were changed', { timeout: 60_000 })
-  })
-})
+  inOneWorld(() => {
+    test('votes and links are edited in a form, and the plan shows the difference', async ({ page, openSignedIn }) => {
+      await openSignedIn(page, '/c/maintenance/cluster/quorum')
+      await page.getByRole('button', { name: 'Edit links and votes' }).click()
+      const alder = page.getByRole('group', { name: 'alder' })
+      await alder.getByLabel('Votes').fill('2')
+      await page.getByRole('link', { name: 'Show plan' }).click()
+      await expect(headline(page)).toHaveText('Change corosync links and votes')
+      await expect(page.getByText('alder quorum_votes')).toBeVisible()
+      await expect(page.getByText('Online afterwards: 4 votes, 3 needed')).toBeVisible()
+      await page.getByLabel('Type corosync.conf to confirm').fill('corosync.conf')
+      await page.getByRole('button', { name: 'Change corosync links and votes' }).click()
+      await expect(manualStep(page)).toContainText('nano /etc/pve/corosync.conf.new')
+      await expect(page.getByText('continues automatically')).toBeVisible()
+      await runCommand(page).click()
+      await manualStep(page).getByText('^X Exit').waitFor()
+      await manualStep(page).getByRole('textbox').focus()
+      // Down to the votes of the first node, then to the version.
+      for (const [lines, digit] of [
+        [9, '2'],
+        [23, '4'],
+      ] as const) {
+        for (let line = 0; line < lines; line += 1) await page.keyboard.press('ArrowDown')
+        for (const key of ['End', 'Backspace', digit]) await page.keyboard.press(key)
+      }
+      for (const key of ['Control+x', 'y']) await page.keyboard.press(key)
+      await page.getByRole('button', { name: 'Next command' }).click()
+      await runCommand(page).click()
+      await expect(headline(page)).toHaveText('The corosync links and votes were changed', { timeout: 60_000 })
+    })
 
-test.describe('corosync does not start', () => {
-  test.use({ scenario: 'maintenance' })
-
-  test('its journal says why, and the node gets the cluster’s file', async ({ page, openSignedIn, simulator }) => {
-    await simulator.event('corosync-file-set', { node: 'hazel', text: 'totem {\n' })
-    await simulator.event('corosync-stop', { node: 'hazel' })
-    await openSignedIn(page, '/c/maintenance/nodes/hazel')
-    await page.getByRole('button', { name: 'Start service hazel' }).click()
-    await openDetails(page)
-    await page.getByRole('dialog').getByRole('link', { name: 'Full plan' }).click()
-    await expect(headline(page)).toHaveText('Start corosync on hazel')
-    await page.getByRole('button', { name: 'Start corosync on hazel' }).click()
-    await page.getByRole('link', { name: 'Repair corosync.conf on hazel' }).click({ timeout: 90_000 })
-    await page.getByLabel('Type hazel to confirm').fill('hazel')
-    await page.getByRole('button', { name: 'Repair corosync.conf on hazel' }).click()
-    await expect(manualStep(page)).toContainText(/scp -o .* root@\S+:\/etc\/pve\/corosync\.conf/)
-    await expect(page.getByText('continues automatically')).toBeVisible()
-    await runCommand(page).click()
-    await expect(headline(page)).toHaveText('corosync.conf on hazel is repaired', { timeout: 60_000 })
+    test('when corosync does not start, its journal says why, and the node gets the cluster’s file', async ({
+      page,
+      openSignedIn,
+      simulator,
+    }) => {
+      await simulator.event('corosync-file-set', { node: 'hazel', text: 'totem {\n' })
+      await simulator.event('corosync-stop', { node: 'hazel' })
+      await openSignedIn(page, '/c/maintenance/nodes/hazel')
+      await page.getByRole('button', { name: 'Start service hazel' }).click()
+      await openDetails(page)
+      await page.getByRole('dialog').getByRole('link', { name: 'Full plan' }).click()
+      await expect(headline(page)).toHaveText('Start corosync on hazel')
+      await page.getByRole('button', { name: 'Start corosync on hazel' }).click()
+      await page.getByRole('link', { name: 'Repair corosync.conf on hazel' }).click({ timeout: 90_000 })
+      await page.getByLabel('Type hazel to confirm').fill('hazel')
+      await page.getByRole('button', { name: 'Repair corosync.conf on hazel' }).click()
+      await expect(manualStep(page)).toContainText(/scp -o .* root@\S+:\/etc\/pve\/corosync\.conf/)
+      await expect(page.getByText('continues automatically')).toBeVisible()
+      await runCommand(page).click()
+      await expect(headline(page)).toHaveText('corosync.conf on hazel is repaired', { timeout: 60_000 })
+    })
   })
 })
 
@@ -151,7 +153,7 @@ test.describe('a node dies during a migration, on a phone', () => {
     await expect(page).toHaveURL(/runs\/\d+$/)
     await simulator.event('node-power-off', { node: 'beech' })
     const guests = page.getByRole('region', { name: 'Where the guests are now' })
-    await expect(guests).toContainText('files is still on beech, which is offline', { timeout: 100_000 })
+    await skippingTime(expect(guests).toContainText('files is still on beech, which is offline', { timeout: 100_000 }))
     expect(await fitsViewportWidth(page)).toBe(true)
     expect(await accessibilityViolations(page)).toEqual([])
     await guests.getByRole('link', { name: 'Recover the guests of beech' }).tap()

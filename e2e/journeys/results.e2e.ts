@@ -1,6 +1,6 @@
 import type { Locator, Page } from '@playwright/test'
-import { accessibilityViolations } from '../page-checks.ts'
-import { expect, phone, test } from '../world.ts'
+import { violationsAtBothWidths } from '../page-checks.ts'
+import { expect, inOneWorld, phone, test } from '../world.ts'
 
 type Guest = { vmid: number; state: string; addresses: string[]; config: Record<string, unknown> }
 const key = 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ0wqW3H8v0m5wq7lqv9m6d2sJq8yTtYd0m1rjv2yQx9 lena@laptop'
@@ -16,61 +16,67 @@ async function pressInView(target: Locator) {
 test.describe('on a phone', () => {
   test.use({ viewport: phone.viewport })
 
-  test('two presses create the clone that failed, and all three show their ssh line', async ({
-    page,
-    simulator,
-    openSignedIn,
-  }) => {
-    const clones = async () =>
-      (await simulator.ask<{ guests: Guest[] }>('/world')).guests.filter(({ vmid }) => vmid >= 300 && vmid < 400)
-    const input = { vmid: 900, name: 'web', count: 3, first: 300, gib: 20, user: 'lena', keys: [key] }
-    await simulator.event('cfs-lock-take', { lock: 'storage-nas/302' })
-    await openSignedIn(
+  inOneWorld(() => {
+    test('two presses create the clone that failed, and all three show their ssh line', async ({
       page,
-      `/c/home-lab/runs/new?runbook=guest-clones&input=${encodeURIComponent(JSON.stringify(input))}`,
-    )
-    await page.getByRole('button', { name: /3 times$/ }).click()
-    await expect(headline(page)).toHaveText('web-3 was not created: Another task is using the storage', soon)
-    await expect(page.getByRole('region', { name: 'Evidence' })).toContainText('got lock request timeout')
-    await expect(page.getByRole('row', { name: 'web-3' })).toContainText('Nothing was left behind')
-    await simulator.event('cfs-lock-release', { lock: 'storage-nas/302' })
+      simulator,
+      openSignedIn,
+    }) => {
+      const clones = async () =>
+        (await simulator.ask<{ guests: Guest[] }>('/world')).guests.filter(({ vmid }) => vmid >= 300 && vmid < 400)
+      const input = { vmid: 900, name: 'web', count: 3, first: 300, gib: 20, user: 'lena', keys: [key] }
+      await simulator.event('cfs-lock-take', { lock: 'storage-nas/302' })
+      await openSignedIn(
+        page,
+        `/c/home-lab/runs/new?runbook=guest-clones&input=${encodeURIComponent(JSON.stringify(input))}`,
+      )
+      await page.getByRole('button', { name: /3 times$/ }).click()
+      await expect(headline(page)).toHaveText('web-3 was not created: Another task is using the storage', soon)
+      await expect(page.getByRole('region', { name: 'Evidence' })).toContainText('got lock request timeout')
+      await expect(page.getByRole('row', { name: 'web-3' })).toContainText('Nothing was left behind')
+      await simulator.event('cfs-lock-release', { lock: 'storage-nas/302' })
 
-    await pressInView(page.getByRole('button', { name: 'Create web-3' }))
-    await page.getByRole('dialog').getByRole('button', { name: 'Create web-3' }).click()
+      await pressInView(page.getByRole('button', { name: 'Create web-3' }))
+      await page.getByRole('dialog').getByRole('button', { name: 'Create web-3' }).click()
 
-    await expect(headline(page)).toHaveText('web-1, web-2 and web-3 are running', soon)
-    await expect(page.getByText('Each answers on SSH. Sign in with the key lena@laptop.')).toBeVisible()
-    const made = await clones()
-    expect(made.map(({ state, config }) => [state, config['lock']])).toEqual(
-      Array.from({ length: 3 }, () => ['running', undefined]),
-    )
-    for (const { config, addresses } of made)
-      await expect(page.getByRole('row', { name: String(config['name']) })).toContainText(`ssh lena@${addresses[0]}`)
-    await page.getByRole('button', { name: /^Details/ }).click()
-    await expect(page.getByText('Each has its own address, machine ID and host key')).toBeVisible(soon)
-    expect(await accessibilityViolations(page)).toEqual([])
-  })
-
-  test('six presses lead from the overview to the installer of a new VM', async ({ page, simulator, openSignedIn }) => {
-    await openSignedIn(page, '/c/home-lab')
-    await page.getByRole('button', { name: 'Create', exact: true }).click()
-    await page.getByRole('menuitem', { name: 'Create VM' }).click()
-    await page.getByLabel('ISO image').last().selectOption({ label: 'debian-13.1.0-amd64-netinst.iso' })
-    await page.getByRole('textbox', { name: 'Name' }).fill('office')
-    await page.getByRole('button', { name: 'Show plan' }).click()
-    await expect(page.getByRole('definition').first()).toContainText('debian-13.1.0-amd64-netinst.iso')
-    await page.getByRole('button', { name: 'Create VM office' }).click()
-    await expect(headline(page)).toHaveText('office is running', soon)
-    await pressInView(page.getByRole('link', { name: 'Open console to install' }))
-
-    const { guests } = await simulator.ask<{ guests: Guest[] }>('/world')
-    const vm = guests.find(({ config }) => config['name'] === 'office')
-    expect(vm).toMatchObject({
-      state: 'running',
-      config: { ide2: expect.stringContaining('netinst.iso'), boot: expect.stringContaining('ide2') },
+      await expect(headline(page)).toHaveText('web-1, web-2 and web-3 are running', soon)
+      await expect(page.getByText('Each answers on SSH. Sign in with the key lena@laptop.')).toBeVisible()
+      const made = await clones()
+      expect(made.map(({ state, config }) => [state, config['lock']])).toEqual(
+        Array.from({ length: 3 }, () => ['running', undefined]),
+      )
+      for (const { config, addresses } of made)
+        await expect(page.getByRole('row', { name: String(config['name']) })).toContainText(`ssh lena@${addresses[0]}`)
+      await page.getByRole('button', { name: /^Details/ }).click()
+      await expect(page.getByText('Each has its own address, machine ID and host key')).toBeVisible(soon)
+      expect(await violationsAtBothWidths(page)).toEqual([])
     })
-    await expect(page).toHaveURL(new RegExp(`/guests/${vm?.vmid}/console`))
-    await expect(page.getByRole('status').filter({ hasText: /^connected/ })).toBeVisible()
-    await expect(page.locator('canvas').first()).toBeVisible()
+
+    test('six presses lead from the overview to the installer of a new VM', async ({
+      page,
+      simulator,
+      openSignedIn,
+    }) => {
+      await openSignedIn(page, '/c/home-lab')
+      await page.getByRole('button', { name: 'Create', exact: true }).click()
+      await page.getByRole('menuitem', { name: 'Create VM' }).click()
+      await page.getByLabel('ISO image').last().selectOption({ label: 'debian-13.1.0-amd64-netinst.iso' })
+      await page.getByRole('textbox', { name: 'Name' }).fill('office')
+      await page.getByRole('button', { name: 'Show plan' }).click()
+      await expect(page.getByRole('definition').first()).toContainText('debian-13.1.0-amd64-netinst.iso')
+      await page.getByRole('button', { name: 'Create VM office' }).click()
+      await expect(headline(page)).toHaveText('office is running', soon)
+      await pressInView(page.getByRole('link', { name: 'Open console to install' }))
+
+      const { guests } = await simulator.ask<{ guests: Guest[] }>('/world')
+      const vm = guests.find(({ config }) => config['name'] === 'office')
+      expect(vm).toMatchObject({
+        state: 'running',
+        config: { ide2: expect.stringContaining('netinst.iso'), boot: expect.stringContaining('ide2') },
+      })
+      await expect(page).toHaveURL(new RegExp(`/guests/${vm?.vmid}/console`))
+      await expect(page.getByRole('status').filter({ hasText: /^connected/ })).toBeVisible()
+      await expect(page.locator('canvas').first()).toBeVisible()
+    })
   })
 })

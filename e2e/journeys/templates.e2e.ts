@@ -1,6 +1,6 @@
 import { fitsViewportWidth, accessibilityViolations } from '../page-checks.ts'
 import { navigate } from '../navigate.ts'
-import { expect, fastTasks, test } from '../world.ts'
+import { expect, fastTasks, inOneWorld, test } from '../world.ts'
 
 test.use(fastTasks)
 
@@ -48,68 +48,73 @@ test('a cloud image becomes a tested template, without a shell', { tag: '@main' 
   await expect(page.getByText('debian-13-test')).toHaveCount(0)
 })
 
-test('the library shows outdated templates and what blocks a removal, and a rebuild’s plan survives a reload', async ({
-  page,
-  openSignedIn,
-}) => {
-  await openSignedIn(page, '/c/home-lab/guests')
-  await page.getByRole('link', { name: 'Templates' }).click()
-  const old = page.getByRole('row', { name: /debian-13-template/ })
-  await old.getByRole('button', { name: 'Ask the vendor' }).click()
-  await expect(old).toContainText('Newer image of 26 Oct')
-  await expect(old).toContainText('1 linked clone', { timeout: 60_000 })
-  expect(await accessibilityViolations(page)).toEqual([])
-  expect(await fitsViewportWidth(page)).toBe(true)
-  await old.getByRole('button', { name: /More actions/ }).click()
-  await expect(page.getByText('Linked clones need it: docker-host')).toBeVisible()
-  await page.keyboard.press('Escape')
-  await old.getByRole('link', { name: 'Rebuild' }).click()
-  await expect(page.getByLabel('Name', { exact: true })).toHaveValue('debian-13-template-2')
-  const mirror = page.getByLabel('Download from')
-  await expect(mirror.getByRole('option')).toHaveText([/Official server/, /NJU/, /USTC/, /Other mirror/])
-  await mirror.selectOption('ustc')
+inOneWorld(() => {
+  test('the library shows outdated templates and what blocks a removal, and a rebuild’s plan survives a reload', async ({
+    page,
+    openSignedIn,
+  }) => {
+    await openSignedIn(page, '/c/home-lab/guests')
+    await page.getByRole('link', { name: 'Templates' }).click()
+    const old = page.getByRole('row', { name: /debian-13-template/ })
+    await old.getByRole('button', { name: 'Ask the vendor' }).click()
+    await expect(old).toContainText('Newer image of 26 Oct')
+    await expect(old).toContainText('1 linked clone', { timeout: 60_000 })
+    expect(await accessibilityViolations(page)).toEqual([])
+    expect(await fitsViewportWidth(page)).toBe(true)
+    await old.getByRole('button', { name: /More actions/ }).click()
+    await expect(page.getByText('Linked clones need it: docker-host')).toBeVisible()
+    await page.keyboard.press('Escape')
+    await old.getByRole('link', { name: 'Rebuild' }).click()
+    await expect(page.getByLabel('Name', { exact: true })).toHaveValue('debian-13-template-2')
+    const mirror = page.getByLabel('Download from')
+    await expect(mirror.getByRole('option')).toHaveText([/Official server/, /NJU/, /USTC/, /Other mirror/])
+    await mirror.selectOption('ustc')
 
-  await expect(page.getByRole('radio', { name: /^Debian 13/ })).toBeChecked()
-  const next = page.getByRole('button', { name: 'Next', exact: true })
-  await page.getByLabel('SSH keys from GitHub account').fill('octocat')
-  await next.click()
-  await expect(page.getByLabel('Storage for the disk')).toHaveValue('nas')
-  await next.click()
-  await expect(page.getByLabel('Disk size')).toHaveValue('8')
-  await next.click()
-  await expect(page.getByLabel('User')).toHaveValue('home')
-  await page.getByLabel('Install the guest agent').uncheck()
-  await page.getByRole('button', { name: 'Show plan' }).click()
-  const start = page.getByRole('button', { name: 'Create template debian-13-template-2' })
-  await expect(start).toBeVisible()
-  await page.reload()
-  await start.click()
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Template debian-13-template-2 is ready to clone', {
-    timeout: 60_000,
+    await expect(page.getByRole('radio', { name: /^Debian 13/ })).toBeChecked()
+    const next = page.getByRole('button', { name: 'Next', exact: true })
+    await page.getByLabel('SSH keys from GitHub account').fill('octocat')
+    await next.click()
+    await expect(page.getByLabel('Storage for the disk')).toHaveValue('nas')
+    await next.click()
+    await expect(page.getByLabel('Disk size')).toHaveValue('8')
+    await next.click()
+    await expect(page.getByLabel('User')).toHaveValue('home')
+    await page.getByLabel('Install the guest agent').uncheck()
+    await page.getByRole('button', { name: 'Show plan' }).click()
+    const start = page.getByRole('button', { name: 'Create template debian-13-template-2' })
+    await expect(start).toBeVisible()
+    await page.reload()
+    await start.click()
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText(
+      'Template debian-13-template-2 is ready to clone',
+      {
+        timeout: 60_000,
+      },
+    )
+    await navigate(page, '/c/home-lab/guests/templates')
+    const rebuilt = page.getByRole('row', { name: /debian-13-template-2/ })
+    await rebuilt.getByRole('button', { name: 'Ask the vendor' }).click()
+    await expect(rebuilt).toContainText('up to date')
+    await expect(page.getByRole('row', { name: /debian-13-template 900/ })).toBeVisible()
+    await page.getByRole('link', { name: 'New template' }).click()
+    await expect(mirror).toHaveValue('ustc')
   })
-  await navigate(page, '/c/home-lab/guests/templates')
-  const rebuilt = page.getByRole('row', { name: /debian-13-template-2/ })
-  await rebuilt.getByRole('button', { name: 'Ask the vendor' }).click()
-  await expect(rebuilt).toContainText('up to date')
-  await expect(page.getByRole('row', { name: /debian-13-template 900/ })).toBeVisible()
-  await page.getByRole('link', { name: 'New template' }).click()
-  await expect(mirror).toHaveValue('ustc')
-})
 
-test('a copy of a running guest becomes a template, and the guest keeps running', async ({ page, openSignedIn }) => {
-  await openSignedIn(page, '/c/home-lab/guests/105')
-  await page.getByRole('button', { name: 'More actions: nextcloud' }).click()
-  await page.getByRole('menuitem', { name: 'Convert to template' }).click()
-  await expect(page.getByLabel('Template name')).toHaveValue('nextcloud-template')
-  expect(await accessibilityViolations(page)).toEqual([])
-  await page.getByRole('button', { name: 'Show plan' }).click()
-  await expect(page.getByText('nextcloud stays as it is, a full clone becomes the template')).toBeVisible()
-  await page.getByRole('button', { name: 'Make a template from a copy of nextcloud' }).click()
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('A template was made from a copy of nextcloud', {
-    timeout: 120_000,
+  test('a copy of a running guest becomes a template, and the guest keeps running', async ({ page, openSignedIn }) => {
+    await openSignedIn(page, '/c/home-lab/guests/105')
+    await page.getByRole('button', { name: 'More actions: nextcloud' }).click()
+    await page.getByRole('menuitem', { name: 'Convert to template' }).click()
+    await expect(page.getByLabel('Template name')).toHaveValue('nextcloud-template')
+    expect(await accessibilityViolations(page)).toEqual([])
+    await page.getByRole('button', { name: 'Show plan' }).click()
+    await expect(page.getByText('nextcloud stays as it is, a full clone becomes the template')).toBeVisible()
+    await page.getByRole('button', { name: 'Make a template from a copy of nextcloud' }).click()
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText('A template was made from a copy of nextcloud', {
+      timeout: 120_000,
+    })
+    await navigate(page, '/c/home-lab/guests/templates')
+    await expect(page.getByRole('row', { name: /nextcloud-template/ })).toContainText('nextcloud')
+    await navigate(page, '/c/home-lab/guests/105')
+    await expect(page.getByText(/^running for /).first()).toBeVisible()
   })
-  await navigate(page, '/c/home-lab/guests/templates')
-  await expect(page.getByRole('row', { name: /nextcloud-template/ })).toContainText('nextcloud')
-  await navigate(page, '/c/home-lab/guests/105')
-  await expect(page.getByText(/^running for /).first()).toBeVisible()
 })

@@ -14,7 +14,7 @@ import { loadSecretCipher } from './data/store/secret-cipher.ts'
 import { openCertificate } from './http/certificate/service.ts'
 import { openWebFiles } from './http/plugins/web-files.ts'
 import type { Restart } from './http/routes/setup-backup.ts'
-import { systemClock } from './runtime/clock.ts'
+import { type Clock, systemClock } from './runtime/clock.ts'
 import { createLog } from './runtime/log.ts'
 import { buildId } from './version.ts'
 
@@ -34,11 +34,12 @@ export type MissingKeyNotice = MissingKey & { url: string; code: string }
 export async function serve(
   env: Readonly<Record<string, string | undefined>>,
   onMissingKey: (notice: MissingKeyNotice) => void = () => {},
+  clock: Clock = systemClock,
 ): Promise<RunningServer> {
   const config = readConfig(env)
   lockDataDirectory(config.dataDir)
   try {
-    return await start(config, onMissingKey)
+    return await start(config, clock, onMissingKey)
   } catch (error) {
     const isOfData = /^(SQLITE_|ENOSPC|EDQUOT|EROFS|EACCES)/.test(errorCode(error))
     throw isOfData ? explainFileError(error, config.dataDir) : error
@@ -47,6 +48,7 @@ export async function serve(
 
 async function start(
   config: Config,
+  clock: Clock,
   onMissingKey: (notice: MissingKeyNotice) => void,
   accessCode?: string,
 ): Promise<RunningServer> {
@@ -54,11 +56,11 @@ async function start(
   await removeBackupLeftovers(config.dataDir)
   const database = await openDatabase(config.dataDir, migrations, buildId())
   await finishInterruptedRestore(config, sqliteConnectionOf(database))
-  const certificate = await openCertificate(config, systemClock)
+  const certificate = await openCertificate(config, clock)
   // A server closes the web files when it ends.
   const createDeps = () => {
     const web = openWebFiles(join(import.meta.dirname, builtWeb))
-    return { config, clock: systemClock, log, database, certificate, web, build: web?.build ?? 'none' }
+    return { config, clock, log, database, certificate, web, build: web?.build ?? 'none' }
   }
   let { port } = config
   async function listen(app: FastifyInstance, close: () => Promise<void>): Promise<string> {
@@ -84,7 +86,7 @@ async function start(
   const restart: Restart = async (replaceData, code) => {
     await steward.close()
     await replaceData().catch((error: unknown) => log.error({ err: error }, 'the backup could not be restored'))
-    const next = await start({ ...config, port }, onMissingKey, code)
+    const next = await start({ ...config, port }, clock, onMissingKey, code)
     current = () => next.steward
     const setupCode = next.steward.door.code()
     log.warn(
