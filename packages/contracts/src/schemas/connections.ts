@@ -113,16 +113,20 @@ export const connections = {
     response: (r) => r.PermissionCheck,
   },
   planRemoval: {
-    summary: 'List the PVE calls that would remove Steward’s API token',
+    summary: 'List the PVE calls that would remove Steward’s API tokens',
     access: 'admin',
     params: cluster,
+    query: z.object({ removeReader: z.enum(['true', 'false']).optional().describe('Also the reading token.') }),
     response: (r) => z.array(r.PlannedCall),
   },
   removeConnection: {
     summary: 'Disconnect a cluster',
     access: 'admin',
     params: cluster,
-    body: z.object({ removeReader: z.boolean() }),
+    body: z.object({
+ removeReader: z.boolean(),
+ leavesTokens: z.boolean().exactOptional().describe('Sends no call to PVE, as for a cluster that no longer exists.'),
+ }),
     response: (r) => z.object({ ok: z.boolean(), results: z.array(r.CallResult) }),
   },
 } as const satisfies Routes

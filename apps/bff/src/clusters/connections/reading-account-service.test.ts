@@ -24,26 +24,46 @@ test.each<
     const cluster = {
       record: { madeReader, token: 'steward@pve!reading=secret' },
       api: () => ({ call }),
-      sharedPoller: () => null,
     }
     const deps = { registry: { get: () => cluster, remove() {} }, onRemoved() {}, heldTokensOf: async () => [] }
     const ignore = async () => {}
-    await createReadingAccountService(deps as never, ignore, ignore).remove('lab', isWanted, { auth: {} } as never)
+    await createReadingAccountService(deps as never, ignore, ignore).remove('lab', { removeReader: isWanted }, { auth: {} } as never)
     expect(writes).toEqual(expected)
   },
 )
 
-test('disconnecting removes every other token of Steward’s, and the reading token only on request', async () => {
-  const removed: unknown[] = []
-  const call = async (name: string, args: object) => ({ data: name === 'tokenDelete' ? removed.push(args) : [] })
-  const cluster = {
-    record: { madeReader: true, token: 'steward@pve!reading=secret' },
-    api: () => ({ call }),
-    sharedPoller: () => ({ status: () => ({ connection: { state: 'connected' } }) }),
+function withTokens(refused = '') {
+  const removed: string[] = []
+  const state = { removed, isConnected: true }
+  async function call(name: string, { tokenid = '' }) {
+    if (name === 'tokenDelete' && tokenid === refused) throw new Error('Permission check failed')
+    return { data: name === 'tokenDelete' ? removed.push(tokenid) : [] }
   }
+  const cluster = { record: { madeReader: true, token: 'steward@pve!reading=secret' }, api: () => ({ call }) }
   const held = ['reader', 'board', 'restore-tests', 'ups'].map((kind) => ({ kind, token: `ann@pve!${kind}` }))
-  const deps = { registry: { get: () => cluster, remove() {} }, onRemoved() {}, heldTokensOf: async () => held }
+  const registry = { get: () => cluster, remove: () => (state.isConnected = false) }
   const ignore = async () => {}
-  await createReadingAccountService(deps as never, ignore, ignore).remove('lab', false, { auth: {} } as never)
-  expect(removed).toMatchObject([{ tokenid: 'board' }, { tokenid: 'restore-tests' }, { tokenid: 'ups' }])
+  const deps = { registry, onRemoved() {}, heldTokensOf: async () => held }
+  return { state, service: createReadingAccountService(deps as never, ignore, ignore) }
+}
+const signedIn = { auth: {} } as never
+
+test.each([
+  [{ removeReader: false }, ['board', 'restore-tests', 'ups']],
+  [{ removeReader: true }, ['board', 'restore-tests', 'ups', 'reading']],
+])('disconnecting with %j sends the calls of its plan', async (choices, removed) => {
+  const { state, service } = withTokens()
+  const plan = await service.planRemoval('lab', choices.removeReader)
+  const { results } = await service.remove('lab', choices, signedIn)
+  expect(state).toEqual({ removed, isConnected: false })
+  expect(results.map(({ call }) => call)).toEqual(plan)
+})
+
+test('a token that cannot be removed keeps the cluster connected, until the user leaves it in PVE', async () => {
+  const { state, service } = withTokens('restore-tests')
+  expect(await service.remove('lab', { removeReader: true }, signedIn)).toMatchObject({ ok: false })
+  await expect(service.remove('lab', { removeReader: false }, { auth: null } as never)).rejects.toThrow('Sign in')
+  expect(state).toEqual({ removed: ['board'], isConnected: true })
+  await service.remove('lab', { removeReader: true, leavesTokens: true }, { auth: null } as never)
+  expect(state).toEqual({ removed: ['board'], isConnected: false })
 })

@@ -14,6 +14,7 @@ import {
   removalSteps,
   removeToken,
   toAuditCalls,
+  type OwnToken,
 } from '../../tokens/own-tokens.ts'
 
 const planReadingToken = (name: string) =>
@@ -75,6 +76,13 @@ export function createReadingAccountService(
     return check
   }
 
+  /** The reading token comes last, and only if Steward has created it. */
+  async function tokensToRemove(id: string, removeReader: boolean): Promise<OwnToken[]> {
+    const { madeReader, token } = registry.get(id).record
+    const others = (await deps.heldTokensOf(id)).filter(({ kind }) => kind !== 'reader')
+    return [...others, ...(removeReader && madeReader && token ? [readingTokenOf(token)] : [])]
+  }
+
   return {
     checkIdentity,
     async readWithSignIn(id, actor) {
@@ -120,41 +128,36 @@ export function createReadingAccountService(
         throw new AppError('not-found', 'This cluster is read with each user’s own sign-in; there is no reading token.')
       return checkIdentity(cluster, token.split('=')[0] ?? '', { kind: 'token', token })
     },
-    planRemoval(id) {
-      const { record } = registry.get(id)
-      return record.madeReader && record.token
-        ? removalSteps(readingTokenOf(record.token)).map((step) => step.planned)
-        : []
+    async planRemoval(id, removeReader) {
+      const calls = (await tokensToRemove(id, removeReader)).flatMap(removalSteps).map(({ planned }) => planned)
+      // A user or role goes with the last token that uses it.
+      return calls.filter((call, at) => at === calls.findLastIndex(({ command }) => command === call.command))
     },
-    async remove(id, removeReader, { actor, auth }) {
+    async remove(id, { removeReader, leavesTokens = false }, { actor, auth }) {
       const cluster = registry.get(id)
-      const { record } = cluster
-      const isConnected = cluster.sharedPoller()?.status().connection.state === 'connected'
-      let results: CallResult[] = []
-      if (removeReader && record.madeReader && record.token) {
-        if (!auth)
-          throw new AppError(
-            'signed-out',
-            'Sign in to this cluster first: the account is removed with your own permissions.',
-          )
-        results = (await removeToken(readingTokenOf(record.token), cluster.api(auth))).results
+      const tokens = leavesTokens ? [] : await tokensToRemove(id, removeReader)
+      if (tokens.length > 0 && !auth)
+        throw new AppError('signed-out', 'Sign in to this cluster first: tokens are removed with your own permissions.')
+      const results: CallResult[] = []
+      let ok = true
+      for (const token of tokens) {
+        // Without its token, a connection that stays could not read. And a silent cluster would time out for each.
+        if (!ok || !auth) break
+        const removed = await removeToken(token, cluster.api(auth))
+        results.push(...removed.results)
+        ok = removed.ok
       }
-      const ok = results.every((result) => result.outcome !== 'failed' && result.outcome !== 'not-tried')
-      // A cluster that no longer answers must stay removable, so a token that is left only shows in the results.
-      if (ok && auth && isConnected)
-        for (const held of await deps.heldTokensOf(id))
-          if (held.kind !== 'reader') results.push(...(await removeToken(held, cluster.api(auth))).results)
       await note(
         {
           cluster: id,
           action: 'connection-removed',
           outcome: ok ? 'done' : 'failed',
-          detail: record.name,
+          detail: cluster.record.name,
           calls: toAuditCalls(results),
         },
         actor,
       )
-      // If only part of the account was removed, its connection stays, so that the rest can be tried again.
+      // If a token is left, the connection stays, so that the user can try again or decide to leave it.
       if (ok) {
         await registry.remove(id)
         await deps.onRemoved(id)

@@ -52,10 +52,10 @@ export type ReadingAccountService = {
   pasteToken(id: string, token: string, actor: Requester): Promise<PermissionCheck>
   checkReader(id: string): Promise<PermissionCheck>
   checkIdentity(cluster: Cluster, identity: string, auth: PveAuth): Promise<PermissionCheck>
-  planRemoval(id: string): PlannedCall[]
+  planRemoval(id: string, removeReader: boolean): Promise<PlannedCall[]>
   remove(
     id: string,
-    removeReader: boolean,
+    choices: { removeReader: boolean; leavesTokens?: boolean },
     by: { actor: Requester; auth: PveAuth | null },
   ): Promise<{ ok: boolean; results: CallResult[] }>
 }

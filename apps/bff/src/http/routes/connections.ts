@@ -70,16 +70,16 @@ export function connectionHandlers({
     },
     pasteToken: ({ params, body }, { request }) =>
       connections.pasteToken(params.cluster, body.token, requestAuth.requireSettings(request, params.cluster)),
-    planRemoval({ params }, { request }) {
+    planRemoval({ params, query }, { request }) {
       requestAuth.requireSettings(request, params.cluster)
-      return connections.planRemoval(params.cluster)
+      return connections.planRemoval(params.cluster, query.removeReader === 'true')
     },
     removeConnection({ params, body }, { request }) {
       const actor = requestAuth.requireSettings(request, params.cluster)
       // Without its simulated cluster, the demo would be stuck on the setup page.
       if (isDemo) throw new AppError('demo-keeps-cluster', 'The demo has only this cluster; it cannot be disconnected.')
       const auth = requestAuth.session(request)?.holders.get(params.cluster)?.auth ?? null
-      return connections.remove(params.cluster, body.removeReader, { actor, auth })
+      return connections.remove(params.cluster, body, { actor, auth })
     },
   }
 }

@@ -65,7 +65,7 @@ describe('first start', () => {
     expect(entry?.calls).toHaveLength(4)
 
     // Neither the password nor the ticket nor the token's secret is stored in the clear or logged.
-    const removal = await admin.call('planRemoval', { params: { cluster } })
+    const removal = await admin.call('planRemoval', { params: { cluster }, query: { removeReader: 'true' } })
     expect(removal.map((call) => call.purpose)).toEqual(['remove-token', 'remove-user', 'remove-role', 'remove-role'])
     const removed = await admin.call('removeConnection', { params: { cluster }, body: { removeReader: true } })
     expect(removed, JSON.stringify(removed)).toMatchObject({ ok: true })

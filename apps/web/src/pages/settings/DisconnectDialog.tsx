@@ -15,10 +15,11 @@ export function DisconnectDialog({ connection, onClose }: { connection: Connecti
   const navigate = useNavigate()
   const { id, name } = connection
   const [removeReader, setRemoveReader] = useState(false)
+  const [leavesTokens, setLeavesTokens] = useState(false)
   const [results, setResults] = useState<readonly CallResult[]>([])
-  const plan = useQuery({ ...apiQuery('planRemoval', { params: { cluster: id } }), enabled: removeReader })
+  const plan = useQuery(apiQuery('planRemoval', { params: { cluster: id }, query: { removeReader: `${removeReader}` } }))
   const submit = useSubmit(async () => {
-    const reply = await api.removeConnection({ params: { cluster: id }, body: { removeReader } })
+    const reply = await api.removeConnection({ params: { cluster: id }, body: { removeReader, leavesTokens } })
     setResults(reply.results)
     if (!reply.ok) return
     await refreshSession()
@@ -36,7 +37,6 @@ export function DisconnectDialog({ connection, onClose }: { connection: Connecti
       variant="danger"
     >
       <p className="text-sm text-ink-2">{t('settings:disconnectSnapshots')}</p>
-      <p className="text-sm text-ink-2">{t('settings:disconnectTokens')}</p>
       <SshAccessLeft cluster={id} />
       {connection.madeReader && (
         <CheckField
@@ -45,14 +45,24 @@ export function DisconnectDialog({ connection, onClose }: { connection: Connecti
           onChange={(event) => setRemoveReader(event.target.checked)}
         />
       )}
-      <p className="text-sm text-ink-2">
-        {t(removeReader ? 'settings:disconnectPlan' : 'settings:disconnectUnchanged')}
-      </p>
-      {removeReader && (
-        <QueryBoundary query={plan} keepsContent>
-          {(calls) => <PlannedCalls calls={calls} results={results} />}
-        </QueryBoundary>
-      )}
+      <QueryBoundary query={plan} keepsContent>
+        {(calls) =>
+          calls.length === 0 ? (
+            <p className="text-sm text-ink-2">{t('settings:disconnectUnchanged')}</p>
+          ) : (
+            <>
+              <p className="text-sm text-ink-2">{t(leavesTokens ? 'settings:disconnectByHand' : 'settings:disconnectPlan')}</p>
+              <PlannedCalls calls={calls} results={results} />
+              {results.some(({ outcome }) => outcome === 'failed') && <Notice tone="critical">{t('settings:disconnectFailed')}</Notice>}
+              <CheckField
+                label={t('settings:disconnectLeave')}
+                checked={leavesTokens}
+                onChange={(event) => setLeavesTokens(event.target.checked)}
+              />
+            </>
+          )
+        }
+      </QueryBoundary>
     </DialogForm>
   )
 }

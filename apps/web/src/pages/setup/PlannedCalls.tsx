@@ -14,7 +14,7 @@ type Props = { calls: readonly PlannedCall[]; results: readonly CallResult[] }
 /** Lists each PVE API call with its description, its request and the equivalent shell command, and then its result. */
 export function PlannedCalls({ calls, results }: Props) {
   const t = useT()
-  const resultOf = (call: PlannedCall) => results.find((result) => result.call.command === call.command)
+  const resultOf = (call: PlannedCall) => results.findLast((result) => result.call.command === call.command)
   return (
     <Steps>
       {calls.map((call, index) => {

@@ -90,8 +90,6 @@ export const settings = {
   disconnect: 'Disconnect',
   disconnectLead: 'Removes the cluster with its data and settings from Steward.',
   disconnectUnchanged: 'Nothing else in the cluster is changed.',
-  disconnectTokens:
-    'The API tokens of its schedules are removed with your account. If the cluster does not respond, remove the tokens named steward-schedule-… in PVE.',
   disconnectSnapshots:
     'Snapshots of save points stay on the guests, as do those of updates and schedules. They are no longer removed automatically.',
   disconnectSsh:
@@ -99,7 +97,10 @@ export const settings = {
   disconnectSshCommands: 'Commands that remove SSH access',
   disconnectSshUnknown: 'Could not check which nodes have SSH access. Steward’s key and script stay on those that do.',
   disconnectReader: 'Also remove Steward’s user, role and API token from PVE',
-  disconnectPlan: 'These API calls use your account:',
+  disconnectPlan: 'These API calls remove Steward’s API tokens, with your account:',
+  disconnectByHand: 'The API tokens stay valid. To remove them, run these commands on a node. Copy them now: they are not shown after you disconnect.',
+  disconnectFailed: 'A call has failed, so the cluster is still connected. Retry, or leave the remaining API tokens in PVE.',
+  disconnectLeave: 'Leave the API tokens in PVE, for example because the cluster does not respond',
   disconnectGo: 'Disconnect {{name}}',
   disconnectAsk: 'Disconnect {{name}}?',
   keep: 'Cancel',
