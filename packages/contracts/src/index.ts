@@ -33,10 +33,10 @@ export { propertiesOf, textPropertiesOf } from './properties.ts'
 export type { RuleTraits } from './rule-trait-types.ts'
 export { ruleTraitsOf } from './rule-traits.ts'
 export {
-  consultedRunbooks,
+  keptRunbooks,
   runbookIds,
   traitsOf,
-  type ConsultedRunbookId,
+  type KeptRunbookId,
   type RunbookTraits,
 } from './runbook-traits.ts'
 export { isOwnHolder } from './own-accounts.ts'

@@ -34,10 +34,10 @@ export type RunbookTraits = {
   editsCorosync?: true
   /** It ends with an API token's secret, which only its actor can fetch, and only for an hour. */
   makesToken?: true
-  /** It removes the permission with the input's `id`. As a clean-up, it ends a share. */
+  /** It removes the permission with the input's `id`. As a clean-up, it ends a share. Implies `keepsRuns`. */
   endsAccess?: true
   /** Steward looks its finished runs up, so the limit on the history does not remove them. */
-  isConsulted?: true
+  keepsRuns?: true
 }
 
 /** Kept apart from the runbooks, which the first page does not load. A runbook without a row does not compile. */
@@ -63,12 +63,12 @@ const traits = {
   'backup-protect': { section: 'backups' },
   'backup-protect-former': { section: 'backups' },
   'backup-prune': { section: 'backups' },
-  'backup-restore': { section: 'backups', isConsulted: true },
+  'backup-restore': { section: 'backups', keepsRuns: true },
   'backup-tmpdir': { section: 'backups' },
   'certificate-renew': { section: 'nodes' },
   'cluster-create': { section: 'cluster', isWide: true },
   'cluster-expected': { section: 'cluster', isWide: true },
-  'cluster-join': { section: 'cluster', isConsulted: true, isWide: true, editsCorosync: true },
+  'cluster-join': { section: 'cluster', keepsRuns: true, isWide: true, editsCorosync: true },
   'cluster-shutdown': { section: 'cluster', tab: 'power', isWide: true },
   'cluster-update': { section: 'updates', isWide: true },
   'cluster-wake': { section: 'cluster' },
@@ -153,7 +153,7 @@ const traits = {
   'guest-repair-network': { section: 'guests' },
   'guest-repair-start': { section: 'guests' },
   'guest-rescue': { section: 'guests' },
-  'guest-restore': { section: 'guests', guestData: 'reverted', isConsulted: true },
+  'guest-restore': { section: 'guests', guestData: 'reverted', keepsRuns: true },
   'guest-restore-elsewhere': { section: 'guests', result: 'recovered-guest' },
   'guest-rollback': { section: 'guests', guestData: 'reverted' },
   'guest-secure-boot-certificates': { section: 'guests' },
@@ -209,7 +209,7 @@ const traits = {
   'node-maintenance': { section: 'nodes' },
   'node-notes': { section: 'nodes' },
   'node-power': { section: 'nodes', isWide: true },
-  'node-rebuild': { section: 'nodes', isConsulted: true },
+  'node-rebuild': { section: 'nodes', keepsRuns: true },
   'node-refill': { section: 'nodes' },
   'node-remove': { section: 'nodes', isWide: true, editsCorosync: true },
   'node-retire': { section: 'nodes', isWide: true },
@@ -230,7 +230,7 @@ const traits = {
   'pool-members': { section: 'cluster' },
   'pool-remove': { section: 'cluster' },
   'prepared-change': { section: 'guests' },
-  'pve-notifications': { section: 'notifications', isConsulted: true },
+  'pve-notifications': { section: 'notifications', keepsRuns: true },
   'qdevice-remove': { section: 'cluster', isWide: true, editsCorosync: true },
   'qdevice-setup': { section: 'cluster', isWide: true, editsCorosync: true },
   'reading-access': { section: 'cluster' },
@@ -242,7 +242,7 @@ const traits = {
   'role-create': { section: 'cluster', tab: 'users' },
   'role-edit': { section: 'cluster', tab: 'users' },
   'role-remove': { section: 'cluster', tab: 'users' },
-  'save-point': { section: 'guests', result: 'each-guest', isConsulted: true },
+  'save-point': { section: 'guests', result: 'each-guest', keepsRuns: true },
   'save-point-remove': { section: 'guests', result: 'each-guest' },
   'save-point-return': { section: 'guests', result: 'each-guest' },
   'settings-put-back': { section: 'cluster', result: 'former-values' },
@@ -278,10 +278,12 @@ const traitsById = new Map<string, RunbookTraits>(Object.entries(traits))
 /** An address may name a runbook that does not exist. */
 export const traitsOf = (runbook: string): RunbookTraits => traitsById.get(runbook) ?? { section: 'guests' }
 
-export type ConsultedRunbookId = {
-  [Id in RunbookId]: (typeof traits)[Id] extends { isConsulted: true } ? Id : never
+export type KeptRunbookId = {
+  [Id in RunbookId]: (typeof traits)[Id] extends { keepsRuns: true } | { endsAccess: true } ? Id : never
 }[RunbookId]
 
 export const runbookIds: readonly RunbookId[] = Object.keys(traits).filter((id): id is RunbookId => id in traits)
 
-export const consultedRunbooks: readonly string[] = runbookIds.filter((id) => traitsOf(id).isConsulted)
+export const keptRunbooks: readonly KeptRunbookId[] = runbookIds.filter(
+  (id): id is KeptRunbookId => (traitsOf(id).keepsRuns ?? traitsOf(id).endsAccess) === true,
+)

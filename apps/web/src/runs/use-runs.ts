@@ -20,9 +20,16 @@ export function useRuns() {
 /** Like `useRuns`, which has only those child runs that wait for a user, but with all recent ones. */
 export function useRunsWithChildren(): ReturnType<typeof useRuns> {
   const runs = useRuns()
-  const { data = none, isPending } = useQuery(apiQuery('listChildRuns', { params: { cluster: useClusterId() } }))
-  const rows = [...new Map([...data, ...runs.rows].map((run) => [run.id, run])).values()]
-  return { ...runs, rows, isLoading: runs.isLoading || isPending }
+  const children = useQuery(apiQuery('listChildRuns', { params: { cluster: useClusterId() } }))
+  return {
+    rows: [...new Map([...(children.data ?? none), ...runs.rows].map((run) => [run.id, run])).values()],
+    isLoading: runs.isLoading || children.isPending,
+    error: runs.error ?? (children.data === undefined && children.error ? toApiError(children.error) : null),
+    again() {
+      runs.again()
+      void children.refetch()
+    },
+  }
 }
 
 /** Whether a run waits for this user: their own, or one that they can take over. */

@@ -37,18 +37,21 @@ type Options = {
   /** The page's route. All its parameters are `home`. */
   path: string
   state?: Partial<SessionState>
+  /** The bodies of replies, by path and query. */
+  replies?: Readonly<Record<string, unknown>>
 }
 
-/** Renders a page in the browser's language, without the shell. Only the request for the session is answered. */
+/** Renders a page in the browser's language, without the shell. A request without a reply stays open. */
 export async function renderPage(
   component: () => ReactNode,
-  { path, state }: Options,
+  { path, state, replies }: Options,
 ): Promise<{ router: AnyRouter; requests: string[] }> {
   const session = { ...signedOut, ...state }
   const requests: string[] = []
   vi.stubGlobal('fetch', async (url: string) => {
     requests.push(url)
-    return url === '/api/session' ? Response.json(session) : new Promise(() => {})
+    const reply = url === '/api/session' ? session : replies?.[url]
+    return reply === undefined ? new Promise(() => {}) : Response.json(reply)
   })
   onTestFinished(() => {
     cleanup()

@@ -1,4 +1,4 @@
-import type { ConsultedRunbookId } from '@steward/contracts'
+import type { KeptRunbookId } from '@steward/contracts'
 import { findRunbook, unrestoredGuestsOf, type RunRecord } from '@steward/runbooks'
 import { z } from 'zod'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
@@ -26,7 +26,7 @@ type Deps = {
 type Removed = { cluster: string; at: number; guest: InternalRuleInput['removedGuests']['value'][number] }
 
 /** Changes that remove a guest and restore it, and the one with which a user restores it. */
-const removing: readonly ConsultedRunbookId[] = ['cluster-join', 'guest-restore']
+const removing: readonly KeptRunbookId[] = ['cluster-join', 'guest-restore']
 const restoring = 'backup-restore'
 const isRemoving = (runbook: string): boolean => removing.some((id) => id === runbook)
 const Restored = z.object({ archive: z.string() })

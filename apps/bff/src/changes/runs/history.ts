@@ -1,9 +1,9 @@
 import { setImmediate } from 'node:timers/promises'
 import type { HistoryLimitDays } from '@steward/contracts'
 import { findRunbook } from '@steward/runbooks'
-import type { RunHistory, Summarized } from '../../data/store/tables/run-history.ts'
+import type { RunHistory } from '../../data/store/tables/run-history.ts'
 import type { JsonSetting } from '../../data/store/tables/settings.ts'
-import { descriptionOf, type StoredRun } from '../../data/store/tables/stored-run.ts'
+import { descriptionOf } from '../../data/store/tables/stored-run.ts'
 import { daySec } from '../../runtime/clock.ts'
 import type { Log } from '../../runtime/log.ts'
 import { summaryOf } from './rows.ts'
@@ -28,13 +28,14 @@ async function inParts(work: () => Promise<number>): Promise<void> {
 
 export function createHistoryKeeper({ log, history, keptDays }: Deps): HistoryKeeper {
   const failed: number[] = []
-  function summarizeRun(run: StoredRun, children: readonly StoredRun[]): Summarized | null {
-    const { id, runbook, input, facts } = run.record
+  const summarizeRun: Parameters<RunHistory['summarize']>[2] = (id, read) => {
     try {
+      const { run, children } = read()
+      const { runbook, input, facts } = run.record
       const description = { ...descriptionOf(run) }
       const cleanUp = findRunbook(runbook)?.cleanUp?.(input, facts, run.record)
       const summary = summaryOf({ ...run, description }, children)
-      return { summary, description, cleanUpAt: cleanUp ? Math.ceil(cleanUp.at) : null }
+      return { record: run.record, summary, description, cleanUpAt: cleanUp ? Math.ceil(cleanUp.at) : null }
     } catch (error) {
       // One run must not hold up the others. It is tried again after a restart.
       log.error({ err: error, run: id }, 'a finished run could not be summarised')

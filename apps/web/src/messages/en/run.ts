@@ -7,6 +7,7 @@ export const run = {
   title: 'Changes',
   lead: 'Everything changed through Steward',
   none: 'No changes yet',
+  noneRecent: 'No recent changes',
   noneWhy: 'Changes made on the pages of guests and nodes are listed here',
   needsYou: 'Needs action',
   underWay: 'Running',

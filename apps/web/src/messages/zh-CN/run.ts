@@ -8,6 +8,7 @@ export const run = translationOf<typeof english>()({
   title: '操作记录',
   lead: '通过 Steward 执行的所有操作',
   none: '暂无操作记录',
+  noneRecent: '近期没有操作',
   noneWhy: '在客户机和节点页面上执行的操作会列在这里',
   needsYou: '待处理',
   underWay: '执行中',

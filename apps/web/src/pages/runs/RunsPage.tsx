@@ -20,18 +20,26 @@ export function RunsPage() {
 
 function Runs() {
   const t = useT()
-  const { rows, isLoading, error, again } = useRunsWithChildren()
+  const { rows: newest, isLoading, error, again } = useRunsWithChildren()
+  const { rows, ...older } = useOlderRuns(newest)
   return (
     <>
       <ActivityHead tab="changes" lead={t('run:lead')} aside={<FreezeControl />} />
       <ClusterFrame source={{ isLoading, error, again }} rows={6}>
         {rows.length === 0 ? (
           <>
-            <EmptyState title={t('run:none')}>{t('run:noneWhy')}</EmptyState>
+            {older.mayHaveOlder && !older.isComplete ? (
+              <>
+                <EmptyState title={t('run:noneRecent')} />
+                <OlderRuns {...older} />
+              </>
+            ) : (
+              <EmptyState title={t('run:none')}>{t('run:noneWhy')}</EmptyState>
+            )}
             <SavePoints />
           </>
         ) : (
-          <WorkList rows={rows} />
+          <WorkList rows={rows} older={<OlderRuns {...older} />} />
         )}
       </ClusterFrame>
     </>
@@ -40,10 +48,22 @@ function Runs() {
 
 const maxShown = 50
 
-function WorkList({ rows: newest }: { rows: readonly RunRow[] }) {
+function OlderRuns({ isComplete, mayHaveOlder, busy, error, load }: Omit<ReturnType<typeof useOlderRuns>, 'rows'>) {
   const t = useT()
-  const { rows, ...older } = useOlderRuns(newest)
-  const mayHaveOlder = rows.filter(({ parent, endedAt }) => parent === null && endedAt !== null).length > maxShown
+  if (isComplete) return <p className="text-sm text-ink-2">{t('run:noOlder')}</p>
+  if (!mayHaveOlder) return null
+  return (
+    <div className="flex flex-wrap items-center gap-2 pt-3">
+      <Button busy={busy} onClick={() => load()}>
+        {t('run:older')}
+      </Button>
+      <FormError error={error} />
+    </div>
+  )
+}
+
+function WorkList({ rows, older }: { rows: readonly RunRow[]; older: ReactNode }) {
+  const t = useT()
   const matches = useActivityFilter()
   const children = Map.groupBy(rows, ({ parent }) => parent)
   const textsOf = ({ id, title, user, subject }: RunRow) => [
@@ -61,18 +81,7 @@ function WorkList({ rows: newest }: { rows: readonly RunRow[] }) {
       <SavePoints />
       {piles.waiting.length > 0 && <Pile label={t('run:waiting')} small={t('run:waitingSmall')} runs={piles.waiting} />}
       <Pile label={t('run:finished')} runs={piles.finished} byDay>
-        {older.isComplete ? (
-          <p className="text-sm text-ink-2">{t('run:noOlder')}</p>
-        ) : (
-          mayHaveOlder && (
-            <div className="flex flex-wrap items-center gap-2 pt-3">
-              <Button busy={older.busy} onClick={() => older.load()}>
-                {t('run:older')}
-              </Button>
-              <FormError error={older.error} />
-            </div>
-          )
-        )}
+        {older}
       </Pile>
     </>
   )

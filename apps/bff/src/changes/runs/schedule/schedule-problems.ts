@@ -1,4 +1,4 @@
-import { traitsOf, runbookIds } from '@steward/contracts'
+import { keptRunbooks, traitsOf } from '@steward/contracts'
 import { hasRunEnded, type RunRecord } from '@steward/runbooks'
 import { writeInEachLanguage } from '../../../health/problems/catalogues.ts'
 import { unixSeconds, type Clock } from '../../../runtime/clock.ts'
@@ -20,7 +20,7 @@ export type ScheduleProblems = {
 /** A failure is reported for a day, but that of a share's end for as long as the permission exists. */
 const reportedSec = 86_400
 
-const endingAccess = runbookIds.filter((id) => traitsOf(id).endsAccess)
+const endingAccess = keptRunbooks.filter((id) => traitsOf(id).endsAccess)
 const waitsForUser = new Set<RunRecord['pausedFor']>(['person', 'confirmation', 'sign-in', 'root-sign-in'])
 const failures = new Set<RunRecord['state']>(['failed', 'partly'])
 

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { RunRecord } from '@steward/runbooks'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import { createHistoryKeeper } from '../../../changes/runs/history.ts'
 import { openDatabase, sqliteConnectionOf, type Database } from '../database.ts'
 import { newRun } from '../testing/new-run.ts'
 import { runHistory, runsPerPage, type ListedRun, type RunHistory } from './run-history.ts'
@@ -33,9 +34,10 @@ async function add(more: Partial<RunRecord> = done): Promise<RunRecord> {
 
 const idsOf = (runs: readonly ListedRun[]) => runs.map((run) => ('row' in run ? run.scope.id : run.record.id))
 const summarize = (release: string, cleanUpAt: number | null = null) =>
-  history.summarize(1000, [], ({ record }, children) => {
+  history.summarize(1000, [], (_id, read) => {
+    const { run: { record }, children } = read()
     const row = { children: children.map((child) => child.record.state) }
-    return { summary: { scope: { id: record.id }, row }, description: { release }, cleanUpAt } as never
+    return { record, summary: { scope: { id: record.id }, row }, description: { release }, cleanUpAt } as never
   })
 const descriptionOf = async ({ id }: RunRecord) => (await store.find('cluster', id))?.description
 
@@ -85,18 +87,33 @@ test('a run awaits its clean-up until that has started or is too late', async ()
   expect(await awaiting(49)).toEqual([])
 })
 
-test('a limit removes a run with its child runs and logs, unless any of them is newer, unfinished or consulted', async () => {
+test('a limit removes a run with its child runs and logs, unless any of them is newer, unfinished or looked up', async () => {
   const old = await add()
   const oldChild = await add({ ...done, parent: old.id })
   await store.note(oldChild.id, 1, 'lena@pve', { step: null, kind: 'state', text: 'succeeded' })
   const parents = []
-  for (const more of [{ state: 'needs-attention' }, { endedAt: 200 }, { runbook: 'guest-restore' }] as const) {
+  for (const more of [{ state: 'needs-attention' }, { endedAt: 200 }, { runbook: 'guest-restore' }, { runbook: 'permission-remove' }] as const) {
     parents.unshift((await add()).id)
     await add({ ...done, ...more, parent: parents[0] ?? null })
   }
   expect(await history.removeOlderThan(100, 25)).toBe(1)
   expect(idsOf(await history.list('cluster', Number.MAX_SAFE_INTEGER))).toEqual(parents)
   expect([await store.find('cluster', oldChild.id), await store.log(oldChild.id)]).toEqual([null, []])
+})
+
+test('a limit keeps a run whose clean-up is still to come', async () => {
+  await add()
+  await summarize('first', 150)
+  expect([await history.removeOlderThan(100, 25), await history.removeOlderThan(200, 25)]).toEqual([0, 1])
+})
+
+test('a run that cannot be read does not hold up the summaries of the others', async () => {
+  const [healthy, damaged] = [await add(), await add()]
+  await database.updateTable('runs').set({ plan: '{' }).where('id', '=', damaged.id).execute()
+  const error = vi.fn()
+  await createHistoryKeeper({ log: { error }, history } as never).summarize()
+  expect(error).toHaveBeenCalledExactlyOnceWith(expect.objectContaining({ run: damaged.id }), expect.any(String))
+  expect(await descriptionOf(healthy)).toBeDefined()
 })
 
 test('no query reads all runs of a cluster, or all that ever held an object', async () => {
@@ -110,12 +127,11 @@ test('no query reads all runs of a cluster, or all that ever held an object', as
     moment: () => store.moment(),
     touchedBy: () => store.touchedBy('cluster', locks, since),
     save: () => store.save({ ...run, ...done }),
-    fromSchedules: () => store.fromSchedules(1, ['guest-power']),
+    fromSchedules: () => store.fromSchedules(1, ['permission-remove']),
     hasSucceededAfter: () => store.hasSucceededAfter({ record: run, plan }, { sameInput: true }),
     isFollowedBy: () => store.isFollowedBy(run, run),
     ofRunbooks: () => store.ofRunbooks(['save-point']),
     recent: () => store.recent('cluster'),
-    newestOf: () => store.newestOf('guest-power'),
     note: () => store.note(1, 1, 'lena@pve', { step: null, kind: 'state', text: '' }),
     find: () => store.find('cluster', 1),
     childrenOf: () => store.childrenOf(1),

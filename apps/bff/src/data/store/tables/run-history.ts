@@ -1,5 +1,5 @@
-import { consultedRunbooks, type RunbookId } from '@steward/contracts'
-import type { RunDescription } from '@steward/runbooks'
+import { keptRunbooks, type RunbookId } from '@steward/contracts'
+import type { RunDescription, RunRecord } from '@steward/runbooks'
 import { sql } from 'kysely'
 import type { Database } from '../database.ts'
 import { parseSealedJson, toSealedJson } from '../sealed-json.ts'
@@ -10,7 +10,7 @@ import type { RunSummary, StoredRun } from './stored-run.ts'
 /** A finished run is listed by its summary. Others, and one that has only just ended, are read whole. */
 export type ListedRun = RunSummary | StoredRun
 
-export type Summarized = { summary: RunSummary; description: RunDescription; cleanUpAt: number | null }
+export type Summarized = { record: RunRecord; summary: RunSummary; description: RunDescription; cleanUpAt: number | null }
 
 /** Lists runs, and keeps the finished ones cheap to read. Triggers mark a summary as due whenever its run is saved. */
 export type RunHistory = {
@@ -24,7 +24,7 @@ export type RunHistory = {
   summarize(
     limit: number,
     skipped: readonly number[],
-    summarizeRun: (run: StoredRun, children: readonly StoredRun[]) => Summarized | null,
+    summarizeRun: (id: number, read: () => { run: StoredRun; children: StoredRun[] }) => Summarized | null,
   ): Promise<number>
   /** Finished runs of these runbooks whose clean-up has not started, and may be due after this time. */
   awaitingCleanUp(runbooks: readonly RunbookId[], after: number): Promise<{ id: number; cluster: string }[]>
@@ -91,18 +91,17 @@ export function runHistory(database: Database): RunHistory {
       return database.transaction().execute(async (transaction) => {
         const rows = await selectRuns(transaction).where('id', 'in', due).execute()
         for (const row of rows) {
-          const run = parseRun(database, row)
-          const children = await selectRuns(transaction).where('parent', '=', row.id).orderBy('id').execute()
-          const made = summarizeRun(
-            run,
-            children.map((child) => parseRun(database, child)),
-          )
+          const childRows = await selectRuns(transaction).where('parent', '=', row.id).orderBy('id').execute()
+          const made = summarizeRun(row.id, () => ({
+            run: parseRun(database, row),
+            children: childRows.map((child) => parseRun(database, child)),
+          }))
           if (!made) continue
           await transaction
             .updateTable('run_summaries')
             .set({
-              summary: toSealedJson(database, made.summary, run.record),
-              description: row.description ?? toSealedJson(database, made.description, run.record),
+              summary: toSealedJson(database, made.summary, made.record),
+              description: row.description ?? toSealedJson(database, made.description, made.record),
               clean_up_at: made.cleanUpAt,
             })
             .where('run', '=', row.id)
@@ -127,7 +126,8 @@ export function runHistory(database: Database): RunHistory {
           select 1 from runs part where (part.id = runs.id or part.parent = runs.id) and (
             part.active > ${lockState.ended}
             or part.record ->> '$.endedAt' >= ${time}
-            or part.runbook in (${sql.join(consultedRunbooks)})))
+            or exists (select 1 from run_summaries where run = part.id and clean_up_at >= ${time})
+            or part.runbook in (${sql.join(keptRunbooks)})))
         limit ${limit}`.execute(database)
       const ids = rows.map(({ id }) => id)
       if (ids.length > 0)

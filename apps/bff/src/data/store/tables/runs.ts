@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto'
 import type {
-  ConsultedRunbookId,
+  KeptRunbookId,
   RunbookId,
   RunLock,
   RunLogEntry,
@@ -56,17 +56,15 @@ export type RunStore = {
   touchedBy(cluster: string, locks: readonly RunLock[], since: RunCheckpoint): Promise<number | null>
   save(record: RunRecord): Promise<void>
   /** Runs from one-time schedules that are unfinished or began after this time, and all failed ones of `lasting`. */
-  fromSchedules(since: number, lasting: readonly RunbookId[]): Promise<StoredRun[]>
+  fromSchedules(since: number, lasting: readonly KeptRunbookId[]): Promise<StoredRun[]>
   /** True if a later run of the same runbook has succeeded on the same subject. */
   hasSucceededAfter(run: StoredRun, options?: { sameInput: true }): Promise<boolean>
   /** True if this request has succeeded in a later run. */
   isFollowedBy(run: RunRecord, request: { runbook: RunbookId; input: unknown }): Promise<boolean>
   /** All stored runs of these runbooks, in all clusters. */
-  ofRunbooks(runbooks: readonly ConsultedRunbookId[]): Promise<RunRecord[]>
+  ofRunbooks(runbooks: readonly KeptRunbookId[]): Promise<RunRecord[]>
   /** The unfinished runs, and the newest that are no child runs. */
   recent(cluster: string): Promise<StoredRun[]>
-  /** The runbook's newest run in each cluster. */
-  newestOf(runbook: RunbookId): Promise<RunRecord[]>
   /** Appends a line to the run's log. */
   note(run: number, at: number, user: string, line: LogLine): Promise<void>
   find(cluster: string, id: number): Promise<StoredRun | null>
@@ -251,14 +249,6 @@ export function runStore(database: Database): RunStore {
       const wanted = [...ids, ...(await unfinishedIds.execute())].map(({ id }) => id)
       const runs = (await select().where('id', 'in', wanted).orderBy('id', 'desc').execute()).map(read)
       return runs.filter(({ record }) => record.cluster === cluster)
-    },
-    async newestOf(runbook) {
-      const newest = database
-        .selectFrom('runs')
-        .select(({ fn }) => fn.max('id').as('id'))
-        .where('runbook', '=', runbook)
-        .groupBy('cluster')
-      return (await select().where('id', 'in', newest).execute()).map((row) => parseRunRecord(database, row))
     },
     async note(run, at, user, { step, kind, text }) {
       // In one statement: the engine and a user may add a line at the same moment.

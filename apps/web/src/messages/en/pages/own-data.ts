@@ -4,7 +4,7 @@ export const ownData = {
   lead: 'One encrypted file with all settings, tokens, history and the audit log',
   history: 'History of changes',
   historyKeep: 'Keep finished changes',
-  historyHint: 'The audit log always stays, and so do save points, restores, joins and rebuilds.',
+  historyHint: 'The audit log always stays, and so do save points, restores, joins, rebuilds and removed permissions.',
   historyAlways: 'Always',
   historyDays_one: 'For {{count}} day',
   historyDays_other: 'For {{count}} days',

@@ -2,25 +2,33 @@ import { historyLimitsDays, type HistoryLimitDays } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { api, apiQuery, invalidate, useSubmit } from '../../../api/index.ts'
-import { FormError } from '../../../cluster/index.ts'
+import { Form, QueryBoundary } from '../../../cluster/index.ts'
 import { useT } from '../../../messages/index.ts'
-import { Button, Notice, Section, SelectField } from '../../../ui/index.ts'
+import { Notice, Section, SelectField } from '../../../ui/index.ts'
 
 export function HistoryLimitSection() {
   const t = useT()
-  const stored = useQuery(apiQuery('readHistoryLimit')).data?.days
+  return (
+    <Section label={t('ownData:history')} heavy>
+      <QueryBoundary query={useQuery(apiQuery('readHistoryLimit'))} rows={2} keepsContent>
+        {({ days }) => <HistoryLimitForm stored={days} />}
+      </QueryBoundary>
+    </Section>
+  )
+}
+
+function HistoryLimitForm({ stored }: { stored: HistoryLimitDays | null }) {
+  const t = useT()
   const [chosen, setChosen] = useState<HistoryLimitDays | null>()
   const days = chosen === undefined ? stored : chosen
-  const save = useSubmit(async (wanted: HistoryLimitDays | null) => {
-    await api.saveHistoryLimit({ body: { days: wanted } })
+  const save = useSubmit(async () => {
+    await api.saveHistoryLimit({ body: { days } })
     await invalidate('readHistoryLimit')
     setChosen(undefined)
   })
-  if (stored === undefined || days === undefined) return null
   const deletes = days !== null && (stored === null || days < stored)
   return (
-    <Section label={t('ownData:history')} heavy>
-      <div className="grid max-w-[68ch] content-start gap-4">
+    <Form submit={save} action={days !== stored && t('ownData:historySave')} variant={deletes ? 'danger' : 'primary'} isCancelFirst={false} width="wide">
         <SelectField
           label={t('ownData:historyKeep')}
           hint={t('ownData:historyHint')}
@@ -37,15 +45,6 @@ export function HistoryLimitSection() {
           ))}
         </SelectField>
         {deletes && <Notice tone="warn">{t('ownData:historyDeletes', { count: days })}</Notice>}
-        {days !== stored && (
-          <div className="flex flex-wrap items-center gap-2">
-            <Button variant={deletes ? 'danger' : 'primary'} busy={save.busy} onClick={() => save.run(days)}>
-              {t('ownData:historySave')}
-            </Button>
-            <FormError error={save.error} />
-          </div>
-        )}
-      </div>
-    </Section>
+    </Form>
   )
 }
