@@ -22,6 +22,7 @@ export function idsOfFolder(folder: string): string[] {
 
 /** Some states, reasons and kinds are spelled like an ID, such as `node-offline`. */
 const otherValue = /(?:^|\.)(?:command|kind|name|reason|scope|state|unknown|verdict)$/
+const idValue = /(?:^|\.)(?:rule|runbook)$/
 
 type Context = {
   filename: string
@@ -34,6 +35,16 @@ function create(context: Context): VisitorObject {
   const constants = new Map<string, ESTree.Node>()
   /** Each place that tests a value, with what it is tested against. */
   const tests = new Map<ESTree.Node, readonly (ESTree.Node | null)[]>()
+
+  /** Each pattern or prefix that an ID is tested with. */
+  const patterns = new Map<ESTree.Node, 'test' | 'startsWith' | 'endsWith'>()
+
+  function idsMatching(node: ESTree.Node | undefined, method: 'test' | 'startsWith' | 'endsWith'): string[] {
+    if (method !== 'test') return stringsIn(node).flatMap((part) => [...featureIds].filter((id) => id[method](part)))
+    const literal = node?.type === 'Identifier' ? constants.get(node.name) : node
+    if (literal?.type !== 'Literal' || !('regex' in literal)) return []
+    return [...featureIds].filter((id) => new RegExp(literal.regex.pattern).test(id))
+  }
 
   /** The strings that an expression stands for, through the file's constants. */
   function stringsIn(node: ESTree.Node | null | undefined, seen: readonly string[] = []): string[] {
@@ -81,12 +92,17 @@ function create(context: Context): VisitorObject {
     CallExpression({ callee, arguments: [argument] }) {
       if (callee.type !== 'MemberExpression' || !argument) return
       const method = textOf(callee.property)
+      if (method === 'test' && idValue.test(textOf(argument))) patterns.set(callee.object, method)
+      if ((method === 'startsWith' || method === 'endsWith') && idValue.test(textOf(callee.object)))
+        patterns.set(argument, method)
       const compares = ['some', 'every', 'find'].includes(method) && /[=!]==/.test(textOf(argument))
       if (method === 'includes' || method === 'indexOf' || compares) tests.set(callee.object, [callee.object])
     },
     'Program:exit'() {
-      for (const [node, values] of tests) {
-        const ids = values.flatMap((value) => stringsIn(value))
+      for (const [node, ids] of [
+        ...tests.entries().map(([place, values]) => [place, values.flatMap((value) => stringsIn(value))] as const),
+        ...patterns.entries().map(([place, method]) => [place, idsMatching(place, method)] as const),
+      ]) {
         // A list that also has other words is a list of something else.
         if (ids.length === 0 || !ids.every((id) => featureIds.has(id))) continue
         // A rule's file is named by its ID.

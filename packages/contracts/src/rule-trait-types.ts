@@ -20,6 +20,10 @@ export type RuleTraits = {
   stopsHa?: true
   /** While it lasts, guests are being shut down. */
   stopsGuests?: true
+  /** It is a fault in a node's package repositories. */
+  isAboutRepositories?: true
+  /** It can make guests slow: those on any local storage of its node, or on the ZFS pool in its `pool`. */
+  slows?: 'local-disks' | 'pool'
   /** If its cause is not known, a backup from before is offered. */
   backupMayHelp?: true
 }

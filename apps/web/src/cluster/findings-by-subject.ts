@@ -1,4 +1,4 @@
-import type { FindingRow, GuestRow, MeterKind, MeterLimits, NodeRow, StorageRow } from '@steward/contracts'
+import { ruleTraitsOf, type FindingRow, type GuestRow, type MeterKind, type MeterLimits, type NodeRow, type StorageRow } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { apiQuery, useTimeDerivedValue } from '../api/index.ts'
 import { useClusterId } from './cluster-context.ts'
@@ -77,4 +77,4 @@ export const isRepositoryProblem = ({
   severity,
   state,
 }: Pick<FindingRow, 'rule' | 'severity' | 'state'>): boolean =>
-  rule.startsWith('repository-') && severity !== 'notice' && state !== 'resolved'
+  ruleTraitsOf(rule).isAboutRepositories === true && severity !== 'notice' && state !== 'resolved'

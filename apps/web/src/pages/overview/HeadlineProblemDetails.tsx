@@ -1,4 +1,4 @@
-import type { FindingRow } from '@steward/contracts'
+import { ruleTraitsOf, type FindingRow } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
 import {
   badgeKindBySeverity,
@@ -120,7 +120,7 @@ function Effects({ row, clusterData }: { row: FindingRow; clusterData: ClusterDa
   return (
     <OverviewColumn
       // A missing node is the cause of a lost quorum, not its effect.
-      label={t(row.rule.startsWith('quorum-') ? 'findings:related' : 'findings:effects')}
+      label={t(ruleTraitsOf(row.rule).repeats === 'quorum' ? 'findings:related' : 'findings:effects')}
       action={
         more > 0 && (
           <Link {...paths.finding(cluster, row.id)} className="tap link-action">

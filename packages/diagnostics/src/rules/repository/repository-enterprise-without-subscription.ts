@@ -17,6 +17,7 @@ export const repositoryEnterpriseWithoutSubscription = defineRule({
     warns: ['installs-packages'],
     optOut: { from: 'all', reason: 'only the installation of packages uses their sources' },
   },
+  traits: { isAboutRepositories: true },
   needs: ['nodes', 'nodeRepositories', 'nodeSubscription'],
   fix: 'set-repositories',
   repairs: [useFreeRepositories],

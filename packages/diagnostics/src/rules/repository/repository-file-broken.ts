@@ -12,6 +12,7 @@ export const repositoryFileBroken = defineRule({
     warns: ['installs-packages'],
     optOut: { from: 'all', reason: 'only the installation of packages uses their sources' },
   },
+  traits: { isAboutRepositories: true },
   needs: ['nodes', 'nodeRepositories'],
   fix: 'set-repositories',
   repairs: { manual: 'PVE has no call that edits a repository file' },

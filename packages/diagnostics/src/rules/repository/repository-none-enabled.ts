@@ -14,6 +14,7 @@ export const repositoryNoneEnabled = defineRule({
     warns: ['installs-packages'],
     optOut: { from: 'all', reason: 'only the installation of packages uses their sources' },
   },
+  traits: { isAboutRepositories: true },
   needs: ['nodes', 'nodeRepositories'],
   fix: 'set-repositories',
   repairs: [useFreeRepositories],

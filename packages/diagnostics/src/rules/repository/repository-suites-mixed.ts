@@ -16,6 +16,7 @@ export const repositorySuitesMixed = defineRule({
     blocks: ['installs-packages'],
     optOut: { from: 'dependents', reason: 'guests and storages do not use the package sources' },
   },
+  traits: { isAboutRepositories: true },
   needs: ['nodes', 'nodeRepositories'],
   fix: 'set-repositories',
   repairs: { manual: 'PVE has no call that edits a repository file' },

@@ -11,6 +11,7 @@ export const repositoryTestEnabled = defineRule({
   severity: 'notice',
   causedBy: [],
   effects: { optOut: { from: 'dependents', reason: 'guests and storages do not use the package sources' } },
+  traits: { isAboutRepositories: true },
   needs: ['nodes', 'nodeRepositories'],
   fix: 'set-repositories',
   repairs: [showRepositories],

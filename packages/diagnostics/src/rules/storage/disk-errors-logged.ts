@@ -8,6 +8,7 @@ export const diskErrorsLogged = defineRule({
   id: 'disk-errors-logged',
   area: 'storage',
   causedBy: [],
+  traits: { slows: 'local-disks' },
   needs: ['nodeJournals'],
   repairs: [showDisks],
   check: ({ nodeJournals }) =>

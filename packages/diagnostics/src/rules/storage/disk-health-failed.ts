@@ -8,7 +8,7 @@ export const diskHealthFailed = defineRule({
   id: 'disk-health-failed',
   area: 'storage',
   severity: 'critical',
-  traits: { logUnit: 'smartmontools' },
+  traits: { slows: 'local-disks', logUnit: 'smartmontools' },
   causedBy: [],
   effects: { warns: ['stops-node'] },
   needs: ['nodes', 'nodeDisks'],

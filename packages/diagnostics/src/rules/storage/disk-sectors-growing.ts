@@ -11,6 +11,7 @@ export const diskSectorsGrowing = defineRule({
   severity: 'warning',
   causedBy: [],
   effects: { optOut: { from: 'dependents', reason: 'the disk still works, and moving data off it is the repair' } },
+  traits: { slows: 'local-disks' },
   needs: ['nodes', 'nodeDisks', 'observed'],
   lasting: true,
   fix: 'replace-disk',

@@ -12,7 +12,7 @@ export const zfsPoolDegraded = defineRule({
   id: 'zfs-pool-degraded',
   area: 'storage',
   severity: 'critical',
-  traits: { logUnit: 'zfs-zed' },
+  traits: { slows: 'pool', logUnit: 'zfs-zed' },
   causedBy: [],
   effects: { warns: ['stops-node'] },
   needs: ['nodes', 'nodeZfs'],

@@ -15,6 +15,7 @@ export const zfsPoolFilling = defineRule({
   severity: 'warning',
   causedBy: [],
   effects: { warns: ['takes-space'], scope: 'storage' },
+  traits: { slows: 'pool' },
   needs: ['nodes', 'nodeZfs'],
   wants: ['storages'],
   settings: {

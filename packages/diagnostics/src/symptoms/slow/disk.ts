@@ -1,5 +1,5 @@
 import { limitDisk, moveDisk, openConsole, showDisks } from '@steward/causes/repairs'
-import type { LocalizedText } from '@steward/contracts'
+import { ruleTraitsOf, type LocalizedText } from '@steward/contracts'
 import { isDataDisk, isZfsStorage, parseDisks, type Disk, type StorageConfig } from '@steward/pve-format'
 import type { Topology, TopologyGuest } from '@steward/verdicts/dependencies'
 import { busyBytesPerSec, hasUncountedDisks } from '../../helpers/disk-load.ts'
@@ -19,7 +19,6 @@ import { findCopyingTask } from './tasks.ts'
 
 /** Slow for a hard disk or a share, and so for anything. With pressure as a second sign, an SSD's limit applies. */
 const [slowMs, slowSsdMs] = [100, 20]
-const diskProblem = /^(disk-(errors-logged|health-failed|sectors-growing)|zfs-pool-(degraded|filling))$/
 
 const disksOf = ({ config }: TopologyGuest): Disk[] => parseDisks(config ?? {}).filter(isDataDisk)
 export const storagesOf = (guest: TopologyGuest, { storages }: Topology): StorageConfig[] =>
@@ -85,11 +84,10 @@ function storageCause(
   const repairs = repairsFor(guest, [showDisks])
   const pool = scanningPools?.find((name) => pools.includes(name))
   if (pool) return cause('pool-scanning', 'likely', { pool, waiting }, { repairs })
-  const problem = problems?.find(
-    ({ rule, params }) =>
-      diskProblem.test(rule) &&
-      (rule.startsWith('zfs') ? pools.includes(String(params['pool'])) : storages.some(({ server }) => !server)),
-  )
+  const problem = problems?.find(({ rule, params }) => {
+    const { slows } = ruleTraitsOf(rule)
+    return slows === 'pool' ? pools.includes(String(params['pool'])) : slows && storages.some(({ server }) => !server)
+  })
   return problem
     ? cause('storage-unhealthy', 'likely', { node: guest.node, waiting }, { evidence: [problem.rule], repairs })
     : null

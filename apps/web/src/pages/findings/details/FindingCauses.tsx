@@ -1,10 +1,8 @@
-import type { FindingRow } from '@steward/contracts'
+import { ruleTraitsOf, type FindingRow } from '@steward/contracts'
 import { SavePointsOnStorage } from '../../../runs/index.ts'
 import { PrecedingChanges } from '../../../versions/index.ts'
 import { settingsSubjectOf } from '../settings-subject.ts'
 import { unreachableNodeOf, useNetworkChange } from '../network-change/use-network-change.ts'
-
-const lacksSpace = /^storage-(filling|full-soon)$/
 
 /** Changes of settings shortly before the problem, and save points that take space on its storage. */
 export function FindingCauses({ row }: { row: FindingRow }) {
@@ -15,7 +13,7 @@ export function FindingCauses({ row }: { row: FindingRow }) {
   return (
     <>
       {about !== null && !applied && <PrecedingChanges about={about} rule={row.rule} since={row.since} />}
-      {lacksSpace.test(row.rule) && typeof storage === 'string' && <SavePointsOnStorage storage={storage} />}
+      {ruleTraitsOf(row.rule).metric === 'storage' && typeof storage === 'string' && <SavePointsOnStorage storage={storage} />}
     </>
   )
 }
