@@ -7,7 +7,7 @@ import { resourceSources } from '@steward/runbooks'
 import { migrations } from '../apps/bff/src/data/store/migrations/migrations.ts'
 import { causesPage } from './generate/causes-page.ts'
 import { documentedRoutesModule, publicEndpointNames } from './generate/documented-routes.ts'
-import { publicInterface, readSnapshot, snapshotFile } from './generate/public-interface.ts'
+import { nextSnapshot, snapshotFile } from './generate/public-interface.ts'
 import { resourceCatalog } from './generate/resource-catalog.ts'
 import { inlineCode, generatedPage, markdownTable } from './generate/markdown.ts'
 import { pveWrites } from './generate/pve-writes.ts'
@@ -127,8 +127,7 @@ put(join(root, 'packages/contracts/src/generated/resources.ts'), resourceCatalog
 put(join(root, 'packages/contracts/src/generated/text-places.ts'), textPlaces())
 put(join(root, 'packages/runbooks/src/generated/pve-writes.ts'), pveWrites())
 put(join(root, 'packages/contracts/src/generated/documented-endpoints.ts'), documentedRoutesModule())
-// Lines are only added here. A test fails for one that no longer holds.
-put(snapshotFile, `${[...new Set([...readSnapshot(), ...publicInterface()])].toSorted().join('\n')}\n`)
+put(snapshotFile, `${nextSnapshot().join('\n')}\n`)
 
 // npm drops the lockfile from a package that it installs from a git URL, so `build-once.mjs` needs this copy.
 put(join(root, 'tools/generated/pnpm-lock.yaml'), readFileSync(join(root, 'pnpm-lock.yaml'), 'utf8'))

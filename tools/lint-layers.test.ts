@@ -12,7 +12,9 @@ test.each([
   ['power/routes.ts', 'http/routes/auth.ts', null],
   ['power/ups/service.ts', 'power/routes.ts', 'power is below routes, and may not import from it.'],
   ['http/openapi.ts', 'services.ts', 'http is below services.ts, and may not import from it.'],
-  ['billing/invoice.ts', 'runtime/log.ts', 'Add billing to the layers in tools/lint-layers.ts.'],
+  ['invoices/invoice.ts', 'changes/runs/service.ts', null],
+  ['changes/runs/service.ts', 'invoices/invoice.ts', 'changes is below invoices, and may not import from it.'],
+  ['billing/invoice.ts', 'runtime/log.ts', 'Give billing a feature.json, or add it to the layers in tools/lint-layers.ts.'],
 ])('an import in %s of %s gives %s', (importer, imported, violation) => {
-  expect(layerViolation(`apps/bff/src/${importer}`, `apps/bff/src/${imported}`)).toBe(violation)
+  expect(layerViolation(`apps/bff/src/${importer}`, `apps/bff/src/${imported}`, (folder) => folder.endsWith('/invoices'))).toBe(violation)
 })

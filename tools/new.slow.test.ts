@@ -25,7 +25,6 @@ beforeEach(() => {
     'apps/bff/src',
     'apps/web/src',
     'e2e/routes.ts',
-    'tools/lint-layers.ts',
   ])
     cpSync(join(root, folder), join(copy, folder), { recursive: true })
 })
@@ -33,11 +32,13 @@ afterEach(() => rmSync(copy, { recursive: true, force: true }))
 const editedIn = (files: readonly string[]) => files.filter((file) => existsSync(join(root, file))).toSorted()
 const textOf = (file: string) => readFileSync(join(copy, file), 'utf8')
 
-test('a rule is four files: itself, its test, and its strings in both languages', () => {
+test('a rule only edits lists of registrations', () => {
   const changes = createSourceEditor(copy)
   newRule(changes, ['guest-tried-here', 'guest'])
-  expect(changes.save()).toHaveLength(4)
-  expect(textOf('packages/diagnostics/src/messages/zh-CN/guest.ts')).toContain("'guest-tried-here.says'")
+  expect(editedIn(changes.save())).toEqual(
+    ['en/help', 'en/rules', 'zh-CN/help', 'zh-CN/rules'].map((list) => `packages/diagnostics/src/messages/${list}.ts`),
+  )
+  expect(textOf('packages/diagnostics/src/messages/zh-CN/guest-tried-here.ts')).toContain("'guest-tried-here.says'")
   expect(() => newRule(createSourceEditor(copy), ['guest-tried-here', 'guest'])).toThrow('already exists')
   expect(() => newRule(createSourceEditor(copy), ['Wrong'])).toThrow('A rule is named')
 })
@@ -60,7 +61,6 @@ test('a runbook with a form only edits lists of registrations', () => {
     'packages/runbooks/src/catalogue.ts',
     'packages/runbooks/src/messages/en.ts',
     'packages/runbooks/src/messages/zh-CN.ts',
-    'tools/lint-layers.ts',
   ])
   expect(textOf('packages/contracts/src/runbook-traits.ts')).toContain("'guest-tried-here': { section: 'guests' }")
   expect(textOf('packages/runbooks/src/catalogue.ts')).toContain(
@@ -114,9 +114,9 @@ test('new files import only what exists', () => {
   const changes = createSourceEditor(copy)
   newRule(changes, ['guest-tried-here', 'guest'])
   newRunbook(changes, ['guest-tried-here'])
-  newPage(changes, ['tried-here'])
+  newPage(changes, ['tried-here', 'guest-tried-here'])
   const created = changes.save().filter((file) => !existsSync(join(root, file)))
-  expect(created).toHaveLength(9)
+  expect(created).toHaveLength(14)
   for (const file of created)
     for (const [, names = '', path = ''] of textOf(file).matchAll(/^import [^{]*\{(.*)\} from '(\..*)'/gm)) {
       const exported = textOf(join(dirname(file), path)).match(/^export (?:(?:type )?\{[^}]*|[\w ]+)/gm)

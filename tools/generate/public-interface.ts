@@ -1,5 +1,6 @@
+import { spawnSync } from 'node:child_process'
 import { globSync, readFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { join, relative } from 'node:path'
 import type { JsonSchema } from '@steward/contracts/openapi'
 import { describeApi } from '../../apps/bff/src/http/openapi.ts'
 import { cookies } from '../../apps/bff/src/http/plugins/cookies.ts'
@@ -10,6 +11,14 @@ const root = join(import.meta.dirname, '../..')
 
 export const snapshotFile = join(root, 'tools/generated/public-interface.txt')
 export const readSnapshot = (): string[] => readFileSync(snapshotFile, 'utf8').split('\n').filter(Boolean)
+
+/** Lines that were never committed are not released, so they go when they no longer hold. All others stay. */
+export function nextSnapshot(): string[] {
+  const options = { cwd: root, encoding: 'utf8', maxBuffer: Infinity } as const
+  const { status, stdout } = spawnSync('git', ['show', `HEAD:./${relative(root, snapshotFile)}`], options)
+  const released = new Set(status === 0 ? stdout.split('\n') : readSnapshot())
+  return [...new Set([...readSnapshot().filter((line) => released.has(line)), ...publicInterface()])].toSorted()
+}
 
 /** What programs may rely on, with one fact in each line. So an addition leaves all other lines as they are. */
 export function publicInterface(): string[] {

@@ -65,9 +65,6 @@ export function createSourceEditor(root: string): SourceEditor {
   }
 }
 
-/** Matches the end of an area's strings, in both languages. */
-export const endOfStringsPattern = /\}\)?( as const)?\n$/
-
 type Messages = { en: string; 'zh-CN': string }
 
 /** Creates a feature's messages in both languages. `fileOf` is the path of a language's file. */

@@ -1,14 +1,15 @@
 import { createMessages, toCamelCase, GeneratorError, type SourceEditor } from './edit.ts'
 
 /** Generates a working page that lists a cluster's nodes, as a placeholder for the real content. */
-export function newPage(editor: SourceEditor, [id = '']: readonly string[]): void {
+export function newPage(editor: SourceEditor, [id = '', ...featureIds]: readonly string[]): void {
   const { create, before, after } = editor
   if (!/^[a-z]+(-[a-z]+)*$/.test(id))
-    throw new GeneratorError('A page is named as in its address, such as backup-jobs: npx -y pnpm@12 new:page NAME')
+    throw new GeneratorError('A page is named as in its address, such as backup-jobs: npx -y pnpm@12 new:page NAME [RULE OR RUNBOOK…]')
   const name = toCamelCase(id)
   const Name = `${name.charAt(0).toUpperCase()}${name.slice(1)}`
   const title = `${id.charAt(0).toUpperCase()}${id.slice(1)}`.replaceAll('-', ' ')
   const web = 'apps/web/src'
+  if (featureIds.length > 0) create(`${web}/pages/${id}/feature.json`, `${JSON.stringify({ ids: featureIds })}\n`)
   create(
     `${web}/pages/${id}/${Name}Page.tsx`,
     `import type { NodeRow } from '@steward/contracts'

@@ -80,7 +80,6 @@ export const ${name} = defineRunbook<z.infer<typeof Input>, GuestReadings & { no
   )
   before('packages/contracts/src/runbook-traits.ts', /\} as const satisfies/, `  '${id}': { section: 'guests' },\n`)
   before(`${folder}/catalogue.ts`, /$/, `export { ${name} } from './${id}/runbook.ts'\n`)
-  before('tools/lint-layers.ts', / < export api-docs/, ` ${id}`)
   createMessages(editor, name, (locale) => `${folder}/messages/${locale}/${id}.ts`, {
     en: `  '${prefix}.form': 'Edit notes',
   '${prefix}.notes': 'Notes',

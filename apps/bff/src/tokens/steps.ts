@@ -3,7 +3,7 @@ import type { PlannedCall } from '@steward/contracts'
 import { PveError, type PveApi } from '@steward/pve-client'
 import { shellWord } from '@steward/runbooks'
 import { readRoles, type RolePrivileges } from '../pve/permissions/grants.ts'
-import { createOwnToken } from './create-token.ts'
+import { requestToken } from './request-token.ts'
 
 /** A call that creates or removes an account: the description shown to the user, and how to send it. */
 export type AccountStep = {
@@ -98,7 +98,7 @@ export function createTokenStep(token: string, comment: string): AccountStep {
       // PVE shows a secret only once, so a token from an earlier attempt is of no use.
       const existing = (await api.call('tokens', { userid })).data
       if (existing.some((other) => other.tokenid === tokenid)) await api.call('tokenDelete', { userid, tokenid })
-      return { token: await createOwnToken(api, { userid, tokenid, comment }) }
+      return { token: await requestToken(api, { userid, tokenid, comment }) }
     },
   }
 }

@@ -113,7 +113,7 @@ export const notifications = {
   unsentMore_one: 'and {{count}} more',
   unsentMore_other: 'and {{count}} more',
   'delivery-due': 'will be sent within a minute',
-  'delivery-unconfirmed': 'new, sent if still open in some minutes',
+  'delivery-unconfirmed': 'new, sent if it stays open for a few minutes',
   'delivery-preexisting': 'held back until {{time}}',
   'delivery-expected': 'planned, or already shown in a plan or result',
   'delivery-quiet': 'quiet hours until {{time}}',

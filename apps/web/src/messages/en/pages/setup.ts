@@ -16,7 +16,7 @@ export const setup = {
   certTitle: 'Certificate',
   certLead: 'Compare this fingerprint with the one on the node',
   certTrusted: 'The operating system trusts this certificate, no comparison is needed',
-  certFromJoin: 'The fingerprint is the one in the join information, no comparison is needed',
+  certFromJoin: 'The fingerprint matches the join information, so no comparison is needed',
   certDiffersFromJoin:
     'This is not the certificate in the join information. Check the address, or copy the join information again.',
   certNotInstalled:

@@ -27,7 +27,7 @@ async function chooseExpiry(api: PveApi): Promise<number | undefined> {
 }
 
 /** Creates one of Steward's own tokens, for as long as PVE allows. Returns it with its secret. */
-export async function createOwnToken(
+export async function requestToken(
   api: PveApi,
   token: { userid: string; tokenid: string; comment: string },
 ): Promise<string> {

@@ -1,7 +1,7 @@
 import { afterAll, assert, beforeAll, expect, test } from 'vitest'
 import { cluster, openWorld, type RunWorld } from '../changes/runs/testing/world.ts'
 import { callAsRoot } from '../testing/steward.ts'
-import { createOwnToken } from './create-token.ts'
+import { requestToken } from './request-token.ts'
 
 let world: RunWorld
 beforeAll(async () => void (world = await openWorld('single-node')))
@@ -16,7 +16,7 @@ test.each([
   const api = world.steward.registry.get(cluster).signedInWith('/', ['User.Modify'])
   assert(api)
   const [userid, tokenid] = ['root@pam', `lasts-${days}`]
-  expect(await createOwnToken(api, { userid, tokenid, comment: 'test' })).toContain(`${userid}!${tokenid}=`)
+  expect(await requestToken(api, { userid, tokenid, comment: 'test' })).toContain(`${userid}!${tokenid}=`)
   const { expire } = (await api.call('tokens', { userid })).data.find((token) => token.tokenid === tokenid) ?? {}
   const { time } = (await api.call('nodeTime', { node: 'attic' })).data
   expect(expire ? Math.round((expire - time) / 86_400) : null).toBe(days)
