@@ -14,7 +14,13 @@ test.each([
   ['http/openapi.ts', 'services.ts', 'http is below services.ts, and may not import from it.'],
   ['invoices/invoice.ts', 'changes/runs/service.ts', null],
   ['changes/runs/service.ts', 'invoices/invoice.ts', 'changes is below invoices, and may not import from it.'],
-  ['billing/invoice.ts', 'runtime/log.ts', 'Give billing a feature.json, or add it to the layers in tools/lint-layers.ts.'],
+  [
+    'billing/invoice.ts',
+    'runtime/log.ts',
+    'Give billing a feature.json, or add it to the layers in tools/lint-layers.ts.',
+  ],
 ])('an import in %s of %s gives %s', (importer, imported, violation) => {
-  expect(layerViolation(`apps/bff/src/${importer}`, `apps/bff/src/${imported}`, (folder) => folder.endsWith('/invoices'))).toBe(violation)
+  expect(
+    layerViolation(`apps/bff/src/${importer}`, `apps/bff/src/${imported}`, (folder) => folder.endsWith('/invoices')),
+  ).toBe(violation)
 })

@@ -4,7 +4,9 @@ import { createMessages, toCamelCase, GeneratorError, type SourceEditor } from '
 export function newPage(editor: SourceEditor, [id = '', ...featureIds]: readonly string[]): void {
   const { create, before, after } = editor
   if (!/^[a-z]+(-[a-z]+)*$/.test(id))
-    throw new GeneratorError('A page is named as in its address, such as backup-jobs: npx -y pnpm@12 new:page NAME [RULE OR RUNBOOK…]')
+    throw new GeneratorError(
+      'A page is named as in its address, such as backup-jobs: npx -y pnpm@12 new:page NAME [RULE OR RUNBOOK…]',
+    )
   const name = toCamelCase(id)
   const Name = `${name.charAt(0).toUpperCase()}${name.slice(1)}`
   const title = `${id.charAt(0).toUpperCase()}${id.slice(1)}`.replaceAll('-', ' ')

@@ -32,13 +32,7 @@ export * from './resource-kinds.ts'
 export { propertiesOf, textPropertiesOf } from './properties.ts'
 export type { RuleTraits } from './rule-trait-types.ts'
 export { ruleTraitsOf } from './rule-traits.ts'
-export {
-  keptRunbooks,
-  runbookIds,
-  traitsOf,
-  type KeptRunbookId,
-  type RunbookTraits,
-} from './runbook-traits.ts'
+export { keptRunbooks, runbookIds, traitsOf, type KeptRunbookId, type RunbookTraits } from './runbook-traits.ts'
 export { isOwnHolder } from './own-accounts.ts'
 export * from './ssh-setup.ts'
 export type { AttachmentOptionsRequest } from './attachments.ts'

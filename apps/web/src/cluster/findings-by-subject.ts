@@ -1,4 +1,12 @@
-import { ruleTraitsOf, type FindingRow, type GuestRow, type MeterKind, type MeterLimits, type NodeRow, type StorageRow } from '@steward/contracts'
+import {
+  ruleTraitsOf,
+  type FindingRow,
+  type GuestRow,
+  type MeterKind,
+  type MeterLimits,
+  type NodeRow,
+  type StorageRow,
+} from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { apiQuery, useTimeDerivedValue } from '../api/index.ts'
 import { useClusterId } from './cluster-context.ts'

@@ -124,9 +124,12 @@ export const connections = {
     access: 'admin',
     params: cluster,
     body: z.object({
- removeReader: z.boolean(),
- leavesTokens: z.boolean().exactOptional().describe('Sends no call to PVE, as for a cluster that no longer exists.'),
- }),
+      removeReader: z.boolean(),
+      leavesTokens: z
+        .boolean()
+        .exactOptional()
+        .describe('Sends no call to PVE, as for a cluster that no longer exists.'),
+    }),
     response: (r) => z.object({ ok: z.boolean(), results: z.array(r.CallResult) }),
   },
 } as const satisfies Routes

@@ -27,7 +27,9 @@ test.each<
     }
     const deps = { registry: { get: () => cluster, remove() {} }, onRemoved() {}, heldTokensOf: async () => [] }
     const ignore = async () => {}
-    await createReadingAccountService(deps as never, ignore, ignore).remove('lab', { removeReader: isWanted }, { auth: {} } as never)
+    await createReadingAccountService(deps as never, ignore, ignore).remove('lab', { removeReader: isWanted }, {
+      auth: {},
+    } as never)
     expect(writes).toEqual(expected)
   },
 )

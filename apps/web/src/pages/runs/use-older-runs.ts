@@ -18,7 +18,12 @@ export function useOlderRuns(newest: readonly RunRow[]) {
     const before = Math.min(older.before, ...finished.map(({ id }) => id))
     const page = await api.listRuns({ params: { cluster }, query: { before } })
     // The present rows are kept, because new runs push the oldest of them out of the live list.
-    setLoaded({ cluster, rows: [...page, ...finished], before: page.at(-1)?.id ?? before, isComplete: page.length === 0 })
+    setLoaded({
+      cluster,
+      rows: [...page, ...finished],
+      before: page.at(-1)?.id ?? before,
+      isComplete: page.length === 0,
+    })
   })
   // Other users only get their part of the newest runs, which may be none of them.
   const isWholeHistory = useIsClusterAdmin(cluster) && finished.length < surelyOnOnePage

@@ -17,7 +17,9 @@ export function DisconnectDialog({ connection, onClose }: { connection: Connecti
   const [removeReader, setRemoveReader] = useState(false)
   const [leavesTokens, setLeavesTokens] = useState(false)
   const [results, setResults] = useState<readonly CallResult[]>([])
-  const plan = useQuery(apiQuery('planRemoval', { params: { cluster: id }, query: { removeReader: `${removeReader}` } }))
+  const plan = useQuery(
+    apiQuery('planRemoval', { params: { cluster: id }, query: { removeReader: `${removeReader}` } }),
+  )
   const submit = useSubmit(async () => {
     const reply = await api.removeConnection({ params: { cluster: id }, body: { removeReader, leavesTokens } })
     setResults(reply.results)
@@ -51,9 +53,13 @@ export function DisconnectDialog({ connection, onClose }: { connection: Connecti
             <p className="text-sm text-ink-2">{t('settings:disconnectUnchanged')}</p>
           ) : (
             <>
-              <p className="text-sm text-ink-2">{t(leavesTokens ? 'settings:disconnectByHand' : 'settings:disconnectPlan')}</p>
+              <p className="text-sm text-ink-2">
+                {t(leavesTokens ? 'settings:disconnectByHand' : 'settings:disconnectPlan')}
+              </p>
               <PlannedCalls calls={calls} results={results} />
-              {results.some(({ outcome }) => outcome === 'failed') && <Notice tone="critical">{t('settings:disconnectFailed')}</Notice>}
+              {results.some(({ outcome }) => outcome === 'failed') && (
+                <Notice tone="critical">{t('settings:disconnectFailed')}</Notice>
+              )}
               <CheckField
                 label={t('settings:disconnectLeave')}
                 checked={leavesTokens}

@@ -35,7 +35,10 @@ async function add(more: Partial<RunRecord> = done): Promise<RunRecord> {
 const idsOf = (runs: readonly ListedRun[]) => runs.map((run) => ('row' in run ? run.scope.id : run.record.id))
 const summarize = (release: string, cleanUpAt: number | null = null) =>
   history.summarize(1000, [], (_id, read) => {
-    const { run: { record }, children } = read()
+    const {
+      run: { record },
+      children,
+    } = read()
     const row = { children: children.map((child) => child.record.state) }
     return { record, summary: { scope: { id: record.id }, row }, description: { release }, cleanUpAt } as never
   })
@@ -92,7 +95,12 @@ test('a limit removes a run with its child runs and logs, unless any of them is 
   const oldChild = await add({ ...done, parent: old.id })
   await store.note(oldChild.id, 1, 'lena@pve', { step: null, kind: 'state', text: 'succeeded' })
   const parents = []
-  for (const more of [{ state: 'needs-attention' }, { endedAt: 200 }, { runbook: 'guest-restore' }, { runbook: 'permission-remove' }] as const) {
+  for (const more of [
+    { state: 'needs-attention' },
+    { endedAt: 200 },
+    { runbook: 'guest-restore' },
+    { runbook: 'permission-remove' },
+  ] as const) {
     parents.unshift((await add()).id)
     await add({ ...done, ...more, parent: parents[0] ?? null })
   }
@@ -108,7 +116,8 @@ test('a limit keeps a run whose clean-up is still to come', async () => {
 })
 
 test('a run that cannot be read does not hold up the summaries of the others', async () => {
-  const [healthy, damaged] = [await add(), await add()]
+  // Without a runbook, it needs no readings.
+  const [healthy, damaged] = [await add({ ...done, runbook: 'retired' as never }), await add()]
   await database.updateTable('runs').set({ plan: '{' }).where('id', '=', damaged.id).execute()
   const error = vi.fn()
   await createHistoryKeeper({ log: { error }, history } as never).summarize()
@@ -132,6 +141,7 @@ test('no query reads all runs of a cluster, or all that ever held an object', as
     isFollowedBy: () => store.isFollowedBy(run, run),
     ofRunbooks: () => store.ofRunbooks(['save-point']),
     recent: () => store.recent('cluster'),
+    newestOf: () => store.newestOf('guest-power'),
     note: () => store.note(1, 1, 'lena@pve', { step: null, kind: 'state', text: '' }),
     find: () => store.find('cluster', 1),
     childrenOf: () => store.childrenOf(1),

@@ -10,7 +10,12 @@ import type { RunSummary, StoredRun } from './stored-run.ts'
 /** A finished run is listed by its summary. Others, and one that has only just ended, are read whole. */
 export type ListedRun = RunSummary | StoredRun
 
-export type Summarized = { record: RunRecord; summary: RunSummary; description: RunDescription; cleanUpAt: number | null }
+export type Summarized = {
+  record: RunRecord
+  summary: RunSummary
+  description: RunDescription
+  cleanUpAt: number | null
+}
 
 /** Lists runs, and keeps the finished ones cheap to read. Triggers mark a summary as due whenever its run is saved. */
 export type RunHistory = {

@@ -65,6 +65,8 @@ export type RunStore = {
   ofRunbooks(runbooks: readonly KeptRunbookId[]): Promise<RunRecord[]>
   /** The unfinished runs, and the newest that are no child runs. */
   recent(cluster: string): Promise<StoredRun[]>
+  /** The runbook's newest run in each cluster. */
+  newestOf(runbook: RunbookId): Promise<RunRecord[]>
   /** Appends a line to the run's log. */
   note(run: number, at: number, user: string, line: LogLine): Promise<void>
   find(cluster: string, id: number): Promise<StoredRun | null>
@@ -249,6 +251,14 @@ export function runStore(database: Database): RunStore {
       const wanted = [...ids, ...(await unfinishedIds.execute())].map(({ id }) => id)
       const runs = (await select().where('id', 'in', wanted).orderBy('id', 'desc').execute()).map(read)
       return runs.filter(({ record }) => record.cluster === cluster)
+    },
+    async newestOf(runbook) {
+      const newest = database
+        .selectFrom('runs')
+        .select(({ fn }) => fn.max('id').as('id'))
+        .where('runbook', '=', runbook)
+        .groupBy('cluster')
+      return (await select().where('id', 'in', newest).execute()).map((row) => parseRunRecord(database, row))
     },
     async note(run, at, user, { step, kind, text }) {
       // In one statement: the engine and a user may add a line at the same moment.

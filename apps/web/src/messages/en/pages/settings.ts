@@ -98,8 +98,10 @@ export const settings = {
   disconnectSshUnknown: 'Could not check which nodes have SSH access. Steward’s key and script stay on those that do.',
   disconnectReader: 'Also remove Steward’s user, role and API token from PVE',
   disconnectPlan: 'These API calls remove Steward’s API tokens, with your account:',
-  disconnectByHand: 'The API tokens stay valid. To remove them, run these commands on a node. Copy them now: they are not shown after you disconnect.',
-  disconnectFailed: 'A call has failed, so the cluster is still connected. Retry, or leave the remaining API tokens in PVE.',
+  disconnectByHand:
+    'The API tokens stay valid. To remove them, run these commands on a node. Copy them now: they are not shown after you disconnect.',
+  disconnectFailed:
+    'A call has failed, so the cluster is still connected. Retry, or leave the remaining API tokens in PVE.',
   disconnectLeave: 'Leave the API tokens in PVE, for example because the cluster does not respond',
   disconnectGo: 'Disconnect {{name}}',
   disconnectAsk: 'Disconnect {{name}}?',

@@ -13,7 +13,9 @@ export function FindingCauses({ row }: { row: FindingRow }) {
   return (
     <>
       {about !== null && !applied && <PrecedingChanges about={about} rule={row.rule} since={row.since} />}
-      {ruleTraitsOf(row.rule).metric === 'storage' && typeof storage === 'string' && <SavePointsOnStorage storage={storage} />}
+      {ruleTraitsOf(row.rule).metric === 'storage' && typeof storage === 'string' && (
+        <SavePointsOnStorage storage={storage} />
+      )}
     </>
   )
 }

@@ -28,23 +28,27 @@ function HistoryLimitForm({ stored }: { stored: HistoryLimitDays | null }) {
   })
   const deletes = days !== null && (stored === null || days < stored)
   return (
-    <Form submit={save} action={days !== stored && t('ownData:historySave')} variant={deletes ? 'danger' : 'primary'} isCancelFirst={false} width="wide">
-        <SelectField
-          label={t('ownData:historyKeep')}
-          hint={t('ownData:historyHint')}
-          value={days ?? ''}
-          onChange={({ target }) =>
-            setChosen(historyLimitsDays.find((count) => String(count) === target.value) ?? null)
-          }
-        >
-          <option value="">{t('ownData:historyAlways')}</option>
-          {historyLimitsDays.map((count) => (
-            <option key={count} value={count}>
-              {t('ownData:historyDays', { count })}
-            </option>
-          ))}
-        </SelectField>
-        {deletes && <Notice tone="warn">{t('ownData:historyDeletes', { count: days })}</Notice>}
+    <Form
+      submit={save}
+      action={days !== stored && t('ownData:historySave')}
+      variant={deletes ? 'danger' : 'primary'}
+      isCancelFirst={false}
+      width="wide"
+    >
+      <SelectField
+        label={t('ownData:historyKeep')}
+        hint={t('ownData:historyHint')}
+        value={days ?? ''}
+        onChange={({ target }) => setChosen(historyLimitsDays.find((count) => String(count) === target.value) ?? null)}
+      >
+        <option value="">{t('ownData:historyAlways')}</option>
+        {historyLimitsDays.map((count) => (
+          <option key={count} value={count}>
+            {t('ownData:historyDays', { count })}
+          </option>
+        ))}
+      </SelectField>
+      {deletes && <Notice tone="warn">{t('ownData:historyDeletes', { count: days })}</Notice>}
     </Form>
   )
 }
