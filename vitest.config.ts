@@ -83,7 +83,7 @@ export default defineConfig(({ mode }) => ({
                 server: { deps: { external: [/\/packages\/[^/]+\/src\/[^?]+$/] } },
                 fsModuleCache: true,
               }
-            : // Node's own loader runs TypeScript and caches the result, but knows neither JSX nor `vi.mock`.
+            : // Node's own loader runs TypeScript and caches the result, but knows no JSX. Without `nodeLoader`, it is faster, and knows no `vi.mock`.
               {
                 setupFiles: ['tools/testing/resolve-sources.ts', 'tools/testing/record-checks.ts'],
                 experimental: { viteModuleRunner: false, nodeLoader: false },
@@ -98,6 +98,7 @@ export default defineConfig(({ mode }) => ({
           name: 'bff-isolated',
           root: 'apps/bff',
           isolate: true,
+          experimental: { viteModuleRunner: false },
           include: mode === 'attack' ? [] : [mode === 'slow' ? '**/*.slow.isolated.test.ts' : isolated],
           exclude: [...configDefaults.exclude, ...filesOf(mode).exclude],
         },

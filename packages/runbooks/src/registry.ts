@@ -38,8 +38,9 @@ export const runbooks: readonly Runbook[] = [
 
 export const adHocBatch: Runbook = defineAdHocBatch(serverTraitsOf)
 
-const byId = new Map<string, Runbook>([...runbooks, adHocBatch].map((book) => [book.id, book]))
-export const findRunbook = (id: string): Runbook | null => byId.get(id) ?? null
+/** Tests of the engine add runbooks of their own. */
+export const runbooksById = new Map<string, Runbook>([...runbooks, adHocBatch].map((book) => [book.id, book]))
+export const findRunbook = (id: string): Runbook | null => runbooksById.get(id) ?? null
 
 /** A stored run may name a runbook that no longer exists. */
 export function serverTraitsOf(id: string): ServerTraits {

@@ -46,6 +46,7 @@ export type ClusterDeps = {
   clock: Clock
   log: Log
   hub: EventStreamHub
+  mayScan: (() => boolean) | undefined
   clusterStore: ClusterStore
   findings: FindingStore
   incidents: IncidentStore
@@ -115,6 +116,7 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
     findings: deps.findings,
     versions: deps.versions,
     budget,
+    mayScan: deps.mayScan,
     transport,
     reading: divided.own,
     newObjects,

@@ -36,6 +36,7 @@ type Deps = {
   findings: FindingStore
   versions: VersionStore
   budget: RequestBudget
+  mayScan: (() => boolean) | undefined
   transport: PveTransport
   /** The transport for Steward's own polling. */
   reading: PveTransport
@@ -89,6 +90,7 @@ export function createPollers(deps: Deps) {
       clock,
       log,
       budget: deps.budget,
+      mayScan: deps.mayScan,
       watched: () => hub.watching(prefix) > 0,
       awaited: () => hub.watching(prefix) > 0 || diagnoses.get(poller)?.judgement().complete === false,
       areMetricsRequested: () => clock.monotonic() - deps.askedAt(poller) < askedMs,

@@ -3,7 +3,7 @@ import type { ClockChannel } from './clock-channel.ts'
 import { allIoEnded, hasPendingIo, ioProgress } from './io.ts'
 
 /** The servers that run in this process. */
-export const runningTestServers = new Set<{ isBusy(): boolean }>()
+export const runningTestServers = new Set<{ isBusy(): boolean; scan(): void }>()
 /** The simulators whose clock is held. */
 export const heldSimulators = new Set<ClockChannel>()
 

@@ -33,6 +33,8 @@ export type TestSteward = Steward & {
   dataDir: string
   clock: TestClock
   log: () => string
+  /** Begins the initial scan, if it was left until it is needed. */
+  scan(): void
   browser(cookie?: string): TestBrowser
   end(keepData?: boolean): Promise<void>
 }
@@ -53,7 +55,7 @@ async function migrateOnce(): Promise<Buffer> {
 export async function startSteward(
   env: Record<string, string> = {},
   dataDir = mkdtempSync(join(tmpdir(), 'steward-test-')),
-  more: Partial<Config> = {},
+  { scansOnDemand = false, ...more }: Partial<Config> & { scansOnDemand?: boolean } = {},
   clock = testClock(),
 ): Promise<TestSteward> {
   const config = { ...readConfig({ STEWARD_DATA_DIR: dataDir, ...env }), ...more }
@@ -62,6 +64,8 @@ export async function startSteward(
   sink.on('data', (chunk: Buffer) => lines.push(chunk.toString()))
   if (isEmpty(dataDir)) writeFileSync(join(dataDir, 'steward.db'), await (emptyDatabase ??= migrateOnce()))
   const database = await openDatabase(dataDir)
+  let mayScan = !scansOnDemand
+  const scan = () => void (mayScan = true)
   const steward = await buildApp({
     config,
     clock,
@@ -71,16 +75,18 @@ export async function startSteward(
     certificate: await openCertificate(config, clock),
     web: null,
     build: 'test',
+    mayScan: () => mayScan,
   })
   await steward.app.ready()
-  const server = { isBusy: () => steward.isBusy() }
+  const server = { isBusy: () => steward.isBusy(), scan }
   runningTestServers.add(server)
   return {
     ...steward,
     dataDir,
     clock,
     log: () => lines.join(''),
-    browser: (cookie = '') => createBrowser(steward, cookie),
+    scan,
+    browser: (cookie = '') => createBrowser(steward, cookie, scan),
     async end(keepData = false) {
       await steward.close().finally(() => runningTestServers.delete(server))
       if (!keepData) rmSync(dataDir, { recursive: true, force: true })
@@ -100,7 +106,23 @@ export function simulatorEnvironment(simulator: Simulator, tokenFile: string): R
 
 let browsers = 0
 
-function createBrowser(steward: Steward, initialCookie: string): TestBrowser {
+/** These routes serve to plan and follow runs. Any other may show what the scan has read. */
+const needNoScan = new Set<RouteName>([
+  'signIn',
+  'listGuests',
+  'planRun',
+  'startRun',
+  'readRun',
+  'decideRun',
+  'exportRun',
+  'listRuns',
+  'listAudit',
+  'setUpChannel',
+  'confirmHostKey',
+  'proveChannel',
+])
+
+function createBrowser(steward: Steward, initialCookie: string, scan: () => void): TestBrowser {
   // Each browser has its own address, because the limit on sign-ins counts by address.
   browsers += 1
   const remoteAddress = `127.1.${Math.floor(browsers / 250)}.${(browsers % 250) + 1}`
@@ -112,6 +134,7 @@ function createBrowser(steward: Steward, initialCookie: string): TestBrowser {
     name: Exclude<RouteName, 'live'>,
     args: { params?: Record<string, string>; query?: Record<string, unknown>; body?: object } = {},
   ) {
+    if (!needNoScan.has(name)) scan()
     const route = routes[name]
     const path = route.path.replace(/:(\w+)/g, (_, key: string) => encodeURIComponent(args.params?.[key] ?? ''))
     const query = new URLSearchParams(
@@ -146,6 +169,7 @@ function createBrowser(steward: Steward, initialCookie: string): TestBrowser {
       return { status: response.statusCode, ...JSON.parse(response.body) }
     },
     async get(url) {
+      scan()
       const response = await steward.app.inject({
         method: 'GET',
         url,

@@ -1,7 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises'
 import type { Simulator } from '@steward/testing/start-simulator'
 import { advanceClocks, type TestClock } from './clock.ts'
-import { askSimulators, finishWork, isAnythingRunning } from './idle.ts'
+import { askSimulators, finishWork, isAnythingRunning, runningTestServers } from './idle.ts'
 import { ioCount, ioProgress } from './io.ts'
 
 // The clocks of servers and simulators stand still. Time moves in steps: finish all work, then advance the clocks
@@ -87,6 +87,7 @@ export const pauseWhen = <T>(check: Check<T>, what: string): Promise<T> =>
  * that the code has decided so, not that it has yet to run.
  */
 export async function waitUntilIdle(): Promise<void> {
+  for (const server of runningTestServers) server.scan()
   for (let turns = 0, quietTurns = 0; quietTurns < 2 && turns < 20; turns += 1) {
     const before = ioCount()
     await asStep(async () => {

@@ -44,6 +44,7 @@ export async function wireRegistry(core: Core & { updateTasks: UpdateTaskService
     log,
     hub,
     onClusterRemoved,
+    mayScan: core.mayScan,
     clusterStore: clusterStore(database),
     findings: findingStore(database),
     incidents: incidentStore(database),

@@ -25,6 +25,8 @@ export type AppDeps = {
   web: WebFiles | null
   /** Identifies this build to browsers that stay open during an upgrade. */
   build: string
+  /** While this is false, only the lists are read, and the initial scan waits. Tests of runs seldom need it. */
+  mayScan?: () => boolean
   restart?: Restart
   /** The first read-only code, which the browser that has restored a backup already knows. */
   firstAccessCode?: string | undefined

@@ -42,7 +42,7 @@ test.each([
     budget,
     watched: () => true,
     isConnected: () => true,
-    hasLists: () => true,
+    mayScan: () => true,
     context: () => context,
     clusterState: () => context.clusterState,
     onRead() {},

@@ -42,6 +42,7 @@ export type PollerDeps = Omit<ListDeps, 'onClusterState'> &
     /** Called for a new cluster state, and when only the time of reading has changed. */
     onClusterState(poller: ClusterPoller): void
     onHistory(): void
+    mayScan?: (() => boolean) | undefined
     backupViewerOf: RoundContext['backupViewerOf']
     agentViewerOf?: RoundContext['agentViewerOf']
     isRuleOff?: RoundContext['isRuleOff']
@@ -142,7 +143,8 @@ export function createClusterPoller(deps: PollerDeps): ClusterPoller {
     watched: deps.watched,
     isConnected: connection.isUp,
     clusterState: clusterState.latest,
-    hasLists: () =>
+    mayScan: () =>
+      deps.mayScan?.() !== false &&
       sectionReaders.every(
         ({ section }) => sections.of(section).readAt !== null || sections.of(section).error !== null,
       ),

@@ -66,6 +66,7 @@ test('an address of another guest is refused before anything is created', async 
 
 test('an address that another device uses is named, and numbers that a run will use are left free for it', async () => {
   // Both got their address by DHCP, so no configuration contains it.
+  world.steward.scan()
   const input = { vmid: template, name: 'next', ip: '192.168.1.124/24', count: 2, keys: [key], start: false }
   await eventually(async () => {
     const { rows } = await world.root.call('listGuests', { params })

@@ -58,7 +58,7 @@ async function connectTo(simulator: Simulator): Promise<RunWorld> {
   writeFileSync(tokenFile, simulator.readingToken)
   const env = simulatorEnvironment(simulator, tokenFile)
 
-  const played = { playedOutside: simulator.control, sourceAddress: '192.168.1.20' }
+  const played = { playedOutside: simulator.control, sourceAddress: '192.168.1.20', scansOnDemand: true }
   const steward = await startSteward(env, undefined, played)
   const world: RunWorld = {
     simulator,

@@ -20,8 +20,8 @@ export type { RefreshRequest }
 type Deps = TargetReaderDeps & {
   budget: RequestBudget
   isConnected: () => boolean
-  /** The lists for the whole cluster were read: they name the nodes and guests. */
-  hasLists: () => boolean
+  /** Not before the lists for the whole cluster were read: they name the nodes and guests. */
+  mayScan: () => boolean
 }
 
 /** Decides which node, guest or storage is read next. Each function takes one step. */
@@ -92,7 +92,7 @@ export function createRoundSchedule(deps: Deps): RoundSchedule {
   let firstLook: RoundSchedule['firstLook'] = () => ({})
 
   /** Slow calls wait for the quick ones: a node that freezes in the middle then holds one call, not two. */
-  const maySendAll = (kind: RoundKind) => deps.hasLists() && (kind === 'quick' || !hurried.has('quick'))
+  const maySendAll = (kind: RoundKind) => deps.mayScan() && (kind === 'quick' || !hurried.has('quick'))
 
   async function readAllDue(kind: RoundKind) {
     const among = ofKind(kind).filter(({ last }) => !last)

@@ -80,7 +80,7 @@ async function openNode({ isPaused = false, kind = 'lvmthin' } = {}) {
     budget: createRequestBudget(600),
     watched: () => false,
     isConnected: () => true,
-    hasLists: () => true,
+    mayScan: () => true,
     context: () => roundContext(call, { nowSec, readAt: pve.now, clusterState, gathered }),
     clusterState: () => clusterState,
     onRead() {},

@@ -1,7 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import type { Simulator } from '@steward/testing/start-simulator'
+import { runbooksById } from '../../../../../../packages/runbooks/src/registry.ts'
 import { openSimulator } from '../../../testing/simulator.ts'
 import { callAsRoot, eventually, guestsOf } from '../../../testing/steward.ts'
 import { toyCopy } from '../testing/toy-copy.ts'
@@ -10,9 +11,9 @@ import { cluster, openWorld, params, pressKey, type RunWorld } from '../testing/
 
 const toys = [toyCopy, ...toyBooks]
 
-vi.mock(import('../../../../../../packages/runbooks/src/registry.ts'), async (original) => {
-  const all = await original()
-  return { ...all, findRunbook: (id) => toys.find((toy) => toy.id === id) ?? all.findRunbook(id) }
+beforeAll(() => {
+  for (const toy of toys) runbooksById.set(toy.id, toy)
+  return () => toys.forEach(({ id }) => runbooksById.delete(id))
 })
 
 const typed = 'Tr0ub4dor & "3"/ä'
