@@ -29,8 +29,7 @@ export function buildOnce() {
     // npm has dropped the lockfile. Without it, the build would use whichever versions are newest today.
     cpSync(join(source, 'tools/generated/pnpm-lock.yaml'), join(work, 'pnpm-lock.yaml'))
     install(work)
-    // The user is waiting, and the best compression would only save a tenth of each page.
-    execFileSync(process.execPath, [join(work, 'tools/bundle.ts'), '--quick'], {
+    execFileSync(process.execPath, [join(work, 'tools/bundle.ts')], {
       cwd: work,
       stdio: ['ignore', 'ignore', 'inherit'],
     })

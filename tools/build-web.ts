@@ -15,8 +15,7 @@ const sources = [
   'pnpm-lock.yaml',
   'tsconfig.base.json',
 ]
-/** About as small as gzip, and as fast. */
-const quickBrotliQuality = 5
+const quickBrotliQuality = 2
 
 await rebuildIfChanged(dist, sources, async () => {
   await buildWithoutWarnings({ root: web })
@@ -24,7 +23,7 @@ await rebuildIfChanged(dist, sources, async () => {
   await packWebFiles(dist, join(dist, 'web.db'), quickBrotliQuality)
 })
 
-// The best compression takes twice as long as the build, and neither tests nor a first start from the sources wait for it.
+// The best compression takes twice as long as the build, and the fast tests do not need it.
 if (!process.argv.includes('--quick')) {
   const markFolder = join(dist, '.compressed')
   await rebuildIfChanged(markFolder, sources, async () => {
