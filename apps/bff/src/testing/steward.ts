@@ -82,6 +82,10 @@ export async function startSteward(
   runningTestServers.add(server)
   return {
     ...steward,
+    get app() {
+      scan()
+      return steward.app
+    },
     dataDir,
     clock,
     log: () => lines.join(''),

@@ -35,6 +35,7 @@ const untilPage = (webPage: string | null, proposedWebPage: string | null) =>
 
 test.each(['9.2', '8.4'])('on PVE %s, the list has the addresses of VMs and containers', async (pve) => {
   world = await openWorldOf(description, { pve })
+  world.steward.scan()
   await untilRead()
   expect(await addressesOf(100)).toEqual(['192.168.1.5', 'fd00::5'])
   expect(await addressesOf(101)).toEqual(['192.168.1.6', 'fd00::6'])
@@ -43,6 +44,7 @@ test.each(['9.2', '8.4'])('on PVE %s, the list has the addresses of VMs and cont
 
 test('addresses and the confirmed link outlast a restart, also of a guest that is off', async () => {
   world = await openWorldOf(description)
+  world.steward.scan()
   await untilPage(null, 'http://192.168.1.5:8096/')
   await world.run('guest-web-page', { vmid: 100, url: 'http://films.lan' })
   await world.run('guest-power', { vmid: 100, action: 'shutdown' })
@@ -54,6 +56,7 @@ test('addresses and the confirmed link outlast a restart, also of a guest that i
 
 test('a link that was changed in the notes is a proposal until it is confirmed again', async () => {
   world = await openWorldOf(description)
+  world.steward.scan()
   const added = await world.run('guest-web-page', { vmid: 100, url: 'http://films.lan' })
   const written = `${notes}\n\nWeb page: <http://films.lan/>`
   expect(added.state).toBe('succeeded')
@@ -67,6 +70,7 @@ test('a link that was changed in the notes is a proposal until it is confirmed a
 
 test('a confirmed link outlasts notes without it, as after a restore, until it is removed in Steward', async () => {
   world = await openWorldOf(description)
+  world.steward.scan()
   await world.run('guest-web-page', { vmid: 100, url: 'http://films.lan' })
   await world.run('guest-notes', { vmid: 100, before: `${notes}\n\nWeb page: <http://films.lan/>`, notes })
   await world.restart()

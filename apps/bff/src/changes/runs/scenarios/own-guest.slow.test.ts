@@ -26,6 +26,7 @@ beforeAll(async () => {
   } as const
   vi.spyOn(os, 'networkInterfaces').mockReturnValue({ eth0: [card] })
   world = await openWorld('single-node')
+  world.steward.scan()
   await post('/qemu', { vmid, name: 'steward', net0: `virtio=${mac.toUpperCase()},bridge=vmbr0`, memory: 512 })
   await post('/qemu', { vmid: other, name: 'other', memory: 512 })
   await post(`/qemu/${vmid}/snapshot`, { snapname: 'before' })

@@ -16,6 +16,7 @@ beforeEach(async () => {
       config: { memory: '192' },
     })),
   })
+  world.steward.scan()
 })
 afterEach(() => world.end())
 

@@ -13,6 +13,7 @@ test('the plan of a backup job names what it leaves out of its guests', async ()
     { vmid: 103, node: 'pve' },
   ]
   world = await openWorldOf({ nodes: [{ name: 'pve' }], storages: [thin, nas], guests }, { pve: '9.2' })
+  world.steward.scan()
   const warnings = async (input: object) =>
     (await world.plan('backup-job-create', { storage: 'nas', time: '02:30', ...input })).checks
       .filter(({ level }) => level === 'warning')

@@ -5,6 +5,7 @@ import { openWorld, type RunWorld } from '../../testing/world.ts'
 let world: RunWorld
 beforeAll(async () => {
   world = await openWorld('broken-everything')
+  world.steward.scan()
   await expectEventually(() => problemsIn('node-dns', { servers: '192.0.2.53' })).toContain('wireless-in-bridge')
 })
 afterAll(() => world.end())

@@ -1,5 +1,6 @@
 import type { RunPlan, RunReply } from '@steward/contracts'
 import type { Simulator } from '@steward/testing/start-simulator'
+import { waitUntilIdle } from '../../../../testing/time.ts'
 import type { SimulatorState } from '../promises/broken-promises.ts'
 import { setUpSsh } from '../ssh.ts'
 import { tickUntil } from '../steps.ts'
@@ -48,6 +49,8 @@ export async function openLab(world: RunWorld): Promise<OutageLab> {
   const endpoints = simulator.nodes.map(({ name, host, port }) => ({ node: name, host, port }))
   await root.call('updateConnection', { params, body: { endpoints } })
   await setUpSsh(world)
+  // Repairs go by what was last read from a node before it died.
+  await waitUntilIdle()
   const lab: OutageLab = {
     ...world,
     truth: () => simulator.ask<ClusterTruth>('/world'),
