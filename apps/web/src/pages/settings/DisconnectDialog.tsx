@@ -7,7 +7,7 @@ import { api, invalidate, apiQuery, refreshSession, useSubmit } from '../../api/
 import { DialogForm, QueryBoundary } from '../../cluster/index.ts'
 import { useLocale, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { CheckField, CodeBlock, Loading, Notice } from '../../ui/index.ts'
+import { CheckField, CodeBlock, Disclosure, Loading, Notice } from '../../ui/index.ts'
 import { PlannedCalls } from '../setup/index.ts'
 
 export function DisconnectDialog({ connection, onClose }: { connection: Connection; onClose: () => void }) {
@@ -28,6 +28,7 @@ export function DisconnectDialog({ connection, onClose }: { connection: Connecti
     await invalidate('listConnections')
     await navigate(paths.clusterSettings())
   })
+  const hasFailed = results.some(({ outcome }) => outcome === 'failed')
   return (
     <DialogForm
       onClose={onClose}
@@ -56,10 +57,10 @@ export function DisconnectDialog({ connection, onClose }: { connection: Connecti
               <p className="text-sm text-ink-2">
                 {t(leavesTokens ? 'settings:disconnectByHand' : 'settings:disconnectPlan')}
               </p>
-              <PlannedCalls calls={calls} results={results} />
-              {results.some(({ outcome }) => outcome === 'failed') && (
-                <Notice tone="critical">{t('settings:disconnectFailed')}</Notice>
-              )}
+              <Disclosure summary={t('settings:disconnectCalls')} open={leavesTokens || hasFailed}>
+                <PlannedCalls calls={calls} results={results} />
+              </Disclosure>
+              {hasFailed && <Notice tone="critical">{t('settings:disconnectFailed')}</Notice>}
               <CheckField
                 label={t('settings:disconnectLeave')}
                 checked={leavesTokens}

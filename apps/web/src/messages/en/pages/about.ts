@@ -370,7 +370,8 @@ export const about = {
     '“Shut down everything” works beside hanging shutdowns and stale locks. A node without statistics is no longer called offline.',
   newSaferResume:
     'After a lost response or a crash, a change neither skips a call nor repeats one that must not be repeated, and “Shut down everything” goes on with the other nodes.',
-  newOwnTokens: 'Disconnecting a cluster also removes the tokens of boards and restore tests.',
+  newOwnTokens:
+    'Disconnecting a cluster also removes the tokens of boards and restore tests, and stops if one cannot be removed.',
   newLongHistory: 'Years of changes no longer slow Steward down, and plans for many guest updates are small.',
   newSafeContainers:
     'Container clones get SSH host keys of their own, and a container does not start while its NFS share is missing. Memory is in MiB everywhere.',

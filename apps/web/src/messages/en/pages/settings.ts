@@ -97,7 +97,9 @@ export const settings = {
   disconnectSshCommands: 'Commands that remove SSH access',
   disconnectSshUnknown: 'Could not check which nodes have SSH access. Steward’s key and script stay on those that do.',
   disconnectReader: 'Also remove Steward’s user, role and API token from PVE',
-  disconnectPlan: 'These API calls remove Steward’s API tokens, with your account:',
+  disconnectPlan:
+    'Steward’s API tokens are removed from PVE with your account, and so are the users and roles that only they use.',
+  disconnectCalls: 'API calls and commands',
   disconnectByHand:
     'The API tokens stay valid. To remove them, run these commands on a node. Copy them now: they are not shown after you disconnect.',
   disconnectFailed:

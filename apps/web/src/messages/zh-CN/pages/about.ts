@@ -306,7 +306,7 @@ export const about = translationOf<typeof english>()({
   newNoFalseGreen: '损坏的备份、故障的应用以及未提供保护的 UPS 都会成为问题。集群无法访问时，看板立即显示“状态未知”。',
   newSturdyShutdown: '即使存在卡住的关机任务和残留的锁，“全部关机”也能完成。没有统计数据的节点不再被视为离线。',
   newSaferResume: '响应丢失或程序崩溃后，操作不会跳过调用，也不会重复不可重复的调用；“全部关机”会继续关闭其余节点。',
-  newOwnTokens: '断开集群时也会删除看板和还原测试的令牌。',
+  newOwnTokens: '断开集群时也会删除看板和还原测试的令牌；如有令牌无法删除，则不会断开。',
   newLongHistory: '多年的操作记录不再拖慢 Steward，批量更新客户机的计划也变小了。',
   newSafeContainers: '容器克隆会获得自己的 SSH 主机密钥；NFS 共享缺失时容器不会启动。内存单位统一为 MiB。',
   newNamedDeletions:

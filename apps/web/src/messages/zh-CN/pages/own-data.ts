@@ -4,7 +4,7 @@ export const ownData = {
   lead: '一个加密文件，包含全部设置、令牌、历史和审计日志',
   history: '操作记录',
   historyKeep: '已结束操作的保留期限',
-  historyHint: '审计日志始终保留，保存点、恢复、加入集群、重建和移除权限的记录也会保留。',
+  historyHint: '审计日志始终保留，还原点、恢复、加入集群、重建和移除权限的记录也会保留。',
   historyAlways: '永久',
   historyDays_other: '{{count}} 天',
   historyDeletes_other: '早于 {{count}} 天的操作及其日志将被删除，且无法再撤销。',
