@@ -34,15 +34,18 @@ test.each<
   },
 )
 
-function withTokens(refused = '') {
+function withTokens(refused = 'nothing') {
   const removed: string[] = []
   const state = { removed, isConnected: true }
   async function call(name: string, { tokenid = '' }) {
-    if (name === 'tokenDelete' && tokenid === refused) throw new Error('Permission check failed')
+    if ([name, tokenid].includes(refused)) throw new Error('Permission check failed')
     return { data: name === 'tokenDelete' ? removed.push(tokenid) : [] }
   }
   const cluster = { record: { madeReader: true, token: 'steward@pve!reading=secret' }, api: () => ({ call }) }
-  const held = ['reader', 'board', 'restore-tests', 'ups'].map((kind) => ({ kind, token: `ann@pve!${kind}` }))
+  const held = ['reader', 'ups', 'board', 'restore-tests', 'schedule'].map((kind) => ({
+    kind,
+    token: `ann@pve!${kind}`,
+  }))
   const registry = { get: () => cluster, remove: () => (state.isConnected = false) }
   const ignore = async () => {}
   const deps = { registry, onRemoved() {}, heldTokensOf: async () => held }
@@ -51,8 +54,8 @@ function withTokens(refused = '') {
 const signedIn = { auth: {} } as never
 
 test.each([
-  [{ removeReader: false }, ['board', 'restore-tests', 'ups']],
-  [{ removeReader: true }, ['board', 'restore-tests', 'ups', 'reading']],
+  [{ removeReader: false }, ['schedule', 'board', 'restore-tests', 'ups']],
+  [{ removeReader: true }, ['schedule', 'board', 'restore-tests', 'ups', 'reading']],
 ])('disconnecting with %j sends the calls of its plan', async (choices, removed) => {
   const { state, service } = withTokens()
   const plan = await service.planRemoval('lab', choices.removeReader)
@@ -65,7 +68,13 @@ test('a token that cannot be removed keeps the cluster connected, until the user
   const { state, service } = withTokens('restore-tests')
   expect(await service.remove('lab', { removeReader: true }, signedIn)).toMatchObject({ ok: false })
   await expect(service.remove('lab', { removeReader: false }, { auth: null } as never)).rejects.toThrow('Sign in')
-  expect(state).toEqual({ removed: ['board'], isConnected: true })
+  expect(state).toEqual({ removed: ['schedule', 'board'], isConnected: true })
   await service.remove('lab', { removeReader: true, leavesTokens: true }, { auth: null } as never)
-  expect(state).toEqual({ removed: ['board'], isConnected: false })
+  expect(state).toEqual({ removed: ['schedule', 'board'], isConnected: false })
+})
+
+test('a user that cannot be removed does not keep a cluster whose tokens are gone', async () => {
+  const { state, service } = withTokens('userDelete')
+  await service.remove('lab', { removeReader: true }, signedIn)
+  expect(state).toMatchObject({ removed: { length: 5 }, isConnected: false })
 })

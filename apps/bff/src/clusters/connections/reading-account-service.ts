@@ -24,6 +24,9 @@ const planReadingToken = (name: string) =>
     grants: [{ path: '/', role: 'StewardReader', propagate: true }],
   })
 
+/** Those of schedules may belong to other users, so PVE is most likely to refuse them. The UPS must work the longest. */
+const removalRank = ({ kind }: OwnToken): number => (kind === 'schedule' ? 0 : kind === 'ups' ? 2 : 1)
+
 const readingTokenOf = (secret: string) => ({ kind: 'reader', token: secret.split('=')[0] ?? '' }) as const
 
 /** The account with which Steward reads a cluster, and its permissions. */
@@ -76,10 +79,12 @@ export function createReadingAccountService(
     return check
   }
 
-  /** The reading token comes last, and only if Steward has created it. */
+  /** In the order of their removal. The reading token comes last, and only if Steward has created it. */
   async function tokensToRemove(id: string, removeReader: boolean): Promise<OwnToken[]> {
     const { madeReader, token } = registry.get(id).record
-    const others = (await deps.heldTokensOf(id)).filter(({ kind }) => kind !== 'reader')
+    const others = (await deps.heldTokensOf(id))
+      .filter(({ kind }) => kind !== 'reader')
+      .toSorted((a, b) => removalRank(a) - removalRank(b))
     return [...others, ...(removeReader && madeReader && token ? [readingTokenOf(token)] : [])]
   }
 
@@ -145,7 +150,8 @@ export function createReadingAccountService(
         if (!ok || !auth) break
         const removed = await removeToken(token, cluster.api(auth))
         results.push(...removed.results)
-        ok = removed.ok
+        // A user or role without a token gives no access.
+        ok = removed.isGone
       }
       await note(
         {

@@ -58,7 +58,11 @@ export function DisconnectDialog({ connection, onClose }: { connection: Connecti
                 {t(leavesTokens ? 'settings:disconnectByHand' : 'settings:disconnectPlan')}
               </p>
               <Disclosure summary={t('settings:disconnectCalls')} open={leavesTokens || hasFailed}>
-                <PlannedCalls calls={calls} results={results} />
+                {/* Steward keeps a user or role that is still in use, perhaps by a second Steward. A command would not. */}
+                <PlannedCalls
+                  calls={leavesTokens ? calls.filter(({ purpose }) => purpose === 'remove-token') : calls}
+                  results={results}
+                />
               </Disclosure>
               {hasFailed && <Notice tone="critical">{t('settings:disconnectFailed')}</Notice>}
               <CheckField

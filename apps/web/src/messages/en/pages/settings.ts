@@ -98,12 +98,12 @@ export const settings = {
   disconnectSshUnknown: 'Could not check which nodes have SSH access. Steward’s key and script stay on those that do.',
   disconnectReader: 'Also remove Steward’s user, role and API token from PVE',
   disconnectPlan:
-    'Steward’s API tokens are removed from PVE with your account, and so are the users and roles that only they use.',
+    'Steward uses your account to remove its API tokens from PVE, with the users and roles that only they use.',
   disconnectCalls: 'API calls and commands',
   disconnectByHand:
     'The API tokens stay valid. To remove them, run these commands on a node. Copy them now: they are not shown after you disconnect.',
   disconnectFailed:
-    'A call has failed, so the cluster is still connected. Retry, or leave the remaining API tokens in PVE.',
+    'An API token could not be removed, so the cluster is still connected. Schedules, boards and tests whose tokens are already removed no longer work. Retry, or leave the remaining tokens in PVE.',
   disconnectLeave: 'Leave the API tokens in PVE, for example because the cluster does not respond',
   disconnectGo: 'Disconnect {{name}}',
   disconnectAsk: 'Disconnect {{name}}?',

@@ -99,7 +99,8 @@ export const settings = translationOf<typeof english>()({
   disconnectPlan: '将使用你的账户从 PVE 删除 Steward 的 API 令牌，以及仅供这些令牌使用的用户和角色。',
   disconnectCalls: 'API 调用和命令',
   disconnectByHand: 'API 令牌仍然有效。要删除它们，请在节点上运行以下命令。请现在复制，断开后将不再显示。',
-  disconnectFailed: '有调用失败，因此集群仍保持连接。请重试，或将其余 API 令牌保留在 PVE 中。',
+  disconnectFailed:
+    '有 API 令牌无法删除，因此集群仍保持连接。令牌已被删除的计划任务、看板和测试将无法工作。请重试，或将其余令牌保留在 PVE 中。',
   disconnectLeave: '将 API 令牌保留在 PVE 中，例如集群无响应时',
   disconnectGo: '断开 {{name}}',
   disconnectAsk: '断开 {{name}}？',
