@@ -1,5 +1,5 @@
-import { expect, test } from 'vitest'
-import { alignedSleepMs, idleIntervalMs } from './clock.ts'
+import { expect, onTestFinished, test, vi } from 'vitest'
+import { alignedSleepMs, idleIntervalMs, localTime, zonedTime } from './clock.ts'
 
 test('longer sleeps end together, and what is done each second stays in step', () => {
   expect([alignedSleepMs(400, 10_000), alignedSleepMs(400, 10_120), alignedSleepMs(400, 10_240)]).toEqual([
@@ -22,4 +22,18 @@ test('a quiet process wakes up at common moments, and other waits are not longer
 
 test('short sleeps are exact', () => {
   expect(alignedSleepMs(50, 10_123)).toBe(50)
+})
+
+test('a zone may have any name that Intl accepts, and no other', () => {
+  expect(['JST', 'US/Pacific-New', 'europe/berlin'].map((zone) => zonedTime(0, zone).hour)).toEqual([9, 16, 1])
+  expect(() => zonedTime(0, '2020-01-01T00:00+05:00')).toThrow(RangeError)
+})
+
+test.each([
+  ['', 0],
+  ['Asia/Tokyo', 9],
+])('with TZ=%j, the local time is known', (zone, hour) => {
+  vi.stubEnv('TZ', zone)
+  onTestFinished(() => void vi.unstubAllEnvs())
+  expect(localTime(0).hour).toBe(hour)
 })

@@ -66,6 +66,21 @@ export const daySec = 24 * hourSec
 export const hourMs = hourSec * 1000
 export const dayMs = daySec * 1000
 
-/** Unix seconds as a time in a zone, by default the server's. */
-export const zonedTime = (at: number, timeZone: string = Temporal.Now.timeZoneId()): Temporal.ZonedDateTime =>
-  Temporal.Instant.fromEpochMilliseconds(Math.floor(at * 1000)).toZonedDateTimeISO(timeZone)
+const canonicalZones = new Map<string, string>()
+/** Requests are validated with Intl, which knows names that Temporal lacks, such as JST. */
+const canonicalZone = (name: string): string =>
+  canonicalZones.getOrInsertComputed(
+    name.toLowerCase(),
+    () => new Intl.DateTimeFormat('en', { timeZone: name }).resolvedOptions().timeZone,
+  )
+
+/** Unix seconds as a time in a zone. */
+export const zonedTime = (at: number, timeZone: string): Temporal.ZonedDateTime =>
+  Temporal.Instant.fromEpochMilliseconds(Math.floor(at * 1000)).toZonedDateTimeISO(canonicalZone(timeZone))
+
+/** The server's local time. Its zone may have no name, as with an empty `TZ` or `CST-8`. */
+export const localTime = (at: number): Temporal.PlainDateTime =>
+  Temporal.Instant.fromEpochMilliseconds(Math.floor(at * 1000))
+    .toZonedDateTimeISO('UTC')
+    .toPlainDateTime()
+    .subtract({ minutes: new Date(at * 1000).getTimezoneOffset() })

@@ -2,7 +2,7 @@ import { mkdir, readFile, rm, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { nightlyCopiesKept } from '@steward/contracts'
 import { z } from 'zod'
-import { zonedTime } from '../../runtime/clock.ts'
+import { localTime } from '../../runtime/clock.ts'
 import { backupFingerprintOf } from '../store/backup/backup-file.ts'
 import { writeBackup, type BackupOptions } from '../store/backup/write-backup.ts'
 import { errorCode, withFileErrorsExplained } from '../store/file-errors.ts'
@@ -77,7 +77,7 @@ export function addNightlyBackup(
 }
 
 async function unusedCopyName(path: string, at: number): Promise<string> {
-  const local = zonedTime(at).toString()
+  const local = localTime(at).toString()
   const stamp = `${local.slice(0, 10)}-${local.slice(11, 13)}${local.slice(14, 16)}`
   for (let count = 1; ; count += 1) {
     const name = `steward-${stamp}${count === 1 ? '' : `-${count}`}.backup`

@@ -11,7 +11,7 @@ const offsetSec = (timeZone: string, at: number): number => zonedTime(at, timeZo
 /** A local time that daylight saving repeats is its first occurrence, and one that it skips is the end of the gap. */
 function instantOf(local: number, timeZone: string): number {
   const wanted = zonedTime(local, 'UTC').toPlainDateTime()
-  const earlier = wanted.toZonedDateTime(timeZone, { disambiguation: 'earlier' })
+  const earlier = wanted.toZonedDateTime(zonedTime(local, timeZone).timeZoneId, { disambiguation: 'earlier' })
   const isSkipped = !earlier.toPlainDateTime().equals(wanted)
   return ((isSkipped && earlier.getTimeZoneTransition('next')) || earlier).epochMilliseconds / 1000
 }
