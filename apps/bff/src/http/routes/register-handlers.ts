@@ -1,6 +1,7 @@
 import { isRouteName, routes, type RouteName } from '@steward/contracts'
 import { contract, type HandlerArgs, type Reply, type RouteSchema } from '@steward/contracts/schemas'
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
+import { z } from 'zod'
 import { unknownFieldError } from '../../runtime/unknown-fields.ts'
 
 export type HandlerContext = {
@@ -57,6 +58,8 @@ const rateLimitOf = (name: RouteName) =>
         timeWindow: '1 minute',
       }
 
+const noQuery = z.object({})
+
 /** Registers all routes of the contract; a missing handler does not compile. */
 export function registerHandlers(app: FastifyInstance, handlers: Handlers) {
   for (const name of Object.keys(handlers)) {
@@ -74,9 +77,8 @@ export function registerHandlers(app: FastifyInstance, handlers: Handlers) {
       ...(bodyLimits[name] !== undefined && { bodyLimit: bodyLimits[name] }),
       // Before the schemas drop unknown fields, or miss the field that a misspelt one was meant to be.
       preValidation(request, _, done) {
-        const { body, query } = schemas
-        const error =
-          (body && unknownFieldError(body, request.body)) ?? (query && unknownFieldError(query, request.query))
+        const { body, query = noQuery } = schemas
+        const error = (body && unknownFieldError(body, request.body)) ?? unknownFieldError(query, request.query)
         done(error ?? undefined)
       },
       handler: async (request, reply) => {

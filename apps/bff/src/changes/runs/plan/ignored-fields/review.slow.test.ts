@@ -48,3 +48,10 @@ test('an unknown field is refused in an input, beside it, in a schedule and in a
   const { text } = await world.root.get(`/api/clusters/${params.cluster}/changes?day=7`)
   expect(JSON.parse(text).reason).toMatchObject(unknown('day', 'days'))
 })
+
+test('a route without parameters refuses any, so that no script relies on a filter that does nothing', async () => {
+  expect(await world.root.get('/api/clusters/cluster/guests?node=nope')).toMatchObject({
+    status: 400,
+    text: expect.stringContaining('field-unexpected'),
+  })
+})
