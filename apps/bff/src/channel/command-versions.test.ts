@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest'
-import { commandHistory, currentVersions, parseCommandVersions } from './command-versions.ts'
+import { commandHistory, currentVersions, parseCommandVersions, sentToAnyVersion } from './command-versions.ts'
 import { dispatcherScript } from './dispatcher.ts'
 import { applicationScript, guestScript } from './guest-scripts.ts'
 import { fingerprintCommands } from './testing/command-source.ts'
@@ -36,4 +36,8 @@ test('the dispatcher reports the versions', () => {
   const node = fakeNode()
   onTestFinished(() => node.remove())
   expect(parseCommandVersions(node.send({ name: 'command-versions' }).out)).toEqual(currentVersions)
+})
+
+test('the commands that are sent to any version have never changed', () => {
+  expect([...sentToAnyVersion].map((name) => currentVersions[name])).toEqual([1, 1, 1, 1])
 })

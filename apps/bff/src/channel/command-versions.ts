@@ -92,7 +92,7 @@ export const currentVersions: CommandVersions = Object.fromEntries(
  * These are sent to a dispatcher of any version, so their arguments and output must never change. Steward may be updated
  * while a network change waits for its confirmation, and the checksum tells an outdated dispatcher from none.
  */
-const sentToAnyVersion = new Set<string>([
+export const sentToAnyVersion = new Set<string>([
   'interfaces-held',
   'interfaces-keep',
   'interfaces-return',

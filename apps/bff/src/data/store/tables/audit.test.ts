@@ -21,3 +21,13 @@ test.each([
   sqliteConnectionOf(database).exec(statement)
   expect(await audit.check()).toMatchObject({ firstBroken: 2 })
 })
+
+test('the check goes through all pages', async () => {
+  const audit = auditLog(database)
+  const entry = { cluster: 'lab', user: 'ann', address: '', action: 'upload', calls: [], detail: '' }
+  await database.deleteFrom('audit').execute()
+  for (let at = 1; at <= 450; at += 1) await audit.append({ ...entry, at, outcome: 'done' })
+  expect(await audit.check()).toMatchObject({ rows: 450, firstBroken: null })
+  sqliteConnectionOf(database).exec("update audit set user = 'eve' where seq = 401")
+  expect(await audit.check()).toMatchObject({ firstBroken: 401 })
+})
