@@ -3,8 +3,8 @@ const entries = [
     version: '0.23.0',
     steps: [
       'stepSshScript',
-      'stepOwnNode',
       'stepOutdatedCommands',
+      'stepOwnNode',
       'stepFieldNames',
       'stepUnknownFields',
       'stepEntryPoints',

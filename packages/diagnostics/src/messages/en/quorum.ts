@@ -46,9 +46,9 @@ export const quorum = {
   'even-votes-without-qdevice.title': 'Even number of votes without QDevice',
   'even-votes-without-qdevice.says': 'Even number of votes ({{votes}}) without QDevice',
   'even-votes-without-qdevice.detail_one':
-    '{{nodes}} nodes with {{votes}} votes. After a split into equal halves, {{half, plural}} vote per side is no majority.',
+    '{{nodes}} nodes with {{votes}} votes. After a split into equal halves, {{half, plural}} vote per side is not a majority.',
   'even-votes-without-qdevice.detail':
-    '{{nodes}} nodes with {{votes}} votes. After a split into equal halves, {{half}} votes per side are no majority.',
+    '{{nodes}} nodes with {{votes}} votes. After a split into equal halves, {{half}} votes per side are not a majority.',
   'even-votes-without-qdevice.cost': 'The cluster tolerates one failure less than with a QDevice',
   'votes-uneven.title': 'Different numbers of votes',
   'votes-uneven.says': 'Nodes have different numbers of votes',

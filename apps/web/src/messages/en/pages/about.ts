@@ -53,7 +53,7 @@ export const about = {
   stepScheduledChanges:
     'A change that was scheduled before the update stops and asks you if it would delete backups, a ZFS source or options of a document, or if it clones containers without a key. Schedule it again.',
   stepOwnNode:
-    'An older Node no longer fetches Node 26, so install that for a clone or npm. A build in the container now also needs nodejs.org, or a mirror in NODEJS_ORG_MIRROR.',
+    'For a clone or npm, install Node 26 yourself: Steward no longer downloads it. A build in the container now also needs nodejs.org, or a mirror in NODEJS_ORG_MIRROR.',
   stepNode26: 'A clone or an installation by npm needs Node 26.',
   stepSyslog:
     'Give Steward’s API token Sys.Syslog. “Finish the update” does that if Steward has created the token; otherwise choose “Allow reading journals”.',
