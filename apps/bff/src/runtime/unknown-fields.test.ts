@@ -24,6 +24,12 @@ test('unknown fields are found in lists, records, unions and optional objects', 
   ])
 })
 
+test('a misspelt name that no option of a union has is compared with those of all', () => {
+  const guests = z.union([z.object({ tag: z.string() }), z.object({ vmids: z.array(z.int()) })])
+  expect(unknownFieldError(guests, { vmid: [101] })?.reason?.params).toEqual({ name: 'vmid', nearest: 'vmids' })
+  expect(unknownFieldError(guests, { vmids: 'all' })).toBeNull()
+})
+
 test('the error names at most 20 fields, and no value', () => {
   const sent = Object.fromEntries(Array.from({ length: 100 }, (_, index) => [`x${index}`, 'secret']))
   const { reason, fields } = unknownFieldError(z.object({}), { constructor: 1, ...sent }) ?? expect.fail()

@@ -71,9 +71,17 @@ function innerSchema(schema: z.core.$ZodType, value: object): z.core.$ZodType | 
       (option) => option instanceof z.ZodObject && z.safeParse(option.shape[name], value[name]).success,
     )
   }
-  if (schema instanceof z.ZodUnion) return schema.options.find((option) => z.safeParse(option, value).success)
+  if (schema instanceof z.ZodUnion)
+    return schema.options.find((option) => z.safeParse(option, value).success) ?? mergedObjects(schema.options)
   if (schema instanceof z.ZodPipe) return schema.in instanceof z.ZodTransform ? schema.out : schema.in
   const wrappers = [z.ZodOptional, z.ZodExactOptional, z.ZodNullable, z.ZodDefault, z.ZodReadonly]
   for (const wrapper of wrappers) if (schema instanceof wrapper) return schema.unwrap()
   return undefined
+}
+
+/** If no option fits, a name is unknown unless one of them has it. Their values are left to the union's own error. */
+function mergedObjects(options: readonly z.core.$ZodType[]): z.ZodObject | undefined {
+  const shapes = options.flatMap((option) => (option instanceof z.ZodObject ? [option.shape] : []))
+  if (shapes.length < options.length) return undefined
+  return z.object(Object.fromEntries(shapes.flatMap(Object.keys).map((name) => [name, z.unknown()])))
 }

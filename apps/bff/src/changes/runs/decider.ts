@@ -106,7 +106,11 @@ export const runBusyError = (id: number) =>
     `R-${id} is changing something that this change needs. Wait for it, or open it and cancel it.`,
   )
 
-const tooLate = () => new AppError('run-decision-late', 'The run is no longer in a state that allows this. Reload it.')
+const tooLate = () =>
+  new AppError(
+    'run-decision-late',
+    'The run does not allow this at the moment. Read it again: `may` lists what it allows.',
+  )
 
 /** Distinguishes a decision that only the run's owner may make from one that its state rules out. */
 function refusalOf(record: RunRecord, actor: Actor, what: Decision): AppError {

@@ -2,7 +2,9 @@ import { passThrough, type PassThroughName, type PassThroughReply } from '@stewa
 import { PveError, type PveApi, type PveReply } from '@steward/pve-client'
 import { type GuestInterface, type ForwardedReply, stripStoragePrefix } from '@steward/pve-format'
 import { namedReadOf } from '@steward/pve-format/api'
+import { z } from 'zod'
 import { AppError } from '../../runtime/app-error.ts'
+import { unknownFieldError } from '../../runtime/unknown-fields.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import type { BackupCatalog } from '../../backups/catalog/catalog.ts'
 import type { ReadingStore } from '../readers/reading-store.ts'
@@ -163,11 +165,9 @@ export async function forwardReadToPve(
   const match = matchPassThrough(request.path)
   if (!match) throw new AppError('not-found', 'Steward does not forward this call.')
   const entry: { path: string; query?: readonly string[] } = passThrough[match.name]
-  const stray = Object.keys(request.query).find((key) => !entry.query?.includes(key))
-  if (stray !== undefined)
-    throw new AppError('bad-input', `The parameter "${stray.slice(0, 40)}" is not forwarded.`, {
-      fields: { [stray.slice(0, 40)]: 'not allowed' },
-    })
+  const allowed = z.object(Object.fromEntries((entry.query ?? []).map((name) => [name, z.unknown()])))
+  const stray = unknownFieldError(allowed, request.query)
+  if (stray) throw stray
   const read = reads[match.name] ?? plainRead(entry.path)
   const reply = await read(api, match.params, request.query, request).catch((error: unknown) => {
     // A new guest has no RRD files yet: its history is empty, which is not an error.
