@@ -19,7 +19,13 @@ const commands: ShellCommand[] = [status, { name: 'dispatcher-digest' }, { name:
 const listed = commands.map((command) => dispatcherArguments(command).join(' '))
 
 /** Verified access to an SSH server that runs nothing. It accepts the listed commands and what `allows` names. */
-async function setUp({ allows = '', digest = dispatcherDigest, hangsUp = false, stored = {} } = {}) {
+async function setUp({
+  allows = '',
+  digest = dispatcherDigest,
+  versions = 'pvecm-status 1\npvecm-nodes 0\n',
+  hangsUp = false,
+  stored = {},
+} = {}) {
   const received: string[] = []
   const hooks = { onCommand: () => {} }
   const sshd = new ssh2.Server({ hostKeys: [keys.privateKey] }, (client) => {
@@ -33,7 +39,7 @@ async function setUp({ allows = '', digest = dispatcherDigest, hangsUp = false, 
         hooks.onCommand()
         const stream = accept()
         if (hangsUp) return void client.end()
-        stream.write(command === 'command-versions' ? 'pvecm-status 1\npvecm-nodes 0\n' : digest)
+        stream.write(command === 'command-versions' ? versions : digest)
         stream.exit([...listed, allows].includes(command) ? 0 : refusedExitStatus)
         stream.end()
       })
@@ -65,6 +71,7 @@ async function setUp({ allows = '', digest = dispatcherDigest, hangsUp = false, 
 test.each([
   [{}, []],
   [{ digest: 'other' }, ['dispatcher']],
+  [{ versions: '' }, ['command-versions']],
   [{ allows: 'id' }, ['id']],
   [{ allows: 'pty' }, ['terminal']],
   [{ allows: 'tcpip' }, ['port-forwarding']],

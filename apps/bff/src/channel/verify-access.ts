@@ -1,9 +1,8 @@
-import { isDeepStrictEqual } from 'node:util'
 import type { ChannelProbe } from '@steward/contracts'
 import { sanitizeText } from '@steward/pve-client'
 import { dispatcherArguments, type ShellCommand } from '@steward/runbooks'
 import ssh2, { type Client } from 'ssh2'
-import { currentVersions, parseCommandVersions, type CommandVersions } from './command-versions.ts'
+import { parseCommandVersions, type CommandVersions } from './command-versions.ts'
 import { dispatcherDigest, refusedExitStatus, timeoutExitStatuses } from './dispatcher.ts'
 import { openSsh, type SshSession, type SshTarget } from './ssh.ts'
 import { SshFailure } from './ssh-failure.ts'
@@ -118,7 +117,7 @@ export async function verifySshAccess(target: SshTarget, earlierDigest: string |
       const { output } = await session.exec(line({ name: 'command-versions' }))
       commandVersions = parseCommandVersions(output)
       // Otherwise the node would count as up to date, with its commands unavailable.
-      if (!isDeepStrictEqual(commandVersions, currentVersions))
+      if (Object.keys(commandVersions).length === 0)
         holds({ what: 'command-versions', expects: 'works', ok: false, words: shown(output) })
     }
     for (const command of [harmless, line({ name: 'pvecm-status' })]) holds(await works(session, command))

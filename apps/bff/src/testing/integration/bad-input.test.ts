@@ -53,7 +53,7 @@ test.each([
   ['changes?days=32', { key: 'field-too-large', params: { name: 'days', max: 31 } }],
   ['changes?days=0', { key: 'field-too-small', params: { name: 'days', min: 1 } }],
   ['versions?group=pets', { key: 'field-choice', params: { name: 'group' } }],
-  ['pve/pools?colour=red', { key: 'field-invalid', params: { name: 'colour' } }],
+  ['pve/pools?colour=red', { key: 'field-unexpected', params: { name: 'colour' } }],
 ])('the query of %s is refused with a reason that names the parameter', async (path, reason) => {
   expect(JSON.parse((await world.root.get(`/api/clusters/${cluster}/${path}`)).text).reason).toEqual({
     ...reason,
