@@ -42,3 +42,9 @@ test.each([
   expectBlock(plan.checks, key)
   expect(plan.blocked).toBe(true)
 })
+
+test('a restore test is blocked if PVE denies on the guest what the user has on its parent path', async () => {
+  const { plan } = await planner(fakeActor({}), { runbook: 'restore-test', input: { vmid: 101 } })
+  expectBlock(plan.checks, 'schedule.permission-lost')
+  expect(plan.blocked).toBe(true)
+})
