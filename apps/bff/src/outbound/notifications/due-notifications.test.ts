@@ -1,7 +1,7 @@
 import type { FindingRow } from '@steward/contracts'
 import { expect, test } from 'vitest'
 import type { NotifiedProblem } from '../../data/store/tables/notifications.ts'
-import { findDueNotifications } from './due-notifications.ts'
+import { findDueNotifications, isInQuietHours } from './due-notifications.ts'
 import type { ProblemFilter } from './problem-filter.ts'
 import { testProblem } from './testing/helpers.ts'
 
@@ -193,4 +193,12 @@ test('a restored Steward does not announce the end of a problem that was over be
       restoredAt,
     }).resolved
   expect([endedAfter(30), endedAfter(3600)]).toEqual([[], ['a']])
+})
+
+test.each([
+  ['JST', '09:00', '09:01'],
+  ['SystemV/EST5', '19:00', '19:01'],
+])('quiet hours work in %s, as in every zone that a target may be saved with', (timeZone, from, to) => {
+  const midnightUtc = Date.UTC(2027, 0, 9) / 1000
+  expect([0, 60].map((sec) => isInQuietHours({ from, to, timeZone }, midnightUtc + sec))).toEqual([true, false])
 })
