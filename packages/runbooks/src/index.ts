@@ -127,7 +127,9 @@ export { linesAtNextStart } from './guest/config/config-change.ts'
 export { vmsClonedBy } from './export/desired-state.ts'
 export { confirmationDeadline } from './engine/confirmation.ts'
 export {
+  currentStep,
   stepAwaitingConfirmation,
+  tasksOf,
   initialStatus,
   type RunActor,
   type StopState,

@@ -263,13 +263,16 @@ export const isCancelled = (run: Pick<RunRecord, 'cancelling' | 'outcome' | 'lef
 export const hasChangesToUndo = (run: RunRecord): boolean =>
   run.steps.some((step) => mayHaveChanged(step) && step.state !== 'undone' && step.state !== 'kept')
 
-/** The step whose confirmation the run is waiting for. */
-export function stepAwaitingConfirmation({ pausedFor, steps }: RunRecord): StepRecord | null {
-  if (pausedFor !== 'confirmation') return null
+/** The step that the run is working on, or takes next. */
+export function currentStep({ steps }: RunRecord): StepRecord | null {
   const first = steps.find((step) => !isStepFinished(step))
   // The run has gone past a failed branch, whose remaining steps still wait.
   return (first?.state === 'failed' ? steps[steps.findLastIndex(isStepFinished) + 1] : first) ?? null
 }
+
+/** The step whose confirmation the run is waiting for. */
+export const stepAwaitingConfirmation = (run: RunRecord): StepRecord | null =>
+  run.pausedFor === 'confirmation' ? currentStep(run) : null
 
 const outputIn = <Name extends OutputName>(run: Pick<RunRecord, 'steps'>, of: string, name: Name) =>
   run.steps.find((step) => step.id === of)?.outputs[name]

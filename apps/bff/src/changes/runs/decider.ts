@@ -1,4 +1,13 @@
-import { findRunbook, hasRunEnded, isActive, nodesOfShutdown, transition, type RunRecord } from '@steward/runbooks'
+import {
+  currentStep,
+  stepsOfRun,
+  findRunbook,
+  hasRunEnded,
+  isActive,
+  nodesOfShutdown,
+  transition,
+  type RunRecord,
+} from '@steward/runbooks'
 import { locksOf } from '../../data/store/tables/run-locks.ts'
 import type { RunStore } from '../../data/store/tables/runs.ts'
 import type { Schedule } from '../../data/store/tables/schedules.ts'
@@ -56,6 +65,18 @@ export function createDecider({ clock, store, executor, tokens, scheduler, sched
       })
   }
 
+  /**
+   * A run that was asking a question pauses while its user is signed out or PVE is away, and may not have noticed that
+   * this is over. The answer only counts for the step that was due when it arrived, never for a change made later.
+   */
+  async function restoreQuestion(record: RunRecord): Promise<void> {
+    if (record.pausedFor !== 'sign-in' && record.pausedFor !== 'pve') return
+    const due = currentStep(record)?.id
+    if (!stepsOfRun(record).some(({ id, confirmation }) => id === due && confirmation)) return
+    await executor.catchUp(record.id)
+    if (currentStep(record)?.id !== due) throw tooLate()
+  }
+
   const logDecision = (actor: Actor, id: number, what: Decision) =>
     store.note(id, unixSeconds(clock), actor.user, { step: null, kind: 'person', text: what })
 
@@ -76,6 +97,7 @@ export function createDecider({ clock, store, executor, tokens, scheduler, sched
     if (other !== null) throw runBusyError(other)
     // Simultaneous decisions and the engine share one record.
     const { record, plan } = executor.own(stored, reopens)
+    if (what === 'confirm') await restoreQuestion(record)
     await assertMayDecide(actor, record, what)
     if (what === 'start-now') {
       await wakeNodes(nodesOfShutdown(record).wakeable, actor.cluster.record.endpoints)

@@ -48,6 +48,8 @@ export type RunExecutor = {
   interrupts(cluster: string, guest: { id: string; node: string }): boolean
   /** Checks every waiting run again: a user has signed in, a pause has ended, or PVE may be back. */
   wake(): void
+  /** Checks one paused run again, and resolves when it has ended or waits anew. */
+  catchUp(id: number): Promise<void>
   /** Called before a run's first step. */
   onBegin(listen: (record: RunRecord) => void): void
   onSettled(listen: (record: RunRecord) => void): void
@@ -178,15 +180,8 @@ export function createRunExecutor(deps: ExecutorDeps): RunExecutor {
     networkChange: createNetworkChanges(all),
     corosyncRestart: createCorosyncRestarts(all),
     stoppingNodes: createStoppingNodes(all, () => unixSeconds(clock)),
-    interrupts(cluster, guest) {
-      for (const { record, plan } of held.values()) {
-        if (serverTraitsOf(record.runbook).stopsCluster && record.cluster === cluster && isActive(record)) return true
-        if (record.state !== 'running' || plan.impact.downtime === 'none' || record.cluster !== cluster) continue
-        const { kind, id } = plan.subject
-        if (kind === 'guest' ? id === guest.id : kind === 'node' && id === guest.node) return true
-      }
-      return false
-    },
+    interrupts: (cluster, guest) =>
+      held.values().some((run) => run.record.cluster === cluster && mayInterrupt(run, guest)),
     wake() {
       for (const { record, plan } of held.values()) {
         if (
@@ -197,6 +192,14 @@ export function createRunExecutor(deps: ExecutorDeps): RunExecutor {
         if (record.state === 'paused' || record.state === 'running') go(record, plan, 'woken')
       }
     },
+    async catchUp(id) {
+      const entry = held.get(id)
+      if (!entry) return
+      // A pass that is under way may have begun before the reason for the pause ended.
+      await entry.work
+      if (entry.record.state === 'paused' && !entry.work) go(entry.record, entry.plan, 'woken')
+      await entry.work
+    },
     onBegin: (listen) => void beginListeners.push(listen),
     onSettled: (listen) => void listeners.push(listen),
     async stop() {
@@ -204,4 +207,11 @@ export function createRunExecutor(deps: ExecutorDeps): RunExecutor {
       await Promise.all([...held.values()].flatMap((entry) => entry.work ?? []))
     },
   }
+}
+
+function mayInterrupt({ record, plan }: StoredRun, guest: { id: string; node: string }): boolean {
+  if (serverTraitsOf(record.runbook).stopsCluster && isActive(record)) return true
+  if (record.state !== 'running' || plan.impact.downtime === 'none') return false
+  const { kind, id } = plan.subject
+  return kind === 'guest' ? id === guest.id : kind === 'node' && id === guest.node
 }

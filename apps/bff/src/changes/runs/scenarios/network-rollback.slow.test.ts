@@ -1,3 +1,5 @@
+import { join } from 'node:path'
+import SQLite from 'better-sqlite3'
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
 import { eventually } from '../../../testing/steward.ts'
 import { setUpSsh } from '../testing/ssh.ts'
@@ -31,6 +33,15 @@ const awaitQuestion = (id: number) =>
     const run = await world.read(id)
     return run.pausedFor === 'confirmation' || run.endedAt !== null ? run : null
   }, 'the question')
+async function restartAtQuestion(id: number) {
+  await awaitQuestion(id)
+  await world.restart(world.steward.clock)
+  const database = new SQLite(join(world.steward.dataDir, 'steward.db'), { readonly: true })
+  const pause = database.prepare(`select 1 from run_log where run = ? and text = 'paused-sign-in'`)
+  await eventually(async () => pause.get(id), 'the run to wait for a sign-in').finally(() => database.close())
+}
+const confirm = (id: number) =>
+  world.root.call('decideRun', { params: { cluster, run: String(id) }, body: { what: 'confirm' } })
 /** The timer on the node ends, which takes longer than a test should. */
 const timerEnds = () => world.simulator.advance(90)
 const stepsOf = ({ steps }: { steps: { id: string; state: string }[] }) => steps.map(({ id, state }) => [id, state])
@@ -41,10 +52,20 @@ test('a change of the network stays once a user has confirmed it', async () => {
   const run = await awaitQuestion(id)
   expect(run).toMatchObject({ state: 'paused', may: { confirm: true }, asks: { says: { key: 'network.keep-ask' } } })
   expect(await world.plan('network-apply', { node })).toMatchObject({ busyWith: id, blocked: true })
-  await world.root.call('decideRun', { params: { cluster, run: String(id) }, body: { what: 'confirm' } })
+  await confirm(id)
   const ended = await world.settled(id)
   expect(ended).toMatchObject({ state: 'succeeded', may: { undo: false } })
   expect(JSON.stringify(await network())).toContain('house')
+})
+
+test('after a restart, a change can be confirmed right after signing in', async () => {
+  await stage({ comments: 'restarted' })
+  const { id } = await start()
+  await restartAtQuestion(id)
+  await world.root.signIn(cluster)
+  await confirm(id)
+  expect(await world.settled(id)).toMatchObject({ state: 'succeeded' })
+  expect(JSON.stringify(await network())).toContain('restarted')
 })
 
 test('without a confirmation the node returns to its former settings, and the run says so', async () => {
@@ -60,6 +81,16 @@ test('without a confirmation the node returns to its former settings, and the ru
     ['keep', 'failed'],
   ])
   expect(await network()).toEqual(before)
+})
+
+test('a confirmation after a restart is refused if the node has returned meanwhile', async () => {
+  await stage({ comments: 'too late' })
+  const { id } = await start()
+  await restartAtQuestion(id)
+  await timerEnds()
+  await world.root.signIn(cluster)
+  await expect(confirm(id)).rejects.toThrow('run-decision-late')
+  expect(await world.settled(id)).toMatchObject({ state: 'undone', problem: { key: 'network.returned' } })
 })
 
 test('a wrong bridge cuts the node off until it takes itself back', async () => {
