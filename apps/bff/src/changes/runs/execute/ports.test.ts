@@ -18,12 +18,17 @@ type Situation = {
   rootGivenBy?: string
   isReplaced?: boolean
   error?: PveError
+  replies?: Record<string, unknown>
+  storedTasks?: string[]
 }
-function setUp({ run, frozen, signedOut, rootGivenBy, isReplaced, error }: Situation) {
+function setUp({ run, frozen, signedOut, rootGivenBy, isReplaced, error, replies, storedTasks }: Situation) {
   const sent: string[] = []
   const applied: string[] = []
   const logged: string[] = []
-  const apiAs = (name: string) => ({ callRaw: async () => (error ? Promise.reject(error) : { data: sent.push(name) }) })
+  const apiAs = (name: string) => ({
+    call: async (call: string) => ({ data: replies?.[call] }),
+    callRaw: async () => (error ? Promise.reject(error) : { data: sent.push(name) }),
+  })
   const owner = { cluster: 'lab', user: 'ann', actor: { kind: 'user' }, elsewhere: { office: 'bob' } }
   const record = { id: 1, parent: null, steps: [], viaSsh: ['ash'], ...owner, ...run } as never
   const deps = {
@@ -45,6 +50,8 @@ function setUp({ run, frozen, signedOut, rootGivenBy, isReplaced, error }: Situa
     guestUpdatesOf: () => ({}),
     accessChanges: () => ({ afterWrite: (_: unknown, { by }: { by: string }) => applied.push(by) }),
     isBusy: () => false,
+    clock: { now: () => 1_001_000 },
+    store: { tasksSince: async () => storedTasks },
   }
   const secrets = { textOf: () => 'hunter2', hide: (text: string) => text.replace('hunter2', '***') }
   const overtaken = isReplaced ? AbortSignal.abort(new Error('replaced')) : new AbortController().signal
@@ -107,4 +114,12 @@ test.each<[string, Act, Situation, string[]]>([
   const { ports, record, applied } = setUp(situation)
   await ports.send(record, act)
   expect(applied).toEqual(expected)
+})
+
+test('a call without an answer does not take the task that another run started a second earlier', async () => {
+  const task = { upid: 'UPID:ash:1', type: 'qmstop', id: '101', user: 'ann', starttime: 999 }
+  const replies = { nodeTime: { time: 1001 }, nodeTasks: [task] }
+  const intent = { at: 1000, user: 'ann', act: { ...stop, node: 'ash', task: { types: ['qmstop'], id: '101' } } }
+  const find = (storedTasks: string[]) => setUp({ replies, storedTasks }).ports.findTask(intent as never, [])
+  expect([await find([]), await find([task.upid])]).toEqual([task.upid, null])
 })

@@ -44,7 +44,7 @@ import type { RootTickets } from './root-tickets.ts'
 import { sendCall } from './send.ts'
 import { createTargetConnector, userConnection, type DirectConnections } from './target-connections.ts'
 import type { createTaskWatch } from './task-watch.ts'
-import { findTaskOfIntent } from './wait-task.ts'
+import { clockSlackSec, findTaskOfIntent } from './wait-task.ts'
 import { responseText, callText, shellText, type WireLog } from './wire-log.ts'
 import type { AccessChanges } from '../../../users/access/access-changes.ts'
 import type { Sessions } from '../../../users/sessions/sessions.ts'
@@ -142,7 +142,9 @@ export function createPorts(deps: PortDeps, taken: Taken): EnginePorts {
     send: (run, act) => send(deps, cluster, { run, act, taken, ways }).finally(forget),
     async findTask(intent, known) {
       const api = ways.ofRootTask(intent.act) ?? (await ways.apiAt(callTargetOf(intent.act)))
-      return findTaskOfIntent(api(), intent, unixSeconds(clock), known)
+      // The run before this one may have made the same call a moment earlier. Each clock adds a second of rounding.
+      const ofOthers = await store.tasksSince(intent.at - clockSlackSec - 2)
+      return findTaskOfIntent(api(), intent, unixSeconds(clock), [...known, ...ofOthers])
     },
     async waitTask(upid, cancelled, at) {
       const asRoot = ways.ofRootTask(actOf(record, upid))

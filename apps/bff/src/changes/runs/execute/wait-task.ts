@@ -7,7 +7,7 @@ import { toEngineError } from './errors.ts'
  * Times are whole seconds and clocks differ slightly; a task that started earlier than this does not belong to the
  * request.
  */
-const clockSlackSec = 2
+export const clockSlackSec = 2
 
 /** The result of a task; null while it is running. */
 export async function readTaskResult(api: PveApi, upid: string): Promise<TaskEndNow | null> {

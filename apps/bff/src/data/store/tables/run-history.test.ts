@@ -148,6 +148,7 @@ test('no query reads all runs of a cluster, or all that ever held an object', as
     continuationOf: () => store.continuationOf(run),
     log: () => store.log(1),
     titles: () => store.titles([1]),
+    tasksSince: () => store.tasksSince(1),
     unfinished: () => store.unfinished(),
     busy: () => store.busy('cluster', locks),
     heldGuests: () => store.heldGuests('cluster'),

@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { RunLock } from '@steward/contracts'
+import { newStepRecord } from '@steward/runbooks'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { openDatabase, type Database } from '../database.ts'
 import { migrations } from '../migrations/migrations.ts'
@@ -37,6 +38,16 @@ test('two runs cannot work on the same guest, and a repeated request makes one r
   expect((await store.create(newRun(101, { cluster: 'other' }))).kind).toBe('created')
   await store.save({ ...first.record, id, state: 'failed' })
   expect((await store.create(newRun(101))).kind).toBe('created')
+})
+
+test('lists the tasks of unfinished runs, and of those that have ended since a time', async () => {
+  const store = runStore(database)
+  for (const [at, endedAt] of [null, 99, 100].entries()) {
+    const steps = [{ ...newStepRecord('stop'), upid: `ended at ${endedAt}` }]
+    const id = await create(newRun(101 + at, { steps, ...(endedAt && { state: 'succeeded', endedAt }) }))
+    await store.note(id, endedAt ?? 1, 'lena@pve', { step: null, kind: 'state', text: '' })
+  }
+  expect(await store.tasksSince(100)).toEqual(['ended at null', 'ended at 100'])
 })
 
 test('a run reserves several objects, some of them shared', async () => {

@@ -7,7 +7,7 @@ import type {
   RunSubject,
   TranslatableMessage,
 } from '@steward/contracts'
-import type { LogLine, RunRecord } from '@steward/runbooks'
+import { tasksOf, type LogLine, type RunRecord } from '@steward/runbooks'
 import { sql } from 'kysely'
 import { z } from 'zod'
 import { maskGuestSecrets } from '@steward/pve-format'
@@ -78,6 +78,8 @@ export type RunStore = {
   titles(runs: readonly number[]): Promise<Map<number, TranslatableMessage>>
   /** Runs of all clusters that were active when the process ended. */
   unfinished(): Promise<StoredRun[]>
+  /** The PVE tasks of all runs that have been active since this time. */
+  tasksSince(at: number): Promise<string[]>
   /** The id of a run that has locked one of these objects. */
   busy(cluster: string, locks: readonly RunLock[]): Promise<number | null>
   /**
@@ -297,6 +299,11 @@ export function runStore(database: Database): RunStore {
     },
     async forget(cluster) {
       await database.deleteFrom('runs').where('cluster', '=', cluster).execute()
+    },
+    async tasksSince(at) {
+      const logged = sql<{ id: number }>`select run from run_log where kind in ('state', 'person') and at >= ${at}`
+      const rows = await select().where('id', 'in', unfinishedIds.unionAll(logged)).execute()
+      return rows.flatMap((row) => tasksOf(parseRunRecord(database, row)))
     },
     async unfinished() {
       return (await select().where('id', 'in', unfinishedIds).orderBy('id').execute()).map(read)
