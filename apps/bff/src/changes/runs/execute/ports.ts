@@ -19,15 +19,12 @@ import {
   type CallTarget,
   isPowerCutShutdown,
 } from '@steward/runbooks'
-import type { RestoreTestStore } from '../../../data/store/tables/restore-tests.ts'
 import type { RunStore } from '../../../data/store/tables/runs.ts'
 import type { StoredPlan } from '../../../data/store/tables/stored-run.ts'
 import type { Cluster } from '../../../clusters/cluster.ts'
 import { unixSeconds, type Clock } from '../../../runtime/clock.ts'
-import { mayBoardSend } from '../../../boards/account.ts'
 import type { SshAccessService } from '../../../channel/service.ts'
 import type { GuestUpdateSourcesOf } from '../../../updates/guests/sources.ts'
-import { mayTestSend } from '../../../backups/restore-tests/allowed-calls.ts'
 import { mayUseSshOn } from '../../../users/access/actor.ts'
 import type { DependentsOf } from '../access-dependents.ts'
 import { recountBatchResult } from '../batch/batch-end.ts'
@@ -44,6 +41,7 @@ import type { RootTickets } from './root-tickets.ts'
 import { sendCall } from './send.ts'
 import { createTargetConnector, userConnection, type DirectConnections } from './target-connections.ts'
 import type { createTaskWatch } from './task-watch.ts'
+import { refusalByScope } from './token-scopes.ts'
 import { clockSlackSec, findTaskOfIntent } from './wait-task.ts'
 import { responseText, callText, shellText, type WireLog } from './wire-log.ts'
 import type { AccessChanges } from '../../../users/access/access-changes.ts'
@@ -60,7 +58,7 @@ export type PortDeps = {
   directConnections: DirectConnections
   channel: Pick<SshAccessService, 'send' | 'ask' | 'provenNodes'>
   outside: ExternalClient
-  saveScreenshot: RestoreTestStore['saveScreenshot']
+  saveScreenshot: (cluster: string, mark: string, png: Buffer) => Promise<void>
   guestUpdatesOf: GuestUpdateSourcesOf
   dependentsOf: DependentsOf
   /** Returns false if it has to be called again. A second call after a success changes nothing. */
@@ -274,10 +272,8 @@ type Sending = { run: RunRecord; act: Act; taken: Taken; ways: Ways }
 async function send(deps: PortDeps, cluster: Cluster, { run, act, taken, ways }: Sending): Promise<WriteResult> {
   const { wire } = deps
   taken.overtaken.throwIfAborted()
-  if (run.actor.kind === 'token' && run.actor.scope === 'power' && !mayBoardSend(act))
-    return { kind: 'refused', words: 'A household board only starts, restarts and shuts down' }
-  if (run.actor.kind === 'token' && run.actor.scope === 'restore-test' && !mayTestSend(act))
-    return { kind: 'refused', words: 'A restore test only changes its own copy' }
+  const refusal = refusalByScope(run.actor, act)
+  if (refusal !== null) return { kind: 'refused', words: refusal }
   if (hasLostSecret(act))
     return { kind: 'refused', words: 'A secret of this change is no longer stored. Plan it again.' }
   if (act.kind === 'shell') return sendShell(deps, run, act)
