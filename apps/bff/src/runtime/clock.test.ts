@@ -25,7 +25,9 @@ test('short sleeps are exact', () => {
 })
 
 test('a zone may have any name that Intl accepts, and no other', () => {
-  expect(['JST', 'US/Pacific-New', 'europe/berlin'].map((zone) => zonedTime(0, zone).hour)).toEqual([9, 16, 1])
+  expect(['JST', 'US/Pacific-New', 'europe/berlin', 'SystemV/EST5'].map((zone) => zonedTime(0, zone).hour)).toEqual([
+    9, 16, 1, 19,
+  ])
   expect(() => zonedTime(0, '2020-01-01T00:00+05:00')).toThrow(RangeError)
 })
 

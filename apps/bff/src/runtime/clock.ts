@@ -1,3 +1,5 @@
+import { utcOffsetSec } from '@steward/pve-format'
+
 /** The server's only source of time, so that tests can move it. */
 export type Clock = {
   /** The wall clock in milliseconds since 1970, for times that are shown, stored or scheduled. It can jump either way. */
@@ -66,21 +68,22 @@ export const daySec = 24 * hourSec
 export const hourMs = hourSec * 1000
 export const dayMs = daySec * 1000
 
-const canonicalZones = new Map<string, string>()
-/** Requests are validated with Intl, which knows names that Temporal lacks, such as JST. */
-const canonicalZone = (name: string): string =>
-  canonicalZones.getOrInsertComputed(
-    name.toLowerCase(),
-    () => new Intl.DateTimeFormat('en', { timeZone: name }).resolvedOptions().timeZone,
-  )
-
-/** Unix seconds as a time in a zone. */
-export const zonedTime = (at: number, timeZone: string): Temporal.ZonedDateTime =>
-  Temporal.Instant.fromEpochMilliseconds(Math.floor(at * 1000)).toZonedDateTimeISO(canonicalZone(timeZone))
-
-/** The server's local time. Its zone may have no name, as with an empty `TZ` or `CST-8`. */
-export const localTime = (at: number): Temporal.PlainDateTime =>
+const utcTime = (at: number): Temporal.PlainDateTime =>
   Temporal.Instant.fromEpochMilliseconds(Math.floor(at * 1000))
     .toZonedDateTimeISO('UTC')
     .toPlainDateTime()
-    .subtract({ minutes: new Date(at * 1000).getTimezoneOffset() })
+
+/** From Intl, because it has validated the stored zones, and knows some that Temporal lacks, such as JST. */
+export function zoneOffsetSec(at: number, timeZone: string): number {
+  const offset = utcOffsetSec(at, timeZone)
+  if (offset === null) throw new RangeError(`Unknown time zone: ${timeZone}`)
+  return offset
+}
+
+/** Unix seconds as a time in a zone. */
+export const zonedTime = (at: number, timeZone: string): Temporal.PlainDateTime =>
+  utcTime(at + zoneOffsetSec(at, timeZone))
+
+/** The server's local time. Its zone may have no name, as with an empty `TZ` or `CST-8`. */
+export const localTime = (at: number): Temporal.PlainDateTime =>
+  utcTime(at - 60 * new Date(at * 1000).getTimezoneOffset())

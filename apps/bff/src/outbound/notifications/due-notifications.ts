@@ -11,7 +11,6 @@ import {
 import { zonedTime } from '../../runtime/clock.ts'
 import type { NotifiedProblem } from '../../data/store/tables/notifications.ts'
 import { isAboutUps, findRule } from '@steward/diagnostics'
-import { utcOffsetSec } from '@steward/pve-format'
 import { expectedAbsenceSec } from '@steward/verdicts'
 import { memoizeByObject } from '@steward/verdicts/memoize'
 import { isIntended } from '../../health/problems/expected-problems.ts'
@@ -207,8 +206,5 @@ function endOf({ to, timeZone }: QuietHours, now: number): number {
 }
 
 const minutesOf = (time: string) => Number(time.slice(0, 2)) * 60 + Number(time.slice(3))
-/** The offset comes from Intl, which has validated the zone. An error here would silence the target. */
 const clockIn = (timeZone: string, now: number) =>
-  zonedTime(now + (utcOffsetSec(now, timeZone) ?? 0), 'UTC')
-    .toPlainTime()
-    .toString({ smallestUnit: 'minute' })
+  zonedTime(now, timeZone).toPlainTime().toString({ smallestUnit: 'minute' })

@@ -87,3 +87,8 @@ test.each(['', '* * * *', '* * * * * *', '61 * * * *', '@daily', '2027-01-01T00:
 test('an unknown time zone is refused', () => {
   expect(() => assertValidRecurrence({ cron: '0 3 * * *', timeZone: 'Mars/Olympus' })).toThrow('not a time zone')
 })
+
+test('a schedule runs in a zone that only Intl knows', () => {
+  const recurrence = { cron: '0 23 * * *', timeZone: 'SystemV/EST5' }
+  expect(nextTime(recurrence, secondsAt('2027-01-09T12:00Z'))).toBe(secondsAt('2027-01-09T23:00-05:00'))
+})

@@ -2,18 +2,19 @@ import type { Recurrence } from '@steward/contracts'
 import { suggestCron } from '@steward/pve-format'
 import { Cron } from 'croner'
 import { AppError } from '../../../runtime/app-error.ts'
-import { daySec, zonedTime } from '../../../runtime/clock.ts'
+import { daySec, zonedTime, zoneOffsetSec } from '../../../runtime/clock.ts'
 
 /** The cron expression is evaluated on local times written as UTC, where every day has the same 24 hours. */
 const patternOf = (cron: string): Cron => new Cron(cron, { utcOffset: 0, mode: '5-part' })
-const offsetSec = (timeZone: string, at: number): number => zonedTime(at, timeZone).offsetNanoseconds / 1e9
 
 /** A local time that daylight saving repeats is its first occurrence, and one that it skips is the end of the gap. */
 function instantOf(local: number, timeZone: string): number {
-  const wanted = zonedTime(local, 'UTC').toPlainDateTime()
-  const earlier = wanted.toZonedDateTime(zonedTime(local, timeZone).timeZoneId, { disambiguation: 'earlier' })
-  const isSkipped = !earlier.toPlainDateTime().equals(wanted)
-  return ((isSkipped && earlier.getTimeZoneTransition('next')) || earlier).epochMilliseconds / 1000
+  const candidates = [local - daySec, local + daySec].map((around) => local - zoneOffsetSec(around, timeZone))
+  const exact = candidates.filter((at) => at + zoneOffsetSec(at, timeZone) === local)
+  if (exact.length > 0) return Math.min(...exact)
+  let at = Math.min(...candidates)
+  while (at + zoneOffsetSec(at, timeZone) < local) at += 60
+  return at
 }
 
 type Range = { after: number; until?: number; limit?: number }
@@ -25,7 +26,7 @@ export function timesBetween(
 ): number[] {
   const pattern = patternOf(cron)
   const times: number[] = []
-  let local = pattern.nextRun(new Date((after + offsetSec(timeZone, after)) * 1000))
+  let local = pattern.nextRun(new Date((after + zoneOffsetSec(after, timeZone)) * 1000))
   for (; local && times.length < limit; local = pattern.nextRun(local)) {
     const at = instantOf(local.getTime() / 1000, timeZone)
     if (at > until) break
