@@ -135,7 +135,7 @@ export const everydayChangesBenchmark: Benchmark = {
       for (const [name, change] of Object.entries(changes)) results.push(await measure(setting, name, change))
       const worst = (key: keyof (typeof results)[number]) => Math.max(...results.map((result) => result[key]))
       return [
-        resultWithMaximum('change.extra-ms', worst('extraMs'), 400, 'ms'),
+        resultWithMaximum('change.extra-ms', worst('extraMs'), 200, 'ms'),
         resultWithMaximum('change.calls', worst('calls'), 15, 'calls'),
         resultWithMaximum('plan.open-ms', worst('planMs'), 200, 'ms'),
       ]

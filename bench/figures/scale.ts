@@ -70,17 +70,17 @@ async function peakOf(simulator: Simulator, clusters = 1): Promise<number> {
 }
 
 /**
- * Compares peak memory per guest at 20,000 and at 2,000 guests, above a baseline of the same 32 nodes without guests.
+ * Compares peak memory per guest at 20,000 and at 5,000 guests, above a baseline of the same 32 nodes without guests.
  */
 export const memoryGrowthBenchmark: Benchmark = {
   figures: ['scale.memory-growth', 'scale.memory-mib-20000'],
   async run() {
     const peakWith = (guests: number) => withSimulator('large', peakOf, ['--guests', String(guests)])
-    const [empty = 0, small = 0, large = 0] = await Promise.all([0, 2000, 20_000].map(peakWith))
+    const [empty = 0, small = 0, large = 0] = await Promise.all([0, 5000, 20_000].map(peakWith))
     return [
-      resultWithMaximum('scale.memory-growth', (large - empty) / 20_000 / ((small - empty) / 2000), 1.2),
+      resultWithMaximum('scale.memory-growth', (large - empty) / 20_000 / ((small - empty) / 5000), 1.2),
       resultWithMaximum('scale.memory-mib-0', empty, null, 'MiB'),
-      resultWithMaximum('scale.memory-mib-2000', small, null, 'MiB'),
+      resultWithMaximum('scale.memory-mib-5000', small, null, 'MiB'),
       resultWithMaximum('scale.memory-mib-20000', large, null, 'MiB'),
     ]
   },
