@@ -51,7 +51,7 @@ function setUp({ run, frozen, signedOut, rootGivenBy, isReplaced, error, replies
     accessChanges: () => ({ afterWrite: (_: unknown, { by }: { by: string }) => applied.push(by) }),
     isBusy: () => false,
     clock: { now: () => 1_001_000 },
-    store: { tasksSince: async () => storedTasks },
+    store: { tasksSince: async (at: number) => (at < 1000 ? storedTasks : []) },
   }
   const secrets = { textOf: () => 'hunter2', hide: (text: string) => text.replace('hunter2', '***') }
   const overtaken = isReplaced ? AbortSignal.abort(new Error('replaced')) : new AbortController().signal
