@@ -2,7 +2,7 @@ import type { GuestRow, SavePointRow } from '@steward/contracts'
 import type { PveApi } from '@steward/pve-client'
 import { savePointOf, type SavePoint } from '@steward/runbooks'
 import type { Actor } from '../../users/access/actor.ts'
-import { storedSavePoints } from '../runs/stored-save-points.ts'
+import { storedSavePoints } from '../runs/reader/save-points.ts'
 import type { RunStore } from '../../data/store/tables/runs.ts'
 
 /** This many guests are read at a time: a node has only three workers for all its users. */

@@ -19,7 +19,7 @@ import { canSeeChecks, canSeeRun, type Viewer } from '../../users/access/actor.t
 import { decisionsFor } from './decisions.ts'
 import { hasFormerGuest } from './former-guests.ts'
 import { locateInterruptedGuests } from './interrupted-guests.ts'
-import { readRebuildDetails } from './rebuild-details.ts'
+import { readRebuildDetails } from '../../rebuild/saved-settings/run-details.ts'
 import { waitingManualStep } from './manual-step.ts'
 import { readBatchProgress } from './result/batch-items.ts'
 import { readRunResult } from './result/run-result.ts'

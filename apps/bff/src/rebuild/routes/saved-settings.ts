@@ -1,6 +1,6 @@
 import type { FastifyRequest } from 'fastify'
 import type { SshAccessService } from '../../channel/service.ts'
-import { readRecoveryPlan } from '../../changes/lookups/recovery-plan.ts'
+import { readRecoveryPlan } from '../recovery-plan.ts'
 import type { OwnDataServices } from '../../data/own-data/services.ts'
 import type { Cluster } from '../../clusters/cluster.ts'
 import type { ClusterRegistry } from '../../clusters/registry.ts'

@@ -13,7 +13,7 @@ import { createPveReader } from '../reader/pve-reader.ts'
 import type { PveConnection, ReaderDeps } from '../reader/reader-context.ts'
 import { shellReads } from '../reader/shell-reads.ts'
 import type { RunSecrets } from '../secrets.ts'
-import { storedSavePoints } from '../stored-save-points.ts'
+import { storedSavePoints } from '../reader/save-points.ts'
 import { createReadCache } from '../reader/read-cache.ts'
 
 export type PlanReaderDeps = {

@@ -8,7 +8,7 @@ import type { Scheduler } from './scheduler.ts'
 import type { InternalRuleInput } from '@steward/diagnostics'
 import type { RunStore } from '../../../data/store/tables/runs.ts'
 import type { StoredRun } from '../../../data/store/tables/stored-run.ts'
-import type { ShareEndCheck } from './share-ends.ts'
+import type { ShareEndCheck } from '../../lookups/share-ends.ts'
 
 /** Rule input: the one-time scheduled changes of each cluster that wait for a user or have failed. */
 export type ScheduleProblems = {

@@ -1,8 +1,8 @@
 import type { RunSubject } from '@steward/contracts'
 import { describeRebuild } from '@steward/runbooks'
 import type { Cluster } from '../../clusters/cluster.ts'
-import { readCompletedCopy, withSecretsOfBackups } from '../../rebuild/installations/secrets.ts'
-import { signedInReader } from '../../rebuild/saved-settings/signed-in-reader.ts'
+import { readCompletedCopy, withSecretsOfBackups } from '../installations/secrets.ts'
+import { signedInReader } from './signed-in-reader.ts'
 
 /** Only for replies: the result has parts of the saved settings, which must not be stored with a plan or a run. */
 export async function readRebuildDetails(

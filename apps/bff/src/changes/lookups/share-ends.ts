@@ -1,10 +1,10 @@
 import { PveError } from '@steward/pve-client'
 import { permissionId, parsePermissionId, type RunRecord } from '@steward/runbooks'
 import { z } from 'zod'
-import type { Cluster } from '../../../clusters/cluster.ts'
-import type { Clock } from '../../../runtime/clock.ts'
-import type { Credentials } from '../credentials.ts'
-import { permissionsToContinue } from '../decisions.ts'
+import type { Cluster } from '../../clusters/cluster.ts'
+import type { Clock } from '../../runtime/clock.ts'
+import type { Credentials } from '../runs/credentials.ts'
+import { permissionsToContinue } from '../runs/decisions.ts'
 
 /** The access that a scheduled removal will not end; null if it can run, or the permission is gone. */
 export type ShareEndCheck = (record: RunRecord, hasStopped: boolean) => Promise<{ holder: string; path: string } | null>

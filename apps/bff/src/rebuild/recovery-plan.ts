@@ -1,10 +1,10 @@
 import type { RecoveryPlan } from '@steward/contracts'
 import { describeRecovery } from '@steward/runbooks'
 import { reachOf } from '@steward/verdicts'
-import type { Cluster } from '../../clusters/cluster.ts'
-import { guestsOf } from '../../rebuild/saved-settings/read-settings.ts'
-import { AppError } from '../../runtime/app-error.ts'
-import { copiesOn } from '../runs/reader/disks.ts'
+import type { Cluster } from '../clusters/cluster.ts'
+import { guestsOf } from './saved-settings/read-settings.ts'
+import { AppError } from '../runtime/app-error.ts'
+import { copiesOn } from '../changes/runs/reader/disks.ts'
 
 /** From the settings that a rebuild would use, so it also works while the node is down. */
 export async function readRecoveryPlan(cluster: Cluster, node: string): Promise<Omit<RecoveryPlan, 'copy'>> {

@@ -1,6 +1,6 @@
 import { readSavePoint } from '@steward/runbooks'
-import type { RunStore } from '../../data/store/tables/runs.ts'
-import type { ClusterView } from '../../clusters/views.ts'
+import type { RunStore } from '../../../data/store/tables/runs.ts'
+import type { ClusterView } from '../../../clusters/views.ts'
 
 /**
  * The save points that this installation has made in a cluster, whether or not their snapshots still exist. Guests
