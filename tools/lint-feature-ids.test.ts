@@ -56,8 +56,8 @@ test('a feature only declares IDs that exist', () => {
   expect(patterns.filter((pattern) => !featureIds.values().some((id) => matchesGlob(id, pattern)))).toEqual([])
 })
 
-test('no comment turns the rule off', () => {
-  const pattern = 'lint-disable(-next-line|-line)?( *(--|\\*/|$)|.*feature-ids)'
+test('no comment turns the rules for features off', () => {
+  const pattern = 'lint-disable(-next-line|-line)?( *(--|\\*/|$)|.*feature-(ids|imports))'
   const { status, stdout } = spawnSync('git', ['grep', '-E', pattern, 'apps', 'packages'], {
     cwd: root,
     encoding: 'utf8',

@@ -13,7 +13,7 @@ const layers: Readonly<Record<string, string>> = {
     < changes updates backups/restore-tests backups/token.ts boards/account.ts boards/tokens.ts
       boards/replaced-guests.ts < power membership
     < wiring/run-services.ts < boards rebuild update-tasks + < outbound < demo < http routes < wiring *`,
-  'packages/runbooks/src': `* generated messages channel reader form ways-out < shared < effects < engine < resource
+  'packages/runbooks/src': `* engine/record.ts generated messages channel reader form ways-out < shared < effects < engine < resource
     < storage < backup-job < backup-file < replication < cloud-init ha < guest < hardware < settings < template < new-guest
     < disk-import < desired-state < notifications < cluster < network < repair < node < access firewall system
     < lists < revert < save-point

@@ -1,5 +1,6 @@
 import { everyRule } from './lint-every.ts'
 import { featureIdsRule } from './lint-feature-ids.ts'
+import { featureImportsRule } from './lint-feature-imports.ts'
 import { inlineTextRule } from './lint-inline-text.ts'
 import { layersRule } from './lint-layers.ts'
 import { nodeStateRule } from './lint-node-state.ts'
@@ -13,6 +14,7 @@ export default {
     every: everyRule,
     'inline-text': inlineTextRule,
     'feature-ids': featureIdsRule,
+    'feature-imports': featureImportsRule,
     layers: layersRule,
     'node-state': nodeStateRule,
     'storage-state': storageStateRule,

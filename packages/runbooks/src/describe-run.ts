@@ -9,8 +9,7 @@ import type {
 import type { ChildRun, DeferredRunRequest, NextRun, Runbook } from './define-runbook.ts'
 import { toPlannedSteps } from './engine/plan.ts'
 import { mayHaveChanged, outputLookupFor, resolveKnownOutputs, wasSent, type RunRecord } from './engine/record.ts'
-import { describeShutdown, shutdownProgressOf } from './node/cluster-shutdown/summary.ts'
-import { findRunbook } from './registry.ts'
+import { clusterStopOf, findRunbook } from './registry.ts'
 import type { Step } from './step.ts'
 
 export type NewGuest = Pick<CreatedGuest, 'vmid' | 'name'>
@@ -49,6 +48,7 @@ export const stepsOfRun = (run: RunRecord): Step[] =>
 export function describeRun(run: RunRecord): RunDescription {
   const { input, facts, state } = run
   const book = findRunbook(run.runbook)
+  const stop = clusterStopOf(run)
   const remarks = () => new Set(run.steps.flatMap((step) => step.problem?.key ?? []))
   const hasSent = (id: string) => run.steps.some((step) => step.id === id && wasSent(step))
   const cancelNotice = (state === 'cancelled' && book?.cancelNotice?.(input, hasSent)) || null
@@ -83,9 +83,9 @@ export function describeRun(run: RunRecord): RunDescription {
     get isUndoable() {
       return state === 'succeeded' && canUndoCompletedStep(run)
     },
-    power: shutdownProgressOf(run),
+    power: stop?.progress ?? null,
     get shutdown() {
-      return describeShutdown(run).shutdown ?? null
+      return (stop && book?.summary?.(input, facts).shutdown) ?? null
     },
   }
 }

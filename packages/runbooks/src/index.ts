@@ -1,6 +1,5 @@
 export { queryNodeAttachments } from './attachments/node-report.ts'
 export { readAttachmentOptions } from './attachments/options.ts'
-export { attachmentTestOf } from './attachments/test-step.ts'
 export { answerFirewallQuestion } from './firewall/question.ts'
 export { readFirewallStatus } from './firewall/status.ts'
 export { isNodeFile, nodeFilePatterns, parseNodeFiles } from './channel/node-files.ts'
@@ -149,15 +148,10 @@ export {
   type SeenGuest,
   type StepRecord,
 } from './engine/record.ts'
-export {
-  isPowerCutShutdown,
-  guestsOfShutdown,
-  nodesOfShutdown,
-  shutdownProgressOf,
-} from './node/cluster-shutdown/summary.ts'
 export { describeRecovery } from './rebuild/recovery-plan.ts'
 export { describeRebuild, lostDisksAfter } from './rebuild/summary.ts'
-export { changesMembership, findRunbook, runbooks, serverTraitsOf } from './registry.ts'
+export { changesMembership, clusterStopOf, findRunbook, isEmergency, runbooks, serverTraitsOf } from './registry.ts'
+export type { RenumberedGuest } from './server-traits.ts'
 export {
   resolveInputRefs,
   outputOrValue,
@@ -196,9 +190,7 @@ export { explainAccess } from './access/explain.ts'
 export type { AccessDependent } from './reader/access.ts'
 export { toEdits } from './resource/operations.ts'
 export { leftoverStateOf } from './engine/target-state.ts'
-export { describeFailedReturn } from './save-point/failed-return.ts'
 export { checkOutages, outagesOf } from './effects/batch-outages.ts'
-export { containerKeysOf } from './guest/ssh-keys/clone-keys.ts'
 export { addKeysCommand, appendKeysScript, inContainers } from './guest/ssh-keys/commands.ts'
 export type { PowerCut } from './reader/safety.ts'
 export { rulesStatedBy } from './effects/forecast/new-problems.ts'

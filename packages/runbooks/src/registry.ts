@@ -2,6 +2,7 @@ import { defineAdHocBatch } from './ad-hoc-batch.ts'
 import { membershipLock } from './cluster/create.ts'
 import * as catalogue from './catalogue.ts'
 import type { Runbook } from './define-runbook.ts'
+import type { RunRecord } from './engine/record.ts'
 import { guestCloudInitSettings } from './guest/config/cloud-init-settings.ts'
 import { guestConfig } from './guest/config/edit.ts'
 import { resources } from './lists/resources.ts'
@@ -15,7 +16,7 @@ import { guestSystemDrive } from './settings/system-drive.ts'
 import { withReboot } from './settings/with-reboot.ts'
 import type { Json } from './text.ts'
 import { definePreparedChange } from './prepared-change.ts'
-import type { ServerTraits } from './server-traits.ts'
+import type { ClusterStop, ServerTraits } from './server-traits.ts'
 
 const mayNeedReboot = [
   guestConfig,
@@ -58,3 +59,11 @@ export function changesMembership({ runbook, input }: { runbook: string; input: 
   const { kind, id } = findRunbook(runbook)?.subject(input) ?? {}
   return serverTraitsOf(runbook).changesMembership ?? (kind === membershipLock.kind && id === membershipLock.id)
 }
+
+/** Null unless the run takes all nodes and guests down. */
+export const clusterStopOf = (run: RunRecord): ClusterStop | null =>
+  (run.facts !== null && serverTraitsOf(run.runbook).stopsCluster?.(run.facts, run)) || null
+
+/** Whether the run protects against an outage that has begun. */
+export const isEmergency = ({ runbook, facts }: RunRecord): boolean =>
+  facts !== null && (serverTraitsOf(runbook).emergency?.isNow(facts) ?? false)

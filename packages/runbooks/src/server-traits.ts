@@ -1,8 +1,12 @@
-import type { GuestRow, TranslatableMessage } from '@steward/contracts'
+import type { AttachmentTestResult, GuestRow, ShutdownProgress, TranslatableMessage } from '@steward/contracts'
+import type { RunRecord } from './engine/record.ts'
 import type { Json } from './text.ts'
 
 /** What the server's general code asks about a runbook. What pages ask is in `runbook-traits.ts` of the contracts. */
-export type ServerTraits<Input = unknown, Readings = Json> = Execution<Input, Readings> & Effects & InBatch
+export type ServerTraits<Input = unknown, Readings = Json> = Execution<Input, Readings> &
+  Effects<Readings> &
+  Results &
+  InBatch
 
 type Execution<Input, Readings> = {
   /** It must finish while its user is away, so the sign-in is kept across a restart of Steward. */
@@ -24,9 +28,9 @@ type Execution<Input, Readings> = {
   hasStepPerGuest?: true
 }
 
-type Effects = {
+type Effects<Readings> = {
   /** It takes all nodes and guests down until it ends. */
-  stopsCluster?: true
+  stopsCluster?(readings: Readings, run: RunRecord): ClusterStop
   /** It changes votes or members, although its subject is not the membership. */
   changesMembership?: true
   /** It lets Steward's token read more. A reading that PVE has refused is otherwise not tried for half an hour. */
@@ -39,6 +43,37 @@ type Effects = {
   installsFrom?: 'iso' | 'vztmpl'
   /** It makes a clone, which a batch knows by the input's `name`, because it may be repeated with another VMID. */
   makesClone?: true
+}
+
+export type ClusterStop = {
+  /** Null before a scheduled run has begun. */
+  progress: ShutdownProgress | null
+  nodes: string[]
+  wakeable: { name: string; mac: string }[]
+  /** The VMIDs of the guests that ran when it began. */
+  guests: string[]
+}
+
+/** Also asked about runs that have ended, whose readings may be those of an earlier release. */
+type Results = {
+  /** What a batch has lost, where a count of its failed child runs would hide that. */
+  describePartialFailure?: (children: readonly RunRecord[]) => TranslatableMessage | null
+  /** The keys that it has put into a new guest, of which PVE keeps no record; null if it had no say in them. */
+  sshKeysIn?: (run: RunRecord, vmid: number) => string[] | null
+  /** What its test inside the guest has found, once it has a result. */
+  testResult?: (run: RunRecord) => AttachmentTestResult | null
+  /** The guests to which it has given another VMID. Needs `keepsRuns`, because their backups keep the old one. */
+  renumbered?: (run: RunRecord) => RenumberedGuest[]
+}
+
+/** Tasks and backups from before `at` (Unix seconds) have the old VMID. */
+export type RenumberedGuest = {
+  node: string
+  from: number
+  to: number
+  at: number
+  /** The backup from which the guest was restored. */
+  archive: string | null
 }
 
 type InBatch = {

@@ -28,7 +28,7 @@ import { findUser, inputOfUser, readInside, readTestAbility, testAbilityChecks, 
 import { defineMethod, type AttachUser, type Method, type Request } from './method.ts'
 import { planShare } from './share.ts'
 import { guestMountStep, mappingStep, mountEntriesStep, nodeStep, storageSteps, shareGuardStep } from './steps.ts'
-import { testStep } from './test-step.ts'
+import { attachmentTestOf, testStep } from './test-step.ts'
 import { planVmDevice } from './vm-device.ts'
 
 type Readings = ConfigReadings & {
@@ -199,6 +199,7 @@ function permissionsOf({ vmid }: AttachInput, readings: Readings): Permission[] 
 /** Gives a guest a share, a directory of its node or a device, and tests it from inside as the user who needs it. */
 export const guestAttach = defineRunbook<AttachInput, Readings>({
   id: 'guest-attach',
+  traits: { testResult: attachmentTestOf },
   input: AttachInput,
   async read(input, pve) {
     const config = await readGuestConfig(input.vmid, pve)

@@ -8,7 +8,7 @@ import { guestExistsCheck } from '../shared/guest/checks.ts'
 import { guestTitleParams, readGuest, requireGuest, type GuestReadings } from '../shared/guest/read-guest.ts'
 import { AbsolutePath, AttachmentKey, UserId } from './input.ts'
 import { readTestAbility, type TestAbility } from './inside.ts'
-import { testStep } from './test-step.ts'
+import { attachmentTestOf, testStep } from './test-step.ts'
 
 const Input = z
   .object({
@@ -28,6 +28,7 @@ type Readings = GuestReadings & { test: TestAbility | null; exists: boolean }
 /** Tries a share, directory or device from inside its guest. It creates and removes one empty file. */
 export const guestAttachmentTest = defineRunbook<z.infer<typeof Input>, Readings>({
   id: 'guest-attachment-test',
+  traits: { testResult: attachmentTestOf },
   input: Input,
   async read({ vmid, key }, pve) {
     const readings = await readGuest(vmid, pve)

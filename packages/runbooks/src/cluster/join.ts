@@ -15,6 +15,7 @@ import { joiningNodeChecks, joinClusterChecks } from './join-checks.ts'
 import { JoinSchema, parseNodeLine, joiningNodeTarget, type JoinInput } from './join-input.ts'
 import { chooseJoinLinks, readJoin, upgradeJoin, type JoiningNodeReadings, type JoinReadings } from './join-readings.ts'
 import { askMember } from './ask-member.ts'
+import { renumberedByJoin } from './renumbered.ts'
 
 /** Each joining node with the readings for its turn, in which the nodes before it are already members. */
 function arrivalsOf(input: JoinInput, readings: JoinReadings): { input: JoinInput; readings: JoinReadings }[] {
@@ -60,6 +61,7 @@ const backupsAfter = (joining: JoiningNodeReadings | null): NextRun[] =>
 /** Joins standalone nodes to the cluster, one after the other. */
 export const clusterJoin = defineRunbook<JoinInput, JoinReadings>({
   id: 'cluster-join',
+  traits: { renumbered: renumberedByJoin },
   input: JoinSchema,
   form: {
     title: 'join.form',

@@ -98,7 +98,7 @@ test.each([
     { runbook: 'guest-snapshot-delete', state: removal, input: { vmid: 101, name: second.name }, facts },
     { runbook: 'guest-rollback', state, input: { vmid: 101, name: first.name }, facts },
   ] as const
-  expect(describeFailedReturn({ runbook: 'save-point-return' }, children)?.params).toEqual(params)
+  expect(describeFailedReturn(children)?.params).toEqual(params)
 })
 
 testChecks(

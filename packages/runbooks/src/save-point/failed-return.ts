@@ -14,12 +14,10 @@ const Child = z.object({
   }),
 })
 
-/** What a return to a save point has removed for guests that it then did not bring back. A count of child runs would hide that. */
+/** What a return to a save point has removed for guests that it then did not bring back. */
 export function describeFailedReturn(
-  { runbook }: Pick<RunRecord, 'runbook'>,
   children: readonly Pick<RunRecord, 'runbook' | 'state' | 'input' | 'facts'>[],
 ): TranslatableMessage | null {
-  if (runbook !== 'save-point-return') return null
   const done = children.flatMap((child) => (child.state === 'succeeded' && Child.safeParse(child).data) || [])
   const back = new Set(
     done.flatMap((child) => (traitsOf(child.runbook).guestData === 'reverted' ? child.input.vmid : [])),

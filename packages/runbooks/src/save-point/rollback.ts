@@ -28,6 +28,7 @@ import {
   type SkippedGuest,
   type StoredCheck,
 } from './each-guest.ts'
+import { describeFailedReturn } from './failed-return.ts'
 import { savePointOf } from '../shared/save-point-name.ts'
 import { changedNetworks, changedNetworkCheck, suggestNetworkRevert, type ChangedNetwork } from './networks.ts'
 import { SavePointInput } from './remove.ts'
@@ -67,6 +68,7 @@ type Readings = {
 /** Rolls all guests of a save point back to it, and starts those that were running then or are running now. */
 export const savePointRollback = defineRunbook<Input, Readings>({
   id: 'save-point-return',
+  traits: { describePartialFailure: describeFailedReturn },
   changes: ['save-points'],
   input: Input,
   subject: ({ name }) => ({ kind: 'bulk', id: name }),

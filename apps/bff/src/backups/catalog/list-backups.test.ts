@@ -13,6 +13,7 @@ import { readBackups } from './list-backups.ts'
 const joining = { name: 'birch', luggage: { passengers: [{ vmid: 152, guest: { vmid: 150 } }] } }
 const join: Partial<RunRecord> = {
   cluster: 'home',
+  runbook: 'cluster-join',
   facts: { joining, others: [] },
   steps: [
     { ...newStepRecord('backup-birch-150'), outputs: { volume: 'nas:backup/150-1900' } },

@@ -1,7 +1,8 @@
 import type { GuestBackup, StorageRow } from '@steward/contracts'
 import { PveError, type CallReply, type PveApi } from '@steward/pve-client'
 import { shortFingerprint } from '@steward/pve-format'
-import { currentVmidOfBackup, type RenumberedGuest } from '../../data/store/renumbered-guests.ts'
+import type { RenumberedGuest } from '@steward/runbooks'
+import { currentVmidOfBackup } from '../../data/store/renumbered-guests.ts'
 import type { AccessFilter } from '../../pve/permissions/visibility.ts'
 import type { BackupCatalog } from './catalog.ts'
 

@@ -1,7 +1,7 @@
 import type { BackupHistory, StorageRow } from '@steward/contracts'
 import { storageId } from '@steward/diagnostics'
 import { PveError, type PveApi } from '@steward/pve-client'
-import type { RenumberedGuest } from '../../data/store/renumbered-guests.ts'
+import type { RenumberedGuest } from '@steward/runbooks'
 import type { BackupHistoryStore, BackupListing } from '../../data/store/tables/backup-history.ts'
 import { AppError } from '../../runtime/app-error.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'

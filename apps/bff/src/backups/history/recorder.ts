@@ -1,5 +1,5 @@
 import { PveError } from '@steward/pve-client'
-import type { RenumberedGuest } from '../../data/store/renumbered-guests.ts'
+import type { RenumberedGuest } from '@steward/runbooks'
 import type { BackupHistoryStore, BackupTaskRecord } from '../../data/store/tables/backup-history.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import type { Log } from '../../runtime/log.ts'

@@ -7,6 +7,7 @@ import { readBackupTasks } from './backup-tasks.ts'
 const joining = { name: 'birch', luggage: { passengers: [{ vmid: 152, guest: { vmid: 150 } }] } }
 const join: Partial<RunRecord> = {
   cluster: 'home',
+  runbook: 'cluster-join',
   facts: { joining, others: [] },
   steps: [{ ...newStepRecord('join-birch'), proven: true, endedAt: 2000 }],
 }

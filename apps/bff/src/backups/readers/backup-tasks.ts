@@ -1,6 +1,6 @@
 import { PveError, type PveApi } from '@steward/pve-client'
 import { parseBackupLog, type BackupLog } from '@steward/pve-format'
-import type { RenumberedGuest } from '../../data/store/renumbered-guests.ts'
+import type { RenumberedGuest } from '@steward/runbooks'
 import { jobGraceSec } from '../results/due-times.ts'
 import { pickBackupEvidence } from '../results/backup-evidence.ts'
 import { clusterWideKey, recordMissingReading, recordReading } from '../../pve/readers/reading-store.ts'

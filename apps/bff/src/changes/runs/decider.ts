@@ -1,10 +1,10 @@
 import {
+  clusterStopOf,
   currentStep,
   stepsOfRun,
   findRunbook,
   hasRunEnded,
   isActive,
-  nodesOfShutdown,
   transition,
   type RunRecord,
 } from '@steward/runbooks'
@@ -100,7 +100,7 @@ export function createDecider({ clock, store, executor, tokens, scheduler, sched
     if (what === 'confirm') await restoreQuestion(record)
     await assertMayDecide(actor, record, what)
     if (what === 'start-now') {
-      await wakeNodes(nodesOfShutdown(record).wakeable, actor.cluster.record.endpoints)
+      await wakeNodes(clusterStopOf(record)?.wakeable ?? [], actor.cluster.record.endpoints)
       await logDecision(actor, record.id, what)
       return actor.cluster.publishRun(record)
     }

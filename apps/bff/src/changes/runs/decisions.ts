@@ -1,12 +1,12 @@
 import type { RunReply } from '@steward/contracts'
 import {
   canUndoAnyStep,
+  clusterStopOf,
   describeRun,
   findRunbook,
   hasChangesToUndo,
   hasRunEnded,
   isScheduled,
-  nodesOfShutdown,
   permissionsForPlan,
   type Permission,
   type RunDescription,
@@ -104,7 +104,7 @@ export function decisionsFor(
     takeOver:
       !over && record.user !== viewer.user && able && mayChangeActor(record) && (stuck || record.state === 'paused'),
     signInAsRoot: record.pausedFor === 'root-sign-in' && own,
-    startNow: mayStart || (able && power?.phase === 'off' && nodesOfShutdown(record).wakeable.length > 0),
+    startNow: mayStart || (able && power?.phase === 'off' && Boolean(clusterStopOf(record)?.wakeable.length)),
     keepTime: mayStart && stuck,
   }
 }

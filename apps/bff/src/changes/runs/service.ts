@@ -22,7 +22,7 @@ import { assertSchedulable } from './schedule/schedulable.ts'
 import type { ScheduledChanges } from './schedule/scheduled-changes.ts'
 import type { Scheduler } from './schedule/scheduler.ts'
 import { createRunStarter, type StarterDeps } from './starter.ts'
-import { readRebuildDetails } from '../../rebuild/saved-settings/run-details.ts'
+import { ownDetails } from './own-details.ts'
 import { asItStands, createRunLists, type RunLists } from './lists.ts'
 import { toRunReply } from './views.ts'
 import { maskRunReply } from './masking.ts'
@@ -110,7 +110,10 @@ export function createRunService(deps: Deps): RunService {
     find,
     async plan(actor, wanted) {
       const { plan, readings: facts } = await planNow(actor, { ...wanted, skipsOffline: true })
-      return { ...plan, ...(await readRebuildDetails(actor.cluster, plan.subject, { ...plan, facts, steps: [] })) }
+      return {
+        ...plan,
+        ...(await ownDetails[plan.runbook]?.(actor.cluster, plan.subject, { ...plan, facts, steps: [] })),
+      }
     },
     async start(actor, { hash, key, confirm, root, planned, continues, ...wanted }) {
       const known = await scheduler.runByKey(actor.cluster.record.id, actor.user, key)

@@ -1,11 +1,5 @@
 import type { InternalRuleInput } from '@steward/diagnostics'
-import {
-  guestsOfShutdown,
-  nodesOfShutdown,
-  shutdownProgressOf,
-  type RunRecord,
-  serverTraitsOf,
-} from '@steward/runbooks'
+import { clusterStopOf, serverTraitsOf, type RunRecord } from '@steward/runbooks'
 import { ownerOf } from '../../users/access/actor.ts'
 
 type StoppingNodes = InternalRuleInput['stoppingNodes']
@@ -19,7 +13,7 @@ const stoppingIn = ({ id, state, steps }: RunRecord): StoppingNodes['value'] =>
     return [{ run: id, node, reboots: parameters['command'] === 'reboot', since: intent.at }]
   })
 
-const stopsCluster = ({ runbook }: RunRecord) => serverTraitsOf(runbook).stopsCluster
+const stopsCluster = ({ runbook }: RunRecord) => serverTraitsOf(runbook).stopsCluster !== undefined
 
 /** Long enough for all nodes to boot, and for their user to sign in. */
 const heldUpSec = 900
@@ -29,18 +23,18 @@ const heldUpSec = 900
  * run waits for a sign-in or for quorum is no longer off on purpose, and nothing else would tell them.
  */
 function shutDownBy(run: RunRecord, now: number): StoppingNodes['value'] {
-  const progress = shutdownProgressOf(run)
+  const { progress, nodes = [] } = clusterStopOf(run) ?? {}
   if (!progress || (run.state !== 'running' && run.state !== 'paused')) return []
   if (progress.backAt !== null && now - progress.backAt > heldUpSec && run.state === 'paused') return []
   const entry = { run: run.id, reboots: false, since: run.startedAt, isClusterShutdown: true } as const
-  return nodesOfShutdown(run).names.map((node) => ({ ...entry, node }))
+  return nodes.map((node) => ({ ...entry, node }))
 }
 
 function incompleteOf(runs: readonly RunRecord[]): StoppingNodes['incomplete'] {
   const run = runs.findLast((other) => stopsCluster(other) && other.state === 'needs-attention')
   if (!run) return undefined
   return {
-    guests: guestsOfShutdown(run),
+    guests: clusterStopOf(run)?.guests ?? [],
     since: Math.max(run.startedAt, ...run.steps.map(({ endedAt }) => endedAt ?? 0)),
   }
 }

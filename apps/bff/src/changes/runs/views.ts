@@ -19,7 +19,7 @@ import { canSeeChecks, canSeeRun, type Viewer } from '../../users/access/actor.t
 import { decisionsFor } from './decisions.ts'
 import { hasFormerGuest } from './former-guests.ts'
 import { locateInterruptedGuests } from './interrupted-guests.ts'
-import { readRebuildDetails } from '../../rebuild/saved-settings/run-details.ts'
+import { ownDetails } from './own-details.ts'
 import { waitingManualStep } from './manual-step.ts'
 import { readBatchProgress } from './result/batch-items.ts'
 import { readRunResult } from './result/run-result.ts'
@@ -68,7 +68,7 @@ export async function toRunReply(
     ...askingOf(record),
     ...waiting,
     ...(shutdown && { shutdown }),
-    ...(await readRebuildDetails(viewer.cluster, plan.subject, { ...record, ...waiting })),
+    ...(await ownDetails[record.runbook]?.(viewer.cluster, plan.subject, { ...record, ...waiting })),
     steps: description.steps.map((step) => {
       const { startedAt, endedAt, upid, problem, words, unanswered, unneeded, outputs, ...held } = heldOf(step.id)
       // A failed step remains failed, even if it cannot be undone.

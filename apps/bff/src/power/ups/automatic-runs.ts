@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto'
 import type { RunPlan, ShutdownEstimate, ShutdownProgress, ShutdownSummary } from '@steward/contracts'
 import { PveError } from '@steward/pve-client'
-import { hasRunEnded, isPowerCutShutdown, shutdownProgressOf, withoutBlock, type RunRecord } from '@steward/runbooks'
+import { clusterStopOf, hasRunEnded, isEmergency, withoutBlock, type RunRecord } from '@steward/runbooks'
 import type { AutomaticShutdown } from '../../data/store/tables/ups.ts'
 import type { Cluster } from '../../clusters/cluster.ts'
 import { refreshUserAccess } from '../../users/access/permission-refresher.ts'
@@ -85,14 +85,14 @@ export function createAutomaticRuns({ clock, log, tokens, executor, service }: D
   return {
     current(cluster) {
       const run = unfinishedShutdownOf(executor, cluster)
-      const progress = run && shutdownProgressOf(run)
+      const progress = run && clusterStopOf(run)?.progress
       if (!run || !progress) return null
       const { id, startedAt, cancelling, state } = run
       return {
         ...progress,
         id,
         startedAt,
-        isAutomatic: isPowerCutShutdown(run),
+        isAutomatic: isEmergency(run),
         isCancelled: cancelling,
         isPaused: state === 'paused',
       }

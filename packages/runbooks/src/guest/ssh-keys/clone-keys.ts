@@ -1,6 +1,7 @@
 import * as z from 'zod'
 import { receiptPermission } from '../../channel/receipt.ts'
 import { defineRunbook, noImpact } from '../../define-runbook.ts'
+import type { RunRecord } from '../../engine/record.ts'
 import * as field from '../../form/fields.ts'
 import { refinementError } from '../../form/form.ts'
 import { say } from '../../say.ts'
@@ -21,6 +22,7 @@ export const CloneKeysInput = z.object({
 /** Gives new container clones on one node the user's keys, and host keys of their own. */
 export const containerCloneKeys = defineRunbook<z.infer<typeof CloneKeysInput>, { guests: Container[] }>({
   id: 'container-clone-keys',
+  traits: { sshKeysIn },
   input: CloneKeysInput.refine(
     ({ keys, keepHostKeys }) => keys.length > 0 || !keepHostKeys,
     refinementError(say('rule.wrong'), 'keys'),
@@ -43,12 +45,7 @@ export const containerCloneKeys = defineRunbook<z.infer<typeof CloneKeysInput>, 
 const Keys = CloneKeysInput.pick({ keys: true })
 const Served = CloneKeysInput.pick({ guests: true })
 
-/** The keys that a run has put into a new container, of which PVE keeps no record; null if it had no say in them. */
-export function containerKeysOf(
-  { runbook, state, input, facts }: { runbook: string; state: string; input: unknown; facts: unknown },
-  vmid: number,
-): string[] | null {
-  const isServed =
-    runbook === containerCloneKeys.id && Served.safeParse(facts).data?.guests.some((guest) => guest.vmid === vmid)
+function sshKeysIn({ state, input, facts }: RunRecord, vmid: number): string[] | null {
+  const isServed = Served.safeParse(facts).data?.guests.some((guest) => guest.vmid === vmid)
   return state === 'succeeded' && isServed ? (Keys.safeParse(input).data?.keys ?? null) : null
 }

@@ -10,12 +10,16 @@ import type { Readings } from './readings.ts'
 import { startStagesOf } from './start-steps.ts'
 import { stepIds } from './step-ids.ts'
 import { stopStagesOf } from './stop-steps.ts'
-import { describeShutdown } from './summary.ts'
+import { describeShutdown, describeStop } from './summary.ts'
 
 /** Shuts down all guests and nodes, waits while they are off, and brings back what ran. */
 export const clusterShutdown = defineRunbook<object, Readings>({
   id: 'cluster-shutdown',
-  traits: { keepsSignIn: true, stopsCluster: true, emergency: { isNow: ({ isPowerCut }) => isPowerCut === true } },
+  traits: {
+    keepsSignIn: true,
+    stopsCluster: describeStop,
+    emergency: { isNow: ({ isPowerCut }) => isPowerCut === true },
+  },
   input: z
     .object({})
     .describe('Shut down all guests and nodes. The run ends when the nodes are back and all guests that ran run again'),
@@ -30,7 +34,7 @@ export const clusterShutdown = defineRunbook<object, Readings>({
   },
   title: () => say('cluster-shutdown.title'),
   checks: (_, readings) => shutdownChecks(readings),
-  summary: (_, facts) => describeShutdown({ runbook: 'cluster-shutdown', facts }),
+  summary: (_, readings) => describeShutdown(readings),
   // Guests are not locked, so that a user can start one while the run waits for a late node.
   locks: (_, { nodes, isPowerCut }) =>
     isPowerCut

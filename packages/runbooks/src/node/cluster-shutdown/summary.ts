@@ -1,5 +1,6 @@
 import type { ShutdownProgress, ShutdownSummary } from '@steward/contracts'
 import { hasRunEnded, isScheduled, isStepFinished, outputLookupFor, type RunRecord } from '../../engine/record.ts'
+import type { ClusterStop } from '../../server-traits.ts'
 import { wakeableNodesOf } from './checks.ts'
 import { keptGuestsOf } from './order.ts'
 import type { Readings, RunningGuest } from './readings.ts'
@@ -7,15 +8,6 @@ import { startStagesOf } from './start-steps.ts'
 import { stepIds } from './step-ids.ts'
 import { stageSec } from './stop-guests.ts'
 import { stopStagesOf, type StopStage } from './stop-steps.ts'
-
-type Stored = Pick<RunRecord, 'facts'> & { runbook: string }
-
-/** The readings of a shutdown of everything; null for other runbooks, and for a plan that could read nothing. */
-const readingsOf = ({ runbook, facts }: Stored): Readings | null =>
-  // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- a run only stores its own runbook's readings
-  runbook === 'cluster-shutdown' ? (facts as Readings | null) : null
-
-export const isPowerCutShutdown = (run: Stored): boolean => readingsOf(run)?.isPowerCut === true
 
 const estimatedSec = { qemu: 30, lxc: 10, ha: 30, write: 2, node: 60 }
 const usualSec = ({ lastShutdownSec, kind, hang, timeoutSec }: RunningGuest): number =>
@@ -46,9 +38,7 @@ function rowOf(stage: StopStage, readings: Readings): ShutdownSummary['stops'][n
 }
 
 /** The order and the times of a shutdown of everything, for its plan and its run. */
-export function describeShutdown(stored: Stored): { shutdown?: ShutdownSummary } {
-  const readings = readingsOf(stored)
-  if (!readings) return {}
+export function describeShutdown(readings: Readings): { shutdown: ShutdownSummary } {
   const starts = Map.groupBy(
     startStagesOf(readings, outputLookupFor({ steps: [] })).filter(
       ({ kind, steps }) => kind === 'storage' || steps.length > 0,
@@ -72,12 +62,10 @@ export function describeShutdown(stored: Stored): { shutdown?: ShutdownSummary }
   }
 }
 
-/** How far a shutdown of everything has come; null for other runs, and before a scheduled one has begun. */
-export function shutdownProgressOf(run: RunRecord): ShutdownProgress | null {
-  const readings = readingsOf(run)
+function progressOf(readings: Readings, run: RunRecord): ShutdownProgress | null {
   const at = run.steps.findIndex(({ id }) => id === stepIds.off)
   const off = run.steps[at]
-  if (!readings || !off || isScheduled(run)) return null
+  if (!off || isScheduled(run)) return null
   const isCutShort = !run.steps.slice(0, at).every(isStepFinished)
   const isBack = isStepFinished(off)
   const isTurning = run.cancelling || Boolean(run.outcome) || run.state === 'needs-attention' || hasRunEnded(run)
@@ -92,12 +80,9 @@ export function shutdownProgressOf(run: RunRecord): ShutdownProgress | null {
   }
 }
 
-/** The VMIDs of the guests that ran when such a run began. */
-export const guestsOfShutdown = (run: Stored): string[] =>
-  readingsOf(run)?.running.map(({ vmid }) => String(vmid)) ?? []
-
-/** The nodes that such a run shuts down, and the addresses by which Steward can wake them. */
-export function nodesOfShutdown(run: Stored): { names: string[]; wakeable: { name: string; mac: string }[] } {
-  const readings = readingsOf(run)
-  return { names: readings?.nodes.map(({ name }) => name) ?? [], wakeable: readings ? wakeableNodesOf(readings) : [] }
-}
+export const describeStop = (readings: Readings, run: RunRecord): ClusterStop => ({
+  progress: progressOf(readings, run),
+  nodes: readings.nodes.map(({ name }) => name),
+  wakeable: wakeableNodesOf(readings),
+  guests: readings.running.map(({ vmid }) => String(vmid)),
+})

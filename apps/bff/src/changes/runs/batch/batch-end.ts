@@ -1,12 +1,4 @@
-import {
-  describeFailedReturn,
-  mayHaveChanged,
-  say,
-  transition,
-  type RunRecord,
-  type StopState,
-  serverTraitsOf,
-} from '@steward/runbooks'
+import { mayHaveChanged, say, transition, type RunRecord, type StopState, serverTraitsOf } from '@steward/runbooks'
 import { descriptionOf, type StoredRun } from '../../../data/store/tables/stored-run.ts'
 import { unixSeconds } from '../../../runtime/clock.ts'
 import type { BatchDeps } from './batch-deps.ts'
@@ -35,10 +27,8 @@ function verdictOf({ record, children, total }: Ended): { state: StopState; prob
     const failed = total - done - left
     const notStarted = left > 0 && { context: failed > 0 ? 'notStarted' : 'onlyNotStarted', done, left }
     const params = { failed, count: total, ...notStarted }
-    return {
-      state: 'partly',
-      problem: describeFailedReturn(record, states) ?? say(done === 0 ? 'many.all-failed' : 'many.some-failed', params),
-    }
+    const loss = serverTraitsOf(record.runbook).describePartialFailure?.(states)
+    return { state: 'partly', problem: loss ?? say(done === 0 ? 'many.all-failed' : 'many.some-failed', params) }
   }
   const left = total - begun
   if (half.length > 0) {

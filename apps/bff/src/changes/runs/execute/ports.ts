@@ -17,7 +17,7 @@ import {
   type WriteResult,
   type ShellAct,
   type CallTarget,
-  isPowerCutShutdown,
+  isEmergency,
 } from '@steward/runbooks'
 import type { RunStore } from '../../../data/store/tables/runs.ts'
 import type { StoredPlan } from '../../../data/store/tables/stored-run.ts'
@@ -313,9 +313,8 @@ async function sendShell({ channel, wire }: PortDeps, run: RunRecord, act: Shell
 function gateOf(deps: PortDeps, cluster: Cluster, run: RunRecord, act: Act): PausedFor | null {
   const at = callTargetOf(act)
   const there = at && 'cluster' in at ? at.cluster : null
-  // The power goes whether or not changes are paused.
-  if ((cluster.freeze && !isPowerCutShutdown(run)) || (there !== null && deps.findCluster(there)?.freeze))
-    return 'freeze'
+  // The outage comes whether or not changes are paused.
+  if ((cluster.freeze && !isEmergency(run)) || (there !== null && deps.findCluster(there)?.freeze)) return 'freeze'
   if (!deps.authOf(run, rootRunId(run))) return 'sign-in'
   if (there !== null && !deps.authOf({ ...run, cluster: there, user: run.elsewhere[there] ?? '' }, rootRunId(run)))
     return 'sign-in'

@@ -1,4 +1,4 @@
-import { isStepFinished, shutdownProgressOf, type RunRecord } from '@steward/runbooks'
+import { clusterStopOf, isStepFinished, type RunRecord } from '@steward/runbooks'
 import type { Cluster } from '../../../clusters/cluster.ts'
 
 /**
@@ -11,7 +11,7 @@ export async function refreshDuringRun(
   run: RunRecord,
   cluster: Pick<Cluster, 'connection' | 'wake' | 'anyPoller'>,
 ): Promise<void> {
-  if (shutdownProgressOf(run)?.phase !== 'starting') return
+  if (clusterStopOf(run)?.progress?.phase !== 'starting') return
   const last = run.steps.at(-1)
   const isEnding = last !== undefined && isStepFinished(last)
   if (isEnding || cluster.connection().state.state !== 'connected') cluster.wake()

@@ -1,5 +1,5 @@
 import type { CreatedGuest, RunResult } from '@steward/contracts'
-import { attachmentTestOf, containerKeysOf, outcomeOf, type RunRecord } from '@steward/runbooks'
+import { outcomeOf, serverTraitsOf, type RunRecord } from '@steward/runbooks'
 import type { RunStore } from '../../../data/store/tables/runs.ts'
 import type { StoredRun } from '../../../data/store/tables/stored-run.ts'
 import { canSeeGuest, canSeeRun, ownerOf, type Viewer } from '../../../users/access/actor.ts'
@@ -23,7 +23,7 @@ export async function readRunResult(run: StoredRun, batch: BatchProgress | null,
   const isComplete = record.state === 'succeeded' && unfinished.length === 0
   const continuation = isComplete || isInProgress(record) ? null : await store.continuationOf(record)
   const steps = batch ? items.flatMap(({ attempt }) => attempt?.record.steps ?? []) : record.steps
-  const attachment = attachmentTestOf(record)
+  const attachment = serverTraitsOf(record.runbook).testResult?.(record)
   return {
     ...(attachment && { attachment }),
     outcome: isComplete ? outcomeOf((batch?.origin ?? run).plan.title, steps) : null,
@@ -44,7 +44,9 @@ export async function readRunResult(run: StoredRun, batch: BatchProgress | null,
 }
 
 function withKeys(guest: CreatedGuest, items: readonly BatchItem[]): CreatedGuest {
-  const sshKeys = items.flatMap(({ attempt }) => (attempt && containerKeysOf(attempt.record, guest.vmid)) ?? [])
+  const sshKeys = items
+    .flatMap(({ attempt }) => attempt?.record ?? [])
+    .flatMap((run) => serverTraitsOf(run.runbook).sshKeysIn?.(run, guest.vmid) ?? [])
   return sshKeys.length > 0 ? { ...guest, sshKeys } : guest
 }
 

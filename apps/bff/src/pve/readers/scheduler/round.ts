@@ -1,7 +1,7 @@
 import type { SectionName } from '@steward/contracts'
 import type { PveApi } from '@steward/pve-client'
 import type { ClusterState } from '@steward/cluster-state'
-import type { RenumberedGuest } from '../../../data/store/renumbered-guests.ts'
+import type { RenumberedGuest } from '@steward/runbooks'
 import type { FailureSources } from '../../failures/sources.ts'
 import type { Installations } from '../../../rebuild/installations/installations.ts'
 import type { RoundResults } from '../round-results.ts'
