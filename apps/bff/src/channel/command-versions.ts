@@ -99,8 +99,18 @@ export const sentToAnyVersion = new Set<string>([
   'dispatcher-digest',
 ] satisfies CommandName[])
 
-export const isCommandAvailable = (name: string, installed: CommandVersions): boolean =>
+export const isCommandCurrent = (name: string, installed: CommandVersions): boolean =>
   sentToAnyVersion.has(name) || installed[name] === currentVersions[name]
+
+/**
+ * Callers take a switch's “yes” to mean that they can use the commands behind it, and would blame the container for
+ * their silence. So the query of a switch is outdated with any of them.
+ */
+export function isCommandAvailable(name: string, installed: CommandVersions): boolean {
+  const prefix = /^(.+-)enabled$/.exec(name)?.[1]
+  const needed = prefix ? Object.keys(currentVersions).filter((other) => other.startsWith(prefix)) : [name]
+  return needed.every((command) => isCommandCurrent(command, installed))
+}
 
 /** Reads the output of `command-versions`. */
 export const parseCommandVersions = (output: string): CommandVersions =>

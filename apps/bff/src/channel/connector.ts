@@ -38,9 +38,10 @@ export function createSshConnector(store: SshAccessStore) {
     cluster: string,
     node: string,
     command: ShellCommand,
+    isAvailable = isCommandAvailable,
   ): Promise<SshResult | SshFailure | null> {
     const channel = await find(cluster, node)
-    if (!channel || !isUsable(channel) || !isCommandAvailable(command.name, channel.commandVersions)) return null
+    if (!channel || !isUsable(channel) || !isAvailable(command.name, channel.commandVersions)) return null
     try {
       const options = {
         input: commandInput(command),

@@ -5,6 +5,7 @@ import { dispatcherArguments, type ShellCommand } from '@steward/runbooks'
 import type { StoredSshAccess } from '../data/store/tables/ssh-access.ts'
 import { listenOnFreePort } from '../testing/listen.ts'
 import { currentVersions } from './command-versions.ts'
+import { containerSwitches } from './container-switches.ts'
 import { dispatcherDigest, refusedExitStatus } from './dispatcher.ts'
 import { makeKeyPair } from './keys.ts'
 import { createSshAccessService } from './service.ts'
@@ -112,6 +113,24 @@ test('a test stores the versions that the node reports, and a command with anoth
   await service.ask('lab', 'ash', status)
   expect(received).toEqual(['pvecm status'])
 })
+
+test.each([
+  ['updates', 'guest-updates-state'],
+  ['inspection', 'guest-inspection-attachments'],
+  ['tests', 'guest-tests-run'],
+  ['applications', 'guest-applications-restart'],
+] as const)(
+  'the switch for %s promises nothing while %s is outdated, but can still be shown',
+  async (kind, outdated) => {
+    const commandVersions = { ...currentVersions, [outdated]: 0 }
+    const { service } = await setUp({ stored: { provenDigest: 'earlier', commandVersions } })
+    const unanswered = []
+    for (const [name, { query }] of Object.entries(containerSwitches))
+      if ((await service.ask('lab', 'ash', query)) === null) unanswered.push(name)
+    expect(unanswered).toEqual([kind])
+    expect(await service.isSwitchOn('lab', 'ash', kind)).toBe(false)
+  },
+)
 
 test('an armed network rollback can be read, confirmed and triggered with a dispatcher of any version', async () => {
   const { service, received } = await setUp({ stored: { provenDigest: 'earlier', commandVersions: {} } })

@@ -1,4 +1,4 @@
-import type { ChannelNode, ChannelReply, ChannelState } from '@steward/contracts'
+import type { ChannelNode, ChannelReply, ChannelState, ContainerAccess } from '@steward/contracts'
 import { commandRisk, type ShellCommand } from '@steward/runbooks'
 import type { AuditLog } from '../data/store/tables/audit.ts'
 import { createSettingsAuditor } from '../data/store/tables/settings-auditor.ts'
@@ -8,7 +8,8 @@ import type { Cluster } from '../clusters/cluster.ts'
 import { parseHostInput } from '../clusters/connections/addresses.ts'
 import type { Requester } from '../clusters/connections/service.ts'
 import { unixSeconds, type Clock } from '../runtime/clock.ts'
-import { currentVersions, isCommandAvailable, type CommandVersions } from './command-versions.ts'
+import { currentVersions, isCommandAvailable, isCommandCurrent, type CommandVersions } from './command-versions.ts'
+import { containerSwitches } from './container-switches.ts'
 import { createSshConnector, ssh } from './connector.ts'
 import { dispatcherDigest } from './dispatcher.ts'
 import { interpretExitStatus, type ShellOutcome } from './exit-status.ts'
@@ -42,6 +43,8 @@ export type SshAccessService = {
   send(cluster: string, node: string, command: ShellCommand): Promise<ShellOutcome>
   /** Runs a read-only command, and returns its full output with a digest; null if the node does not respond. */
   ask(cluster: string, node: string, command: ShellCommand): Promise<SshResult | null>
+  /** As it is set on the node, even if the commands behind it are outdated; null if that is not known. */
+  isSwitchOn(cluster: string, node: string, kind: ContainerAccess): Promise<boolean | null>
 }
 
 type Deps = {
@@ -178,6 +181,10 @@ export function createSshAccessService({ clock, store, audit, suggest }: Deps): 
       if (commandRisk(command) !== 'read') throw new Error(`${command.name} is not a read-only command`)
       const ended = await runListed(cluster, node, command)
       return ended instanceof SshFailure ? null : ended
+    },
+    async isSwitchOn(cluster, node, kind) {
+      const ended = await runListed(cluster, node, containerSwitches[kind].query, isCommandCurrent)
+      return ended === null || ended instanceof SshFailure ? null : ended.output.trim() === 'yes'
     },
   }
 }

@@ -16,7 +16,6 @@ import type { ConsoleProxy } from '../../pve/pass-through/consoles.ts'
 import { AppError } from '../../runtime/app-error.ts'
 import type { OnClusterRemoved } from '../../runtime/cluster-removal.ts'
 import type { Log } from '../../runtime/log.ts'
-import { containerSwitches } from '../container-switches.ts'
 import { encodeForTerminal, installScript } from '../install.ts'
 import { stateOf } from '../stored-access.ts'
 import { planSetup, type SetupRequest } from './plan.ts'
@@ -77,11 +76,9 @@ export function createSshSetupService(deps: Deps): SshSetupService {
 
   async function readContainerAccess(cluster: string, { name, state }: NodeRow): Promise<ContainerAccess[] | null> {
     if (state === 'offline') return null
-    const answers = await Promise.all(
-      containerAccessKinds.map((kind) => channel.ask(cluster, name, containerSwitches[kind].query)),
-    )
+    const answers = await Promise.all(containerAccessKinds.map((kind) => channel.isSwitchOn(cluster, name, kind)))
     if (answers.every((answer) => answer === null)) return null
-    return containerAccessKinds.filter((_, index) => answers[index]?.output.trim() === 'yes')
+    return containerAccessKinds.filter((_, index) => answers[index])
   }
 
   async function verify(actor: Starter, { action, targets }: Setup, output: TerminalOutput): Promise<SshSetupResult> {
