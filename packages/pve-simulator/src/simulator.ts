@@ -17,6 +17,7 @@ import { buildWorld } from './world/build.ts'
 import { certificateFor } from './world/certificates.ts'
 import type { PveVersion, WorldDescription } from './world/description.ts'
 import type { Node } from './world/node.ts'
+import { pveVersions } from './world/pve-versions.ts'
 import type { World } from './world/world.ts'
 import type { LoadedWorld } from './world/world-file.ts'
 
@@ -46,7 +47,8 @@ export interface SimulatorInfo {
 
 export interface ScenarioChange {
   readonly speed?: number | undefined
-  readonly pve?: PveVersion | undefined
+  /** Null returns to the version that a new simulator would have. By default, the last one that was named stays. */
+  readonly pve?: PveVersion | null | undefined
   readonly description?: WorldDescription | undefined
   readonly quiet?: boolean
   /** Where the new world's clock is held, or null to let it run. By default, a held clock stays where it is. */
@@ -105,7 +107,7 @@ export class Simulator {
   /** Replaces the world. Ports are reused, and connections to a node that exists in both worlds stay open. */
   async change(name: string, more: ScenarioChange = {}): Promise<SimulatorInfo> {
     this.#speed = more.speed ?? this.#speed
-    this.#pve = more.pve ?? this.#pve
+    if (more.pve !== undefined) this.#pve = more.pve ?? pveVersions[0]
     const before = this.#world
     this.#world = this.#build(name, more)
     before.onNodeChange = () => {}

@@ -77,12 +77,12 @@ async function runProgramForBash(simulator: Simulator, text: string, response: S
 function changeScenario(simulator: Simulator, body: JsonFields): Promise<object> {
   const name = stringField(body, 'name') ?? simulator.world.scenario
   if (!simulator.scenarios.includes(name)) throw new UsageError(`There is no scenario "${name}".`)
-  const pve = stringField(body, 'pve')
+  const pve = body.pve === null ? null : stringField(body, 'pve')
   return simulator.change(name, {
     quiet: body.quiet === true,
     heldAt: body.heldAt === null ? null : numberField(body, 'heldAt'),
     speed: numberField(body, 'speed'),
-    pve: pve !== undefined && isSimulatedPveVersion(pve) ? pve : undefined,
+    pve: pve === null || (pve !== undefined && isSimulatedPveVersion(pve)) ? pve : undefined,
   })
 }
 

@@ -7,13 +7,14 @@ import {
   parseInstallState,
   parseUpdateCount,
 } from '@steward/runbooks'
-import { startSimulator, type Simulator } from '@steward/testing/start-simulator'
+import { acquireSimulator } from '@steward/testing/open-simulator'
+import type { Simulator } from '@steward/testing/start-simulator'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 
 /** The simulator has its own code for the script's reports, so this compares it with the parsers. */
 let simulator: Simulator
 beforeAll(async () => {
-  simulator = await startSimulator(['--scenario', 'home-lab', '--quiet'])
+  simulator = await acquireSimulator(['--scenario', 'home-lab', '--quiet'])
 })
 afterAll(() => simulator.stop())
 

@@ -2,19 +2,20 @@ import { tmpdir } from 'node:os'
 import { afterAll, beforeAll, expect } from 'vitest'
 import { pveValidationMethods } from '@steward/pve-client'
 import { resourceSources } from '@steward/runbooks'
-import { startSimulator, type Simulator } from '@steward/testing/start-simulator'
+import { acquireSimulator } from '@steward/testing/open-simulator'
+import type { Simulator } from '@steward/testing/start-simulator'
 import { writeDispatcherFile } from '../../../channel/dispatcher-file.ts'
 import type { HarnessCase } from './harness-rig.ts'
 
 export const withNames = <Case extends HarnessCase>(cases: readonly Case[]): (readonly [string, Case])[] =>
   cases.map((one) => [`${one.runbook} ${JSON.stringify(one.input)} in ${one.scenario}`, one])
 
-/** Starts one simulator for all trials of a test file, and checks in the end which calls it has received. */
+/** Uses one simulator for all trials of a test file, and checks in the end which calls it has received. */
 export function useHarnessSimulator(): () => Simulator {
   let simulator: Simulator
   beforeAll(async () => {
     const dispatcher = writeDispatcherFile(tmpdir())
-    simulator = await startSimulator(['--scenario', 'healthy', '--dispatcher', dispatcher])
+    simulator = await acquireSimulator(['--scenario', 'healthy', '--dispatcher', dispatcher])
   })
   afterAll(async () => {
     const { byCall } = await simulator.ask<{ byCall: Record<string, number> }>('/requests')

@@ -47,8 +47,7 @@ export const openWorld = async (scenario: string, speed = 20, more: readonly str
 
 /** Opens a world from a description, which is the `world` of a world file. */
 export async function openWorldOf(description: object, { speed = 20, pve = '9.3' } = {}): Promise<RunWorld> {
-  // These simulators are not shared with scenarios, which would keep the version.
-  const simulator = await openSimulator(['--scenario', 'single-node', '--pve', pve, ...dispatcher])
+  const simulator = await openSimulator(['--scenario', 'single-node', ...dispatcher])
   const ready = await simulator.ask<SimulatorInfo>('/world', { world: description, speed, pve })
   return connectTo({ ...simulator, ...ready })
 }

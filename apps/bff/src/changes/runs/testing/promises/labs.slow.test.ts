@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { startSimulator, type Simulator } from '@steward/testing/start-simulator'
+import { acquireSimulator } from '@steward/testing/open-simulator'
+import type { Simulator } from '@steward/testing/start-simulator'
 import type { SimulatorState } from './broken-promises.ts'
 import { signInToWorld } from './context.ts'
 import { seededRandom } from './draw.ts'
@@ -8,7 +9,7 @@ import { planOnly } from './planning.ts'
 
 let simulator: Simulator
 beforeAll(async () => {
-  simulator = await startSimulator(['--scenario', 'healthy'])
+  simulator = await acquireSimulator(['--scenario', 'healthy'])
 })
 afterAll(() => simulator.stop())
 

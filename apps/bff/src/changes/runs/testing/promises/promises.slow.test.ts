@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { startSimulator, type Simulator } from '@steward/testing/start-simulator'
+import { acquireSimulator } from '@steward/testing/open-simulator'
+import type { Simulator } from '@steward/testing/start-simulator'
 import { seededRandom } from './draw.ts'
 import { exemptions } from './exemptions.ts'
 import { offeredRunbookIds } from './offers.ts'
@@ -23,7 +24,7 @@ const changes = 6
 
 let simulator: Simulator
 beforeAll(async () => {
-  simulator = await startSimulator(['--scenario', 'healthy'])
+  simulator = await acquireSimulator(['--scenario', 'healthy'])
 })
 afterAll(() => simulator.stop())
 

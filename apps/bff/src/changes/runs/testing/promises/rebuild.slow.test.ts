@@ -1,4 +1,5 @@
-import { startSimulator, type Simulator } from '@steward/testing/start-simulator'
+import { acquireSimulator } from '@steward/testing/open-simulator'
+import type { Simulator } from '@steward/testing/start-simulator'
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
 import { leaveRig, openRig, type HarnessCase } from '../harness-rig.ts'
 import { playTrial } from '../harness.ts'
@@ -12,7 +13,7 @@ const password = 'steward-demo'
 
 let simulator: Simulator
 beforeAll(async () => {
-  simulator = await startSimulator(['--scenario', 'healthy'])
+  simulator = await acquireSimulator(['--scenario', 'healthy'])
 })
 afterAll(() => simulator.stop())
 

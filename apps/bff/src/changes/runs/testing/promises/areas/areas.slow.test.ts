@@ -1,5 +1,6 @@
 import { findRunbook } from '@steward/runbooks'
-import { startSimulator, type Simulator } from '@steward/testing/start-simulator'
+import { acquireSimulator } from '@steward/testing/open-simulator'
+import type { Simulator } from '@steward/testing/start-simulator'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { SimulatorState } from '../broken-promises.ts'
 import { openRandomWorld, type TestContext } from '../context.ts'
@@ -21,7 +22,7 @@ const longestSleepMs = 5000
 
 let simulator: Simulator
 beforeAll(async () => {
-  simulator = await startSimulator(['--scenario', 'healthy'])
+  simulator = await acquireSimulator(['--scenario', 'healthy'])
 })
 afterAll(() => simulator.stop())
 
