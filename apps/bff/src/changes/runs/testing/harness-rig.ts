@@ -22,7 +22,7 @@ import {
   type ShellCommand,
   type PveReader,
 } from '@steward/runbooks'
-import type { SimulatedNode, Simulator } from '@steward/testing/start-simulator'
+import type { SimulatedNode, Simulator, SimulatorInfo } from '@steward/testing/start-simulator'
 import type { SecretStore } from '../../../data/store/tables/secrets.ts'
 import { createWebClient } from '../../../runtime/web-client.ts'
 import { createUserAccess } from '../../../clusters/user-access.ts'
@@ -37,6 +37,7 @@ import { fetchHostKey, runOverSsh, type SshResult } from '../../../channel/ssh.t
 import { recordsInMemory } from '../../../updates/guests/testing/records-in-memory.ts'
 import { createTargetConnector, createDirectConnections } from '../execute/target-connections.ts'
 import { createPveReader } from '../reader/pve-reader.ts'
+import type { ReadCache } from '../reader/read-cache.ts'
 import type { PveConnection } from '../reader/reader-context.ts'
 import type { ShellReads } from '../reader/shell-reads.ts'
 import { createRunSecrets } from '../secrets.ts'
@@ -176,7 +177,7 @@ async function reinstall(simulator: Simulator, { scenario, pve }: HarnessCase, n
 }
 
 export async function openRig(simulator: Simulator, testCase: HarnessCase): Promise<HarnessRig> {
-  await simulator.ask(testCase.world ? '/world' : '/scenario', {
+  const begun = await simulator.ask<SimulatorInfo>(testCase.world ? '/world' : '/scenario', {
     world: testCase.world,
     name: testCase.scenario,
     pve: testCase.pve ?? '9.3',
@@ -187,7 +188,7 @@ export async function openRig(simulator: Simulator, testCase: HarnessCase): Prom
   // The other nodes notice the event within seconds.
   if (testCase.prepare) await simulator.advance(5)
   const saved = testCase.reinstalls === undefined ? null : await reinstall(simulator, testCase, testCase.reinstalls)
-  const { nodes: all } = await simulator.ask<Simulator>('/state')
+  const { nodes: all } = testCase.prepare || saved ? await simulator.ask<SimulatorInfo>('/state') : begun
   const nodes =
     testCase.joins === undefined || saved ? all.filter(({ name }) => name !== testCase.joins) : all.slice(0, 1)
   const clock = simulatorDrivenClock(simulator, testCase.waitsForNodeClock && 5000)
@@ -265,8 +266,11 @@ export function simulatorDrivenClock(simulator: Simulator, longestMs = longestSl
   }
 }
 
-/** Everything that is needed to plan and carry out a runbook in its world. */
-export async function openCase(rig: HarnessRig, testCase: HarnessCase) {
+/**
+ * Everything that is needed to plan and carry out a runbook in its world. The reader sends every read, unless it gets a
+ * cache, which its caller clears after each phase.
+ */
+export async function openCase(rig: HarnessRig, testCase: HarnessCase, cache?: ReadCache) {
   const book = findTestedRunbook(testCase.runbook)
   if (!book) throw new Error(`no runbook ${testCase.runbook}`)
   const keeper = createRunSecrets({ clock: rig.clock, store: secretsInMemory(), inputsInUse: async () => [] })
@@ -287,6 +291,7 @@ export async function openCase(rig: HarnessRig, testCase: HarnessCase) {
   const outside = createWebClient({ proxy: rig.simulator.control })
   const pve = createPveReader({
     ...rig.own,
+    ...(cache && { cache }),
     clock: rig.clock,
     reach,
     outside,

@@ -77,7 +77,7 @@ async function expectInterruptionsHandled({ simulator, testCase, whole }: Subjec
   // A kill before a write is one after the save of its intent. The other saves go on after the last write.
   const killAfterSaves = how === 'killed-before'
   for (let from = 0; from < whole.numbered.length || killAfterSaves;) {
-    const outcome = await tryRun(simulator, testCase, { interrupt: { how, from }, killAfterSaves })
+    const outcome = await tryRun(simulator, testCase, { interrupt: { how, from }, killAfterSaves, isKnownSafe: true })
     const writes = outcome.writes.filter(
       (step, at, all) => !(mayRepeat(step) && all[at - 1] === step && all[at - 2] !== step),
     )
@@ -96,7 +96,7 @@ async function expectInterruptionsHandled({ simulator, testCase, whole }: Subjec
 }
 
 async function expectRefusalHandled({ simulator, testCase, whole }: Subject, refuse: number, step: string) {
-  const outcome = await tryRun(simulator, testCase, { refuse })
+  const outcome = await tryRun(simulator, testCase, { refuse, isKnownSafe: true })
   const { record, writes } = outcome
   const message = `${step} was refused: ${JSON.stringify(record)}`
   const count = (steps: readonly string[], wanted: string) => steps.filter((sent) => sent === wanted).length

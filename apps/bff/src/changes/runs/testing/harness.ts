@@ -12,6 +12,7 @@ import {
   RunReplaced,
   callTargetOf,
   outputLookupFor,
+  planFromReadings,
   resolveInputRefs,
   type Runbook,
   type Json,
@@ -31,6 +32,7 @@ import { sendCall } from '../execute/send.ts'
 import { createTaskWatch } from '../execute/task-watch.ts'
 import { findTaskOfIntent } from '../execute/wait-task.ts'
 import { waitingManualStep } from '../manual-step.ts'
+import { createReadCache, type ReadCache } from '../reader/read-cache.ts'
 import type { TargetConnector } from '../reader/reader-context.ts'
 import type { OpenSecrets } from '../secrets.ts'
 import { leaveRig, openCase, openRig, runOnNode, worldText, type HarnessCase, type HarnessRig } from './harness-rig.ts'
@@ -47,6 +49,8 @@ export type Trial = {
   killAfterSaves?: boolean
   /** Carries out all steps again after the run has succeeded, unless one must never be repeated. */
   twice?: true
+  /** The plan has passed the safety checks in such a world before. They add nothing to its readings and steps. */
+  isKnownSafe?: true
 }
 export type Outcome = {
   record: RunRecord
@@ -103,8 +107,10 @@ export async function tryBatch(simulator: Simulator, testCase: HarnessCase): Pro
   return [...children.values()]
 }
 
-async function unblockedPlan(book: Runbook, input: Json, pve: PveReader) {
-  const plan = await makePlan(book, input, pve)
+async function unblockedPlan(book: Runbook, input: Json, pve: PveReader, { isKnownSafe }: Trial = {}) {
+  const plan = isKnownSafe
+    ? planFromReadings(book, input, await book.read(input, pve, []))
+    : await makePlan(book, input, pve)
   const against = plan.checks.filter((check) => check.level === 'block')
   if (against.length > 0) throw new Error(`blocked: ${JSON.stringify(against)}`)
   return plan
@@ -117,25 +123,29 @@ export async function planAgain(
   waits: readonly number[],
 ): Promise<{ first: string; later: string }> {
   const rig = await openRig(simulator, testCase)
-  const { book, input, pve } = await openCase(rig, testCase)
+  const cache = createReadCache(rig.clock)
+  const { book, input, pve } = await openCase(rig, testCase, cache)
   const first = await makePlan(book, input, pve)
   for (const seconds of waits) await rig.clock.sleep(seconds * 1000)
+  cache.clear()
   const later = await makePlan(book, input, pve)
   if (testCase.prepare || rig.saved) await leaveRig(rig)
   return { first: first.identity, later: later.identity }
 }
 
 export async function playTrial(rig: HarnessRig, testCase: HarnessCase, trial: Trial): Promise<Outcome> {
-  const { book, input, secrets, reach, pve } = await openCase(rig, testCase)
-  const planned = await unblockedPlan(book, input, pve)
+  const cache = createReadCache(rig.clock)
+  const { book, input, secrets, reach, pve } = await openCase(rig, testCase, cache)
+  const planned = await unblockedPlan(book, input, pve, trial)
   const saved = JSON.stringify(newRecord(book.id, input, { ...planned, at: unixSeconds(rig.clock) }))
   const ledger: Ledger = { saved, writes: [], numbered: [], kills: 0, killedAfter: new Set(), interrupted: null }
 
   async function drive(): Promise<Outcome> {
     let run: RunRecord = JSON.parse(ledger.saved)
-    const ports = () => portsFor({ rig, pve, reach, one: testCase, trial, ledger, secrets })
+    const ports = () => portsFor({ rig, pve, cache, reach, one: testCase, trial, ledger, secrets })
     for (let rounds = 0; rounds < 60 + ledger.kills && !hasRunEnded(run); rounds += 1) {
       if (run.state === 'needs-attention') break
+      cache.clear()
       await advanceRun(run, book, ports()).catch(unlessKilled)
       if (run.pausedFor === 'pve' && testCase.powersOn) await bootNodes(rig, testCase.powersOn)
       if (run.pausedFor === 'pve') await rig.whileWaiting?.()
@@ -208,6 +218,7 @@ function newRecord(
 type PortsFor = {
   rig: HarnessRig
   pve: PveReader
+  cache: ReadCache
   reach: TargetConnector
   one: HarnessCase
   trial: Trial
@@ -215,7 +226,8 @@ type PortsFor = {
   secrets: OpenSecrets
 }
 
-function portsFor({ rig, pve, reach, one, trial, ledger, secrets }: PortsFor): EnginePorts {
+/** The phases in which reads are shared end where they do in `execute/ports.ts`. */
+function portsFor({ rig, pve, cache, reach, one, trial, ledger, secrets }: PortsFor): EnginePorts {
   const { clock } = rig
   const apiAt = async (at: CallTarget | null) => (at ? await reach(at) : rig.own).api()
   const watch = createTaskWatch(clock)
@@ -225,8 +237,10 @@ function portsFor({ rig, pve, reach, one, trial, ledger, secrets }: PortsFor): E
     proof: pve,
     now: () => unixSeconds(clock),
     monotonic: () => clock.monotonic() / 1000,
-    sleep: (ms) => clock.sleep(ms),
+    sleep: (ms) => (cache.clear(), clock.sleep(ms)),
+    forgetReads: () => cache.clear(),
     async save(run) {
+      cache.clear()
       // The engine saves while it handles an error, which a process that was killed cannot do.
       if (ledger.kills > killsBefore) throw new Killed()
       ledger.saved = JSON.stringify(run)
@@ -238,7 +252,7 @@ function portsFor({ rig, pve, reach, one, trial, ledger, secrets }: PortsFor): E
       kill(ledger)
     },
     note: () => Promise.resolve(),
-    inTurn: (work) => work(),
+    inTurn: (work) => (cache.clear(), work()),
     replacedGuest: async () => null,
     noteWrittenGuest: async () => {},
     gate: () => null,
@@ -247,14 +261,18 @@ function portsFor({ rig, pve, reach, one, trial, ledger, secrets }: PortsFor): E
       const send =
         act.kind === 'pve' ? () => sendCall(api, act, secrets) : act.kind === 'shell' ? bySsh(rig, one, act) : null
       const step = run.steps.find((record) => isAboutToSend(record) && record.intent?.act === act)
-      if (step) return sendWithFault({ step: step.id, send, trial, ledger })
-      return send?.() ?? { kind: 'by-hand' }
+      try {
+        if (step) return await sendWithFault({ step: step.id, send, trial, ledger })
+        return (await send?.()) ?? { kind: 'by-hand' }
+      } finally {
+        cache.clear()
+      }
     },
     findTask: async (intent, known) =>
       findTaskOfIntent(await apiAt(callTargetOf(intent.act)), intent, unixSeconds(clock), known),
     async waitTask(upid, cancelled, at) {
       const api = await apiAt(at)
-      return watch.wait('harness', upid, { api: () => api, cancelled })
+      return watch.wait('harness', upid, { api: () => api, cancelled }).finally(() => cache.clear())
     },
   }
 }

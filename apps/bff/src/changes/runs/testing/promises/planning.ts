@@ -7,6 +7,7 @@ import {
   type BuiltPlan,
   type PveReader,
 } from '@steward/runbooks'
+import { createReadCache } from '../../reader/read-cache.ts'
 import { openCase } from '../harness-rig.ts'
 import type { SimulatorState } from './broken-promises.ts'
 import type { TestContext } from './context.ts'
@@ -17,7 +18,11 @@ export async function planOnly({ rig }: TestContext, request: RandomRequest): Pr
   const book = findRunbook(request.runbook)
   if (!book) throw new Error(`no runbook ${request.runbook}`)
   // The harness opens only runbooks with steps of their own, but any of them gives the same reader.
-  const { pve, input } = await openCase(rig, book.batch ? anyCase : { ...request, scenario: '' })
+  const { pve, input } = await openCase(
+    rig,
+    book.batch ? anyCase : { ...request, scenario: '' },
+    createReadCache(rig.clock),
+  )
   try {
     return await makePlan(book, book.batch ? book.input.parse(request.input) : input, pve)
   } catch (error) {

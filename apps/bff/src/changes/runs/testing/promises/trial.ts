@@ -132,7 +132,11 @@ async function tryRandomRequest(place: Trial, request: RandomRequest): Promise<O
       if (later.identity !== plan.identity) return { kind: 'moved', broken: ['a minute later it is another plan'] }
     }
     const refuse = draw.chance(0.2) ? draw.one([0, 1, 2, 3]) : null
-    const outcome = await playTrial(rig, { ...one, scenario: '' }, refuse === null ? {} : { refuse })
+    const outcome = await playTrial(
+      rig,
+      { ...one, scenario: '' },
+      { isKnownSafe: true, ...(refuse !== null && { refuse }) },
+    )
     const { record, numbered } = outcome
     if (refuse !== null && refuse < numbered.length)
       return { kind: 'half', broken: checkRefusal(place, outcome, refuse) }
