@@ -56,7 +56,6 @@ await rebuildIfChanged(folder, sources, async (digest) => {
   await bundle(join(folder, 'lib'), { hash: digest.slice(0, 12) })
   for (const [from, to] of [
     ['steward.mjs', 'steward.mjs'],
-    ['apps/web/dist/web.db', 'lib/web.db'],
     ['apps/web/dist/licences.md', 'lib/licences-web.md'],
     ['tools/health-check.mjs', 'health-check.mjs'],
   ] as const)
@@ -67,20 +66,32 @@ await rebuildIfChanged(folder, sources, async (digest) => {
   const manifest = { name: 'steward', version, type: 'module', license: 'MIT', bin: 'steward.mjs', dependencies }
   writeFileSync(join(folder, 'package.json'), `${JSON.stringify(manifest, null, 2)}\n`)
   packOnlyBundle(root)
+  copyWebFiles()
   writeRelease()
 })
+copyWebFiles()
 writeRelease()
+
+/** A build with `--quick` has left out the best compression, which a later one adds without bundling again. */
+function copyWebFiles() {
+  const content = readFileSync(join(root, 'apps/web/dist/web.db'))
+  const file = join(folder, 'lib/web.db')
+  if (!existsSync(file) || !readFileSync(file).equals(content)) replaceFile(file, content)
+}
+
+/** A server may be starting from this directory, and must not read a half-written file. */
+function replaceFile(file: string, content: string | Buffer) {
+  const unfinished = join(root, `dist/unfinished-${process.pid}`)
+  writeFileSync(unfinished, content)
+  renameSync(unfinished, file)
+}
 
 /** Writes the release stamp. A commit that changes no code needs no new bundle, but gets a new stamp. */
 function writeRelease() {
   const { stamp, epoch, repository, image } = readRelease()
   const file = join(folder, 'lib/release.json')
   const text = JSON.stringify({ stamp, committedAt: epoch, repository, image })
-  if (existsSync(file) && readFileSync(file, 'utf8') === text) return
-  // A server may be starting from this directory, and must not read a half-written file.
-  const unfinished = join(root, `dist/release-${process.pid}.json`)
-  writeFileSync(unfinished, text)
-  renameSync(unfinished, file)
+  if (!existsSync(file) || readFileSync(file, 'utf8') !== text) replaceFile(file, text)
 }
 
 async function bundle(outDir: string, identity: { hash: string }) {

@@ -3,9 +3,11 @@ import { existsSync, mkdtempSync, readdirSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
+import { bundledProgram } from '@steward/testing/bundled-program'
 import { killChildOnExit } from '@steward/testing/end-with-parent'
 
-const script = join(import.meta.dirname, 'demo.ts')
+const fromSources = async () => [join(import.meta.dirname, 'demo.ts')]
+const fromBundle = async () => [await bundledProgram('steward'), 'demo']
 
 /** The IDs of all descendants of a process. */
 function below(pid: number): number[] {
@@ -26,9 +28,9 @@ const isThere = (pid: number) => {
 }
 
 /** Starts the demo as a package script does, under a parent process that waits for it. */
-async function startDemo() {
+async function startDemo(command = fromBundle) {
   const temporary = mkdtempSync(join(tmpdir(), 'steward-demo-test-'))
-  const starter = `require('node:child_process').spawn(process.execPath, [${JSON.stringify(script)}], { stdio: 'inherit' })`
+  const starter = `require('node:child_process').spawn(process.execPath, ${JSON.stringify(await command())}, { stdio: 'inherit' })`
   const env = { ...process.env, TMPDIR: temporary, STEWARD_PORT: '0', npm_lifecycle_event: 'demo' }
   const parent = spawn(process.execPath, ['-e', starter], { env, stdio: ['ignore', 'pipe', 'inherit'] })
   killChildOnExit(parent)
@@ -43,10 +45,13 @@ async function startDemo() {
 const gone = (pids: readonly number[]) =>
   expect.poll(() => pids.filter(isThere), { timeout: 30_000, interval: 100 }).toEqual([])
 
-test.each(['SIGINT', 'SIGTERM'] as const)(
+test.each([
+  ['SIGINT', fromSources],
+  ['SIGTERM', fromBundle],
+] as const)(
   '%s ends the demo with its server and its simulator, also when one of them hears nothing',
-  async (signal) => {
-    const { demo, children, temporary } = await startDemo()
+  async (signal, command) => {
+    const { demo, children, temporary } = await startDemo(command)
     const [first = 0] = children
     process.kill(first, 'SIGSTOP')
     process.kill(demo, signal)

@@ -4,7 +4,6 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { parse } from 'yaml'
-import { writeProgramDirectory } from '../program-folder.ts'
 
 const root = join(import.meta.dirname, '../..')
 const dockerfile = readFileSync(join(root, 'Dockerfile'), 'utf8')
@@ -52,7 +51,8 @@ test('the start command of the image serves from a production install', async ()
   const [program = '', ...args]: string[] = JSON.parse(command ?? '[]')
   expect(program).toBe('node')
   const copy = mkdtempSync(join(tmpdir(), 'steward-image-'))
-  writeProgramDirectory(copy)
+  // `install.slow.test.ts` builds with the best compression.
+  execFileSync(process.execPath, [join(root, 'tools/program-folder.ts'), copy, '--quick'])
   const child = spawn(process.execPath, args, {
     cwd: copy,
     env: { PATH: process.env['PATH'], STEWARD_PORT: '0', STEWARD_DATA_DIR: join(copy, 'data') },

@@ -3,7 +3,9 @@ import { mkdtempSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { startSimulator, type Simulator } from '@steward/testing/start-simulator'
+import { bundledProgram } from '@steward/testing/bundled-program'
+import { acquireSimulator } from '@steward/testing/open-simulator'
+import type { Simulator } from '@steward/testing/start-simulator'
 import { simulatorEnvironment } from '../steward.ts'
 
 /** The memory limits of the container and of `start`. */
@@ -14,11 +16,11 @@ let child: ReturnType<typeof spawn>
 let origin: string
 
 beforeAll(async () => {
-  simulator = await startSimulator(['--scenario', 'single-node', '--quiet'])
+  simulator = await acquireSimulator(['--scenario', 'single-node', '--quiet'])
   const directory = mkdtempSync(join(tmpdir(), 'steward-memory-'))
   const tokenFile = join(directory, 'token')
   writeFileSync(tokenFile, simulator.readingToken)
-  child = spawn(process.execPath, [...memoryFlags, join(import.meta.dirname, '../../main.ts')], {
+  child = spawn(process.execPath, [...memoryFlags, await bundledProgram('server')], {
     env: {
       PATH: process.env['PATH'] ?? '',
       NODE_COMPILE_CACHE: process.env['NODE_COMPILE_CACHE'],

@@ -8,6 +8,7 @@ import { join } from 'node:path'
 import SQLite from 'better-sqlite3'
 import { sql, type Kysely } from 'kysely'
 import { expect, test } from 'vitest'
+import { bundledProgram } from '@steward/testing/bundled-program'
 import { readConfig } from '../../config.ts'
 import { openDatabase } from '../../data/store/database.ts'
 import { migrations } from '../../data/store/migrations/migrations.ts'
@@ -18,10 +19,10 @@ import { listenOnFreePort } from '../listen.ts'
 const directory = () => mkdtempSync(join(tmpdir(), 'steward-process-'))
 
 /** Runs the start command until it ends or reports that it listens. */
-function run(
+async function run(
   env: Record<string, string>,
 ): Promise<{ code: number | null; output: string; stop(): Promise<number | null> }> {
-  const child = spawn(process.execPath, [join(import.meta.dirname, '../../main.ts')], {
+  const child = spawn(process.execPath, [await bundledProgram('server')], {
     env: {
       PATH: process.env['PATH'] ?? '',
       NODE_COMPILE_CACHE: process.env['NODE_COMPILE_CACHE'],

@@ -6,6 +6,7 @@ import { join } from 'node:path'
 import { setTimeout as delay } from 'node:timers/promises'
 import { propertiesOf, type GuestRow, type RunPlan, type RunReply, type RunRow } from '@steward/contracts'
 import { afterAll, beforeAll, expect, test } from 'vitest'
+import { bundledProgram } from '@steward/testing/bundled-program'
 import { compileCacheDirectory } from '@steward/testing/compile-cache'
 import { killChildOnExit } from '@steward/testing/end-with-parent'
 import { acquireSimulator } from '@steward/testing/open-simulator'
@@ -101,7 +102,7 @@ test('of many runs that are killed when some have ended and some wait, none is l
 async function startProcess(simulator: Simulator, dataDir: string) {
   const tokenFile = join(dataDir, 'token')
   writeFileSync(tokenFile, simulator.readingToken)
-  const child = spawn(process.execPath, [...testV8Flags, join(import.meta.dirname, '../../../main.ts')], {
+  const child = spawn(process.execPath, [...testV8Flags, await bundledProgram('server')], {
     env: {
       PATH: process.env['PATH'] ?? '',
       NODE_COMPILE_CACHE: compileCacheDirectory,
