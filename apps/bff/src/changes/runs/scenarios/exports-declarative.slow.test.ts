@@ -184,29 +184,43 @@ describe('Terraform', () => {
 })
 
 describe.skipIf(!hasPulumi() && !isRequired('pulumi'))('Pulumi', () => {
-  test.each([
-    ['a template', 'template-create', { ...template, name: 'pu-tpl', password: 'correct horse' }],
-    ['clones', 'guest-clones', { ...clones, name: 'pu-#', first: 460, ip: '192.168.1.110/24' }],
-  ])('%s is a program without type errors', async (_, runbook, input) => {
-    const text = readFileSync(await exports.write('pulumi', runbook, input), 'utf8')
-    const file = join(pulumiDirectory, `${runbook}.ts`)
-    const compile = (source: string) => {
-      writeFileSync(file, source)
-      const options = [
-        '--ignoreConfig',
-        '--noEmit',
-        '--skipLibCheck',
-        '--strict',
-        '--module',
-        'nodenext',
-        '--types',
-        'node',
-      ]
-      const tsc = join(import.meta.dirname, '../../../../../../node_modules/typescript/bin/tsc')
-      return spawnSync(process.execPath, [tsc, ...options, file], { cwd: pulumiDirectory, encoding: 'utf8' }).stdout
+  test('a template and clones are programs without type errors', async () => {
+    const files = []
+    for (const [runbook, input] of [
+      ['template-create', { ...template, name: 'pu-tpl', password: 'correct horse' }],
+      ['guest-clones', { ...clones, name: 'pu-#', first: 460, ip: '192.168.1.110/24' }],
+    ] as const) {
+      const text = readFileSync(await exports.write('pulumi', runbook, input), 'utf8')
+      writeFileSync(join(pulumiDirectory, `${runbook}.ts`), text)
+      // Its error shows that the provider's types were found.
+      writeFileSync(join(pulumiDirectory, `${runbook}-misspelt.ts`), text.replace('nodeName', 'nodeNome'))
+      files.push(`${runbook}.ts`, `${runbook}-misspelt.ts`)
     }
-    expect(compile(text)).toBe('')
-    expect(compile(text.replace('nodeName', 'nodeNome'))).toContain('nodeNome')
+    // Reading the provider's types takes most of the time, so all files are compiled together.
+    const options = [
+      '--ignoreConfig',
+      '--noEmit',
+      '--skipLibCheck',
+      '--strict',
+      '--module',
+      'nodenext',
+      '--types',
+      'node',
+    ]
+    const tsc = join(import.meta.dirname, '../../../../../../node_modules/typescript/bin/tsc')
+    const { stdout } = spawnSync(process.execPath, [tsc, ...options, ...files], {
+      cwd: pulumiDirectory,
+      encoding: 'utf8',
+    })
+    expect(
+      stdout
+        .trim()
+        .split(/\n(?! )/)
+        .toSorted(),
+    ).toEqual([
+      expect.stringMatching(/^guest-clones-misspelt\.ts.*nodeNome/s),
+      expect.stringMatching(/^template-create-misspelt\.ts.*nodeNome/s),
+    ])
   })
 })
 

@@ -31,9 +31,12 @@ export async function openExports(world: RunWorld): Promise<Exports> {
   })
   await transport.close()
   writeFileSync(join(folder, 'ca.pem'), await certificateOf(first.port))
+  writeFileSync(join(folder, 'ansible.cfg'), '[defaults]\ninternal_poll_interval = 0.05\n')
   const env = {
     PATH: `${folder}:${process.env['PATH'] ?? ''}`,
     HOME: folder,
+    // By default, Ansible looks for a task's result every millisecond.
+    ANSIBLE_CONFIG: join(folder, 'ansible.cfg'),
     PVE_URL: `https://127.0.0.1:${first.port}`,
     PVE_TOKEN: `root@pam!script=${made.data.value}`,
     PVE_CA: join(folder, 'ca.pem'),
