@@ -1,7 +1,7 @@
 import { mkdtempSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterEach, beforeEach, describe, expect, test } from 'vitest'
+import { afterEach, describe, expect, test } from 'vitest'
 import type { Simulator } from '@steward/testing/start-simulator'
 import { openSimulator } from '../simulator.ts'
 import {
@@ -33,10 +33,8 @@ const requests = async () => (await simulator.ask<{ total: number }>('/requests'
 const nodeRow = async (name: string) =>
   (await root.call('listNodes', { params: { cluster } })).rows.find((row) => row.name === name)
 
-beforeEach(() => setUp('50'))
-
 /** `speed` shortens PVE's own waits: timeouts, and the five minutes until its metrics expire. */
-async function setUp(speed: string, scenario = 'home-lab') {
+async function setUp(speed = '50', scenario = 'home-lab') {
   simulator = await openSimulator(['--speed', speed, '--scenario', scenario])
   const tokenFile = join(mkdtempSync(join(tmpdir(), 'steward-token-')), 'token')
   writeFileSync(tokenFile, simulator.readingToken)
@@ -45,14 +43,12 @@ async function setUp(speed: string, scenario = 'home-lab') {
   await root.signIn(cluster)
   await eventually(async () => (await guestsOf(root, cluster)).length > 3, 'the first reading')
 }
-async function tearDown() {
+afterEach(async () => {
   await steward.end()
   await simulator.stop()
-}
-afterEach(tearDown)
+})
 
 test('a single node without a running pvedaemon is reported with the service to start', async () => {
-  await tearDown()
   await setUp('50', 'single-node')
   await simulator.event('pvedaemon-stop', { node: 'attic' })
   const finding = await eventually(async () => {
@@ -71,6 +67,7 @@ test('a single node without a running pvedaemon is reported with the service to 
 
 describe('when PVE does not respond', () => {
   test('the last known values stay with their age, and PVE gets few requests', async () => {
+    await setUp()
     for (const node of simulator.nodes) await simulator.event('node-power-off', { node: node.name })
     await pass(6)
     const clusterStatus = await eventually(
@@ -96,6 +93,7 @@ describe('when PVE does not respond', () => {
   })
 
   test('guests of a lost node are unknown at once, although PVE calls them running for five minutes', async () => {
+    await setUp()
     await simulator.event('node-power-off', { node: 'cedar' })
     await inTime(async () => (await nodeRow('cedar'))?.state === 'offline', 'cedar to be offline')
     const guests = (await guestsOf(root, cluster)).filter((row) => row.node === 'cedar')
@@ -112,6 +110,7 @@ describe('when PVE does not respond', () => {
   })
 
   test('a lost node is shown as offline together with its problem, not before', async () => {
+    await setUp()
     const endpoints = simulator.nodes.map(({ name: node, host, port }) => ({ node, host, port }))
     await root.call('updateConnection', { params: { cluster }, body: { endpoints } })
     await simulator.event('node-power-off', { node: 'cedar' })
@@ -121,6 +120,7 @@ describe('when PVE does not respond', () => {
   })
 
   test('a node that is cut off still reports its guests, and has no quorum', async () => {
+    await setUp()
     const endpoints = simulator.nodes.map(({ name: node, host, port }) => ({ node, host, port }))
     await root.call('updateConnection', { params: { cluster }, body: { endpoints } })
     await simulator.event('network-cut', { groups: [['alder', 'birch'], ['cedar']] })
@@ -131,6 +131,7 @@ describe('when PVE does not respond', () => {
   })
 
   test('when the node that Steward reads from is cut off, the others are not reported as gone', async () => {
+    await setUp()
     const endpoints = simulator.nodes.map(({ name: node, host, port }) => ({ node, host, port }))
     await root.call('updateConnection', { params: { cluster }, body: { endpoints } })
     const seen = new Set<string>()
@@ -150,7 +151,6 @@ describe('when PVE does not respond', () => {
   })
 
   test('a stopped statistics daemon is reported long before PVE says "unknown"', async () => {
-    await tearDown()
     await setUp('1')
     await simulator.event('pvestatd-stop', { node: 'birch' })
     for (let step = 0; step < 7; step += 1) {
@@ -162,6 +162,7 @@ describe('when PVE does not respond', () => {
 })
 
 test('a changed certificate stops the reading until it is confirmed', async () => {
+  await setUp()
   await simulator.event('certificate-renew', { node: simulator.nodes[0]?.name })
   await pass(10)
   const clusterStatus = await eventually(
@@ -191,6 +192,7 @@ test('a changed certificate stops the reading until it is confirmed', async () =
 })
 
 test('the code from the terminal can confirm a changed certificate, but change nothing else', async () => {
+  await setUp()
   const node = simulator.nodes[0]
   const address = { host: node?.host ?? '', port: node?.port ?? 0 }
   await simulator.event('certificate-renew', { node: node?.name })
@@ -232,6 +234,7 @@ test('the code from the terminal can confirm a changed certificate, but change n
 })
 
 test('in sign-in mode, a refused sign-in reports the changed certificate', async () => {
+  await setUp()
   await root.call('readWithSignIn', { params: { cluster } })
   await simulator.event('certificate-renew', { node: simulator.nodes[0]?.name })
   // An open connection does not show the new certificate.
@@ -255,6 +258,7 @@ test('in sign-in mode, a refused sign-in reports the changed certificate', async
 })
 
 test('a revoked token causes one clear message and few attempts', async () => {
+  await setUp()
   await simulator.event('token-revoke', { token: simulator.readingToken.split('=')[0] })
   await pass(12)
   await eventually(
@@ -270,7 +274,6 @@ test('a revoked token causes one clear message and few attempts', async () => {
 
 describe('a storage that hangs', () => {
   test('is named on the node whose statistics wait for it, even if PVE answers for none of its storages', async () => {
-    await tearDown()
     await setUp('1')
     const storages = (await root.call('listStorages', { params: { cluster } })).rows
     const storage = storages.find((row) => row.node === 'alder' && row.shared)
@@ -282,6 +285,7 @@ describe('a storage that hangs', () => {
   })
 
   test('is named also if a list of its content has hung before, which pauses all further questions', async () => {
+    await setUp()
     const storages = (await root.call('listStorages', { params: { cluster } })).rows
     const storage = storages.find((row) => row.node === 'alder' && row.shared)?.storage
     await simulator.event('storage-hang', { storage, node: 'alder' })
@@ -294,6 +298,7 @@ describe('a storage that hangs', () => {
   })
 
   test('is asked once; after that the node gets no slow calls until its metrics change again', async () => {
+    await setUp()
     const storages = (await root.call('listStorages', { params: { cluster } })).rows
     const storage = storages.find((row) => row.node === 'alder' && row.shared)
     await simulator.event('storage-hang', { storage: storage?.storage })
@@ -315,6 +320,7 @@ describe('a storage that hangs', () => {
 
 describe('garbage from PVE', () => {
   test.each(['half', 'huge', 'not-json', 'html', 'reset'])('%s: an error on that section only', async (kind) => {
+    await setUp('50', 'single-node')
     await eventually(async () => (await root.call('listTasks', { params: { cluster } })).rows.length > 0, 'tasks')
     await simulator.event('garbage', { kind, path: '/cluster/tasks' })
     await pass(12)
