@@ -48,8 +48,18 @@ function checkRequest(_key: string, value: unknown): unknown {
   return value
 }
 
+/** The last response to each request that has passed. A test that waits for something gets the same one many times. */
+const passed = new Map<string, string>()
+
 /** Throws unless the OpenAPI document describes this response. The test browser passes every response through here. */
-export function checkResponse(method: string, url: string, { statusCode, headers, body }: Response): void {
+export function checkResponse(method: string, url: string, response: Response): void {
+  const request = `${method} ${url} ${response.statusCode} ${String(response.headers['content-type'])}`
+  if (passed.get(request) === response.body) return
+  checkNewResponse(method, url, response)
+  passed.set(request, response.body)
+}
+
+function checkNewResponse(method: string, url: string, { statusCode, headers, body }: Response): void {
   const { document, templates } = (loaded ??= load())
   const [path = ''] = url.split('?')
   const operation = templates
