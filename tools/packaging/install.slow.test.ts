@@ -1,5 +1,5 @@
 import { execFile, spawn } from 'node:child_process'
-import { mkdirSync, mkdtempSync, readdirSync, renameSync, rmSync } from 'node:fs'
+import { globSync, mkdirSync, mkdtempSync, readdirSync, renameSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { promisify } from 'node:util'
@@ -49,6 +49,9 @@ test('Steward runs when installed from a git URL, and from the npm package of it
   await run('git', ['clone', '--quiet', root, clone])
   const fromGit = join(folder, 'from-git')
   await run('npm', ['install', '--global', '--prefix', fromGit, `git+file://${clone}`], { env })
+  const installed = globSync('{apps,packages}/**/*.{ts,tsx}', { cwd: join(fromGit, 'lib/node_modules/steward') })
+  expect(installed).toContain('apps/bff/src/main.ts')
+  expect(installed.filter((file) => /\.test\.tsx?$/.test(file))).toEqual([])
   expect(await openDemo(fromGit)).toEqual(opened)
 
   const [built = ''] = readdirSync(join(env.XDG_CACHE_HOME, 'steward'))
