@@ -30,8 +30,8 @@ export default defineConfig({
   // Node runs TypeScript itself.
   build: { external: ['**/*.ts'] },
   fullyParallel: true,
-  // One worker is usually waiting for a simulated cluster. More would only slow each test down.
-  workers: Math.min(5, availableParallelism() + 1),
+  // Each worker warms up a browser, a server and a simulator of its own, and keeps most of a core busy.
+  workers: Math.min(4, availableParallelism()),
   retries: 0,
   forbidOnly: Boolean(process.env['CI']),
   timeout: 180_000,

@@ -88,7 +88,8 @@ async function sendToHost(message: HostMessage): Promise<HostedServer> {
   if (host?.exitCode !== null) {
     host = fork(join(import.meta.dirname, '../apps/bff/src/testing/steward-host.ts'), {
       env: ownEnv,
-      execArgv: [...testV8Flags],
+      // Node only writes its compile cache at an orderly exit. Without it, a start costs three times as much.
+      execArgv: [...testV8Flags, `--import=data:text/javascript,process.on('SIGTERM', () => process.exit())`],
     })
     killChildOnExit(host)
   }
