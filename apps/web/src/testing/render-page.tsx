@@ -37,7 +37,7 @@ type Options = {
   /** The page's route. All its parameters are `home`. */
   path: string
   state?: Partial<SessionState>
-  /** The bodies of replies, by path and query. */
+  /** The bodies of replies, by path and query. A promise gives the whole response. */
   replies?: Readonly<Record<string, unknown>>
 }
 
@@ -51,6 +51,7 @@ export async function renderPage(
   vi.stubGlobal('fetch', async (url: string) => {
     requests.push(url)
     const reply = url === '/api/session' ? session : replies?.[url]
+    if (reply instanceof Promise) return reply
     return reply === undefined ? new Promise(() => {}) : Response.json(reply)
   })
   onTestFinished(() => {
