@@ -1,10 +1,9 @@
-import { expect, type Page } from '@playwright/test'
+import type { Page } from '@playwright/test'
 import { trackPendingRequests } from './follow-requests.ts'
-import { measuredTest as test } from './measured-test.ts'
 import { navigate } from './navigate.ts'
 import { fillRouteParams, type homeLabRouteParams } from './routes.ts'
-import { collectPageErrors, reportPolicyViolations } from './page-errors.ts'
-import { openServer, openSimulator, signInByApi } from './world.ts'
+import { collectPageErrors } from './page-errors.ts'
+import { expect, test } from './world.ts'
 
 export type Visit = {
   page: Page
@@ -20,33 +19,24 @@ type Crawl = { params: typeof homeLabRouteParams; routes: readonly string[]; che
 const routesPerTest = 10
 
 /**
- * Declares tests that open each route and check it. They change nothing, so they share one world and one tab: starting
- * these costs as much as ten visits.
+ * Declares tests that open each route and check it. Call it in `inOneWorld`: they change nothing, and a world with a
+ * load of the app costs as much as ten visits.
  */
 export function crawl(title: string, { params, routes, check }: Crawl): void {
-  test.describe(title, () => {
-    // Keeps the tests in one worker, without skipping the rest after a failure.
-    test.describe.configure({ mode: 'default' })
-    const cleanups: (() => Promise<void>)[] = []
-    let visit: (route: string) => Promise<void>
-
-    test.beforeAll(async ({ browser }) => {
-      const simulator = await openSimulator({ scenario: params.cluster })
-      cleanups.unshift(() => simulator.stop())
-      // Pages show running tasks differently, and a quiet world has none.
-      await simulator.event('task-start', { node: params.node, taskType: 'download' })
-      const server = await openServer(simulator)
-      cleanups.unshift(() => server.stop())
-      const page = await browser.newPage({ baseURL: server.url })
-      cleanups.unshift(() => page.close())
-      await reportPolicyViolations(page)
+  let hasStartedTask = false
+  for (let start = 0; start < routes.length; start += routesPerTest)
+    test(`${title}, from ${routes[start]}`, async ({ page, simulator, openSignedIn }) => {
       const errors = collectPageErrors(page)
       const refused = collectRefusedRequests(page)
       const loaded = trackPendingRequests(page)
-      await signInByApi(page, simulator)
-      await page.goto(`/c/${params.cluster}`)
+      if (!hasStartedTask) {
+        // Pages show running tasks differently, and a quiet world has none.
+        await simulator.event('task-start', { node: params.node, taskType: 'download' })
+        await openSignedIn(page, `/c/${params.cluster}`)
+        hasStartedTask = true
+      }
       const task = await latestTask(page, params.cluster)
-      visit = async (route) => {
+      for (const route of routes.slice(start, start + routesPerTest)) {
         const path = fillRouteParams(route, { ...params, task })
         await navigate(page, path)
         await expect(page.locator('h1'), path).toBeVisible()
@@ -55,16 +45,6 @@ export function crawl(title: string, { params, routes, check }: Crawl): void {
         expect(errors, path).toEqual([])
       }
     })
-
-    test.afterAll(async () => {
-      for (const cleanup of cleanups.splice(0)) await cleanup()
-    })
-
-    for (let start = 0; start < routes.length; start += routesPerTest)
-      test(`routes from ${routes[start]}`, async () => {
-        for (const route of routes.slice(start, start + routesPerTest)) await visit(route)
-      })
-  })
 }
 
 function collectRefusedRequests(page: Page): string[] {

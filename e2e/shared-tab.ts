@@ -11,7 +11,7 @@ const tabs = new Map<string, Page>()
  * app takes as long as a short journey. Playwright's `reuseContext` does not help, because it clears the cache.
  */
 export async function borrowTab(browser: Browser, device: Device, cleanups: AsyncDisposableStack): Promise<Page> {
-  const key = JSON.stringify(device)
+  const key = JSON.stringify(device, Object.keys(device).toSorted())
   const page = tabs.get(key) ?? (await openTab(browser, device))
   // A tab is only used again after it has been reset.
   tabs.delete(key)
@@ -44,11 +44,16 @@ export function scopeAdditions(page: Page): AsyncDisposableStack {
   return additions
 }
 
+/** An empty page would also end the process, which holds the compiled code. */
+export async function stopApp(page: Page): Promise<void> {
+  await page.goto('/healthz')
+}
+
 async function reset(page: Page): Promise<void> {
-  // Stops the app. An empty page would also end the process, which holds the compiled code.
-  await page.goto('/favicon.svg')
+  await stopApp(page)
   await page.evaluate(() => sessionStorage.clear())
   await page.mouse.move(-1, -1)
+  await page.emulateMedia({ colorScheme: 'light' })
   const devtools = await page.context().newCDPSession(page)
   await devtools.send('Storage.clearDataForOrigin', { origin: new URL(page.url()).origin, storageTypes: 'all' })
   await devtools.send('Page.resetNavigationHistory')

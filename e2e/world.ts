@@ -14,9 +14,10 @@ import type { HostMessage } from '../apps/bff/src/testing/steward-host.ts'
 import { progress } from './locators.ts'
 import { measuredTest as base } from './measured-test.ts'
 import { navigate } from './navigate.ts'
+import { desktop } from './page-checks.ts'
 import { collectPageErrors, reportPolicyViolations } from './page-errors.ts'
 import { relayTo } from './relay.ts'
-import { borrowTab, scopeAdditions } from './shared-tab.ts'
+import { borrowTab, scopeAdditions, stopApp } from './shared-tab.ts'
 
 export { expect } from '@playwright/test'
 
@@ -27,6 +28,9 @@ export const noProblemsHeadline = /^(Checking|No problems)/
 export const fastTasks = { speed: 150 }
 
 export const phone = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true }
+
+/** For `test.use` with `startOwnServer`. The usual server then has no cluster to read. */
+export const withOwnServer = { withOwnContext: true, serverEnv: { STEWARD_DEMO_CONTROL_URL: undefined } }
 
 export type Server = { url: string; output: () => string; stop(): Promise<void> }
 
@@ -212,6 +216,13 @@ type World = WorldOptions & {
   /** Signs in through the API, and opens the overview. */
   signIn: (page: Page, username?: string) => Promise<void>
   signInByForm: (page: Page, username?: string) => Promise<void>
+  /** Stops the app in the shared tab and removes its cookies, so that the next sign-in loads it again. */
+  signOut: () => Promise<void>
+  /**
+   * Borrows another of the worker's shared tabs, whose logged errors do not fail the test. Choose a device that `page`
+   * is not.
+   */
+  openOtherTab: (device?: typeof phone) => Promise<Page>
 }
 
 export const test = base.extend<World>({
@@ -246,10 +257,34 @@ export const test = base.extend<World>({
     await Promise.all(servers.map((server) => server.stop()))
   },
   baseURL: async ({ server }, use) => use(server.url),
-  openSignedIn: async ({ opened, simulator }, use) => {
+  signOut: async ({ opened }, use) => {
+    await use(async () => {
+      if (!opened.tab) return
+      await stopApp(opened.tab)
+      await opened.tab.context().clearCookies()
+      delete opened.user
+    })
+  },
+  openOtherTab: async ({ browser, timezoneId, server }, use) => {
+    await using cleanups = new AsyncDisposableStack()
+    await use(async ({ viewport, ...device } = { viewport: desktop, hasTouch: false, isMobile: false }) => {
+      const tab = await borrowTab(
+        browser,
+        { ...device, timezoneId: timezoneId ?? 'UTC', baseURL: server.url },
+        cleanups,
+      )
+      await tab.setViewportSize(viewport)
+      return tab
+    })
+  },
+  openSignedIn: async ({ opened, simulator, signOut }, use) => {
     await use(async (page, path, user = 'root@pam') => {
       if (page === opened.tab && user === opened.user) return continueAt(page, path)
-      if (page === opened.tab) opened.user = user
+      if (page === opened.tab) {
+        // An app that is open would reload itself for the new user, at the same time as the test.
+        if (opened.user) await signOut()
+        opened.user = user
+      }
       await signInByApi(page, simulator, user)
       await page.goto(path)
     })

@@ -1,5 +1,5 @@
 import { parse } from 'yaml'
-import { fitsViewportWidth, accessibilityViolations } from '../page-checks.ts'
+import { accessibilityViolations, fitsViewportWidth } from '../page-checks.ts'
 import { expect, skippingTime, test } from '../world.ts'
 
 test(
@@ -112,35 +112,3 @@ async function asHomepageShowsIt(text: string) {
     return remap?.find((entry) => entry.value === value)?.to ?? value
   })
 }
-
-test.describe('in the demo', () => {
-  test.use({ withPast: true })
-
-  test('the link to the board pairs the browser, and the tiles have buttons', async ({ page, openSignedIn }) => {
-    await openSignedIn(page, '/settings/boards')
-    await page
-      .getByRole('button', { name: /^Edit / })
-      .first()
-      .click()
-    await page.getByLabel('restart it').check()
-    await page.getByLabel('PIN for actions').fill('2468')
-    await page.getByLabel('Create API token').uncheck()
-    await page.getByRole('button', { name: 'Create board' }).click()
-    await expect(page.getByText('API token missing')).toBeVisible()
-    await page.getByRole('button', { name: 'Save', exact: true }).click()
-    await expect(page.getByText('Saved, but the buttons need a fitting API token')).toBeVisible()
-    await page
-      .getByRole('button', { name: /^Edit / })
-      .nth(1)
-      .click()
-    await page.getByLabel('restart it').last().check()
-    await page.getByRole('button', { name: 'Save', exact: true }).click()
-    await expect(page.getByText('API token ready'), 'a button that is added later gets its token').toBeVisible()
-    await page.getByRole('button', { name: 'Household board' }).click()
-    await page
-      .getByRole('button', { name: /what can be done/ })
-      .first()
-      .click()
-    await expect(page.getByRole('button', { name: 'Restart' })).toBeVisible()
-  })
-})

@@ -2,7 +2,7 @@ import { expect, type Page } from '@playwright/test'
 import { crawl, type Visit } from '../crawl.ts'
 import { accessibilityViolations, desktop, fitsViewportWidth, smallTouchTargets } from '../page-checks.ts'
 import { homeLabRouteParams as params, routes } from '../routes.ts'
-import { phone, test } from '../world.ts'
+import { inOneWorld, phone, test } from '../world.ts'
 
 const narrowWidths = [1024, 820, 320]
 
@@ -46,41 +46,46 @@ async function expectToSuitFingers(page: Page) {
   expect.soft(await smallTouchTargets(page), page.url()).toEqual([])
 }
 
-crawl('in both languages and themes, axe finds nothing serious, nothing is too wide, and a finger hits each control', {
-  params,
-  routes: routes.filter((route) => route !== '/board'),
-  async check(visit) {
-    const { page, path, loaded } = visit
-    expect(await accessibilityViolations(page), path).toEqual([])
-    await expectToFit(page, narrowWidths)
-    await asPhone(page, async () => {
-      await loaded()
-      await expectToSuitFingers(page)
-      await switchLanguageAndTheme(visit)
-      await expectToSuitFingers(page)
-      expect(await accessibilityViolations(page), `${path} on a phone`).toEqual([])
-    })
-    await expectToFit(page, narrowWidths.toReversed())
-    await page.setViewportSize(desktop)
-    expect(await accessibilityViolations(page), path).toEqual([])
-  },
-})
+inOneWorld(() => {
+  crawl(
+    'in both languages and themes, axe finds nothing serious, nothing is too wide, and a finger hits each control',
+    {
+      params,
+      routes: routes.filter((route) => route !== '/board'),
+      async check(visit) {
+        const { page, path, loaded } = visit
+        expect(await accessibilityViolations(page), path).toEqual([])
+        await expectToFit(page, narrowWidths)
+        await asPhone(page, async () => {
+          await loaded()
+          await expectToSuitFingers(page)
+          await switchLanguageAndTheme(visit)
+          await expectToSuitFingers(page)
+          expect(await accessibilityViolations(page), `${path} on a phone`).toEqual([])
+        })
+        await expectToFit(page, narrowWidths.toReversed())
+        await page.setViewportSize(desktop)
+        expect(await accessibilityViolations(page), path).toEqual([])
+      },
+    },
+  )
 
-test('the board, which takes its language from the browser, passes the same checks', async ({ browser }) => {
-  for (const [locale, colorScheme] of [
-    ['en', 'light'],
-    ['zh-CN', 'dark'],
-  ] as const) {
-    const page = await browser.newPage({ locale, colorScheme })
-    await page.goto('/board')
-    await expect(page.getByText(/^[A-Z0-9]{3} [A-Z0-9]{3}$/)).toBeVisible()
-    await expect(page.locator('html')).toHaveAttribute('lang', locale)
-    expect(await accessibilityViolations(page), locale).toEqual([])
-    await expectToFit(page, narrowWidths)
-    await asPhone(page, async () => {
-      await expectToSuitFingers(page)
+  test('the board, which takes its language from the browser, passes the same checks', async ({ browser }) => {
+    for (const [locale, colorScheme] of [
+      ['en', 'light'],
+      ['zh-CN', 'dark'],
+    ] as const) {
+      const page = await browser.newPage({ locale, colorScheme })
+      await page.goto('/board')
+      await expect(page.getByText(/^[A-Z0-9]{3} [A-Z0-9]{3}$/)).toBeVisible()
+      await expect(page.locator('html')).toHaveAttribute('lang', locale)
       expect(await accessibilityViolations(page), locale).toEqual([])
-    })
-    await page.close()
-  }
+      await expectToFit(page, narrowWidths)
+      await asPhone(page, async () => {
+        await expectToSuitFingers(page)
+        expect(await accessibilityViolations(page), locale).toEqual([])
+      })
+      await page.close()
+    }
+  })
 })

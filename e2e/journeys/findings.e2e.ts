@@ -1,6 +1,8 @@
 import type { Page } from '@playwright/test'
+import { trackPendingRequests } from '../follow-requests.ts'
 import { navigate } from '../navigate.ts'
-import { expect, noProblemsHeadline, phone, test } from '../world.ts'
+import { accessibilityViolations, fitsViewportWidth } from '../page-checks.ts'
+import { expect, inOneWorld, noProblemsHeadline, phone, test } from '../world.ts'
 
 test.describe('a shutdown that the guest ignores', () => {
   test.use({ scenario: 'hung-shutdown', speed: 4 })
@@ -48,22 +50,6 @@ test.describe('a shutdown that the guest ignores', () => {
   })
 })
 
-test('every rule is listed with what it needs, and a threshold can be changed', async ({ page, openSignedIn }) => {
-  await openSignedIn(page, '/c/home-lab/rules')
-  // An area is open while something in it is not checked yet, and folded when all is fine.
-  const fold = page.getByRole('region', { name: 'storage', exact: true }).getByRole('button', { name: /rules/ })
-  if ((await fold.getAttribute('aria-expanded')) === 'false') await fold.click()
-  const rule = page.getByRole('listitem').filter({ hasText: 'storage-filling' })
-  await rule.getByRole('button', { name: 'Edit' }).click()
-  await rule.getByLabel('Warning level').fill('70')
-  await rule.getByRole('button', { name: 'Save' }).first().click()
-  await expect(rule.getByText('Warning level 70 %')).toBeVisible()
-  await rule.getByLabel('Warning level').fill('7000')
-  await rule.getByRole('button', { name: 'Save' }).first().click()
-  await expect(rule.getByRole('alert')).toBeVisible()
-  await expect(rule.getByText('Warning level 70 %')).toBeVisible()
-})
-
 async function followLastMark(page: Page) {
   await page
     .getByRole('link', { name: /^\d+ problems?$/ })
@@ -72,27 +58,96 @@ async function followLastMark(page: Page) {
   await page.waitForURL('**/findings?id=*')
 }
 
-test.describe('the lists of guests and nodes', () => {
+test.describe('a cluster that had problems before it was connected', () => {
   test.use({ scenario: 'neglected' })
 
-  test('mark rows that have a problem, and the mark scrolls to that problem', async ({ page, signIn }) => {
-    await signIn(page)
-    for (const list of ['guests', 'nodes']) {
-      await navigate(page, `/c/neglected/${list}`)
-      await followLastMark(page)
-      const opened = page.getByRole('article').filter({ has: page.getByRole('button', { expanded: true }) })
-      await expect(opened.last(), list).toBeInViewport()
-      await expect(page.getByText('Data used').first()).toBeVisible()
-    }
+  inOneWorld(() => {
+    test('says what is held back and until when, why the rest was not sent, and sends it on request', async ({
+      page,
+      openSignedIn,
+    }) => {
+      await openSignedIn(page, '/settings/notifications/new')
+      await page.getByLabel('Service', { exact: true }).selectOption('ntfy')
+      await page.getByLabel('Topic').fill('home-lab')
+      // At night only the critical problem would be sent.
+      await page.getByLabel('Quiet hours').uncheck()
+      await page.getByRole('button', { name: 'Save' }).click()
+
+      const unsent = page.getByRole('region', { name: 'Problems not sent' })
+      const held = unsent.getByRole('status')
+      await expect(held).toContainText(/neglected: \d+ problems? held back until .*\d\d:\d\d/, { timeout: 60_000 })
+      await expect(unsent.getByText(/^\d+ problems: less severe than selected$/)).toBeVisible()
+      await unsent.getByText(/^\d+ problems?: held back until/).click()
+      // On a busy machine, reading the guests one by one takes a while.
+      await expect(unsent.getByRole('link', { name: 'old-shop: disk cache is unsafe' })).toBeVisible({
+        timeout: 60_000,
+      })
+      expect(await fitsViewportWidth(page)).toBe(true)
+      expect(await accessibilityViolations(page)).toEqual([])
+
+      await unsent.getByRole('button', { name: 'Send now' }).press('Enter')
+      await expect(held).toContainText('no problems held back')
+      await expect(unsent.getByRole('button', { name: 'Send now' })).toBeFocused()
+      await expect(page.getByRole('table', { name: 'Sent notifications' })).toContainText(/\d+ problems/, {
+        timeout: 30_000,
+      })
+    })
+
+    test('marks guests and nodes that have a problem, and the mark scrolls to that problem', async ({
+      page,
+      signIn,
+    }) => {
+      await signIn(page)
+      for (const list of ['guests', 'nodes']) {
+        await navigate(page, `/c/neglected/${list}`)
+        await followLastMark(page)
+        const opened = page.getByRole('article').filter({ has: page.getByRole('button', { expanded: true }) })
+        await expect(opened.last(), list).toBeInViewport()
+        await expect(page.getByText('Data used').first()).toBeVisible()
+      }
+    })
   })
 })
 
-test.describe('the list of storages', () => {
+test.describe('a cluster in which everything is broken', () => {
   test.use({ scenario: 'broken-everything' })
 
-  test('marks a failed one, and the mark opens the page of its cause', async ({ page, openSignedIn }) => {
-    await openSignedIn(page, '/c/broken-everything/storage')
-    await followLastMark(page)
-    await expect(page.getByRole('region', { name: 'Evidence' })).toBeInViewport()
+  inOneWorld(() => {
+    test('marks a failed storage, and the mark opens the page of its cause', async ({ page, openSignedIn }) => {
+      await openSignedIn(page, '/c/broken-everything/storage')
+      await followLastMark(page)
+      await expect(page.getByRole('region', { name: 'Evidence' })).toBeInViewport()
+    })
+
+    /** Guests with markup, control characters and right-to-left marks in their names and notes do no harm anywhere. */
+    test('hostile names and notes stay text', async ({ page, signIn, simulator }) => {
+      const alerts: string[] = []
+      page.on('dialog', (dialog) => {
+        alerts.push(dialog.message())
+        return dialog.dismiss()
+      })
+      const loaded = trackPendingRequests(page)
+      await signIn(page)
+      const main = page.getByRole('main')
+      const visit = async (path: string) => {
+        await navigate(page, `/c/broken-everything/${path}`)
+        await loaded()
+        // The content security policy would keep such elements from running, so their absence is checked too.
+        await expect(main.locator('script, img, [href^="javascript:"], b:text-is("tag")'), path).toHaveCount(0)
+      }
+      for (const path of ['nodes', 'storage', 'cluster', 'activity', 'guests']) await visit(path)
+      await expect(main).toContainText('<img-src=x-onerror=alert(1)>')
+
+      const markup: Record<number, string> = { 101: 'Lorem ipsum', 109: '<b>tag</b>' }
+      const { guests } = await simulator.ask<{ guests: { vmid: number }[] }>('/world')
+      expect(guests.map(({ vmid }) => vmid)).toEqual(expect.arrayContaining(Object.keys(markup).map(Number)))
+      for (const { vmid } of guests) {
+        await visit(`guests/${vmid}`)
+        await expect(main).toContainText(String(vmid))
+        if (markup[vmid]) await expect(main).toContainText(markup[vmid])
+        expect(await fitsViewportWidth(page), String(vmid)).toBe(true)
+      }
+      expect(alerts).toEqual([])
+    })
   })
 })

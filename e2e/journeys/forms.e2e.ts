@@ -1,14 +1,14 @@
+import { stopApp } from '../shared-tab.ts'
 import { createHash } from 'node:crypto'
 import { navigate, openDetails } from '../navigate.ts'
-import { expect, inOneWorld, test } from '../world.ts'
+import { expect, inOneWorld, phone, test } from '../world.ts'
 
 test.use({ scenario: 'healthy' })
 
 inOneWorld(() => {
   test('a form keeps its draft across reloads and devices until the change is made', async ({
     page,
-    browser,
-    baseURL,
+    openOtherTab,
     openSignedIn,
   }) => {
     await openSignedIn(page, '/c/healthy/runs/ask?runbook=guest-config&vmid=101')
@@ -21,8 +21,7 @@ inOneWorld(() => {
     await expect(cores).toHaveValue('3')
 
     // The phone finds the draft in its own list.
-    const phone = await browser.newContext({ baseURL: baseURL ?? '', viewport: { width: 390, height: 844 } })
-    const there = await phone.newPage()
+    const there = await openOtherTab(phone)
     await openSignedIn(there, '/c/healthy/runs/ask?runbook=guest-config&vmid=101')
     await there.getByRole('button', { name: 'Continue' }).click()
     await expect(there.getByLabel('Cores')).toHaveValue('3')
@@ -33,7 +32,7 @@ inOneWorld(() => {
     await there.getByLabel('Memory', { exact: true }).fill('3072')
     await saved
     await expect(there.getByText('Draft saved')).toBeVisible()
-    await phone.close()
+    await stopApp(there)
 
     // The older draft in this browser must not overwrite the newer one.
     await cores.fill('4')

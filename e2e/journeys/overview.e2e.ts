@@ -1,31 +1,65 @@
-import { accessibilityViolations } from '../page-checks.ts'
 import { inMainMenu } from '../locators.ts'
-import { noProblemsHeadline, expect, test } from '../world.ts'
+import { expect, inOneWorld, noProblemsHeadline, test } from '../world.ts'
 
-test('a healthy cluster says so in one sentence, and a node that dies is shown without a reload', async ({
-  page,
-  signIn,
-  simulator,
-}) => {
-  await signIn(page)
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(noProblemsHeadline)
-  await expect(page.getByTitle(/^Data updated/)).toContainText(/just now|\d+\ss ago/)
-  for (const node of ['alder', 'birch', 'cedar']) await expect(page.getByRole('region', { name: node })).toBeVisible()
-  await expect(
-    page.getByRole('region', { name: 'birch' }).getByRole('link', { name: 'paperless', exact: true }),
-  ).toBeVisible()
-  const answers = page.getByRole('list', { name: 'At a glance' })
-  for (const answer of [/All \d+ succeeded/, /\d security fixes/, /Quorum holds/])
-    await expect(answers).toContainText(answer)
-  await expect(page.getByRole('navigation').getByRole('link', { name: /^Updates \d+ waiting/ })).toBeVisible()
-  await expect(page.getByRole('region', { name: 'Since yesterday' })).toBeInViewport({ ratio: 1 })
+inOneWorld(() => {
+  test('the headline waits for late problems', async ({ page, signIn }) => {
+    await signIn(page)
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText(noProblemsHeadline)
+    await page.addInitScript(() => {
+      new MutationObserver(() => {
+        const headline = document.querySelector('h1')?.textContent ?? ''
+        document.documentElement.dataset['said'] += `${headline} `
+      }).observe(document, { childList: true, subtree: true, characterData: true })
+      // A route would turn the browser's cache off.
+      const realFetch = fetch
+      globalThis.fetch = async (address, init) => {
+        if (typeof address === 'string' && address.endsWith('/findings')) {
+          await new Promise((done) => setTimeout(done, 1000))
+          document.documentElement.dataset['late'] = 'findings'
+        }
+        return realFetch(address, init)
+      }
+    })
+    await page.reload()
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText(/^No /)
+    await expect(page.locator('html')).toHaveAttribute('data-late', 'findings')
+    const said = await page.locator('html').getAttribute('data-said')
+    expect(said).toContain('Overview')
+    expect(said).not.toContain('Checking')
+  })
 
-  await simulator.event('node-power-off', { node: 'cedar' })
-  await simulator.advance(15)
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('cedar is offline')
-  await inMainMenu(page, 'Guests').click()
-  const row = page.getByRole('row', { name: /frigate/ })
-  await expect(row.getByRole('cell', { name: 'state unknown, was running' })).toBeVisible()
+  test('a healthy cluster says so in one sentence, and a node that dies is shown without a reload', async ({
+    page,
+    signIn,
+    simulator,
+  }) => {
+    await signIn(page)
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText(noProblemsHeadline)
+    await expect(page.getByTitle(/^Data updated/)).toContainText(/just now|\d+\ss ago/)
+    for (const node of ['alder', 'birch', 'cedar']) await expect(page.getByRole('region', { name: node })).toBeVisible()
+    await expect(
+      page.getByRole('region', { name: 'birch' }).getByRole('link', { name: 'paperless', exact: true }),
+    ).toBeVisible()
+    const answers = page.getByRole('list', { name: 'At a glance' })
+    for (const answer of [/All \d+ succeeded/, /\d security fixes/, /Quorum holds/])
+      await expect(answers).toContainText(answer)
+    await expect(page.getByRole('navigation').getByRole('link', { name: /^Updates \d+ waiting/ })).toBeVisible()
+    await expect(page.getByRole('region', { name: 'Since yesterday' })).toBeInViewport({ ratio: 1 })
+
+    await simulator.event('node-power-off', { node: 'cedar' })
+    await simulator.advance(15)
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText('cedar is offline')
+    await inMainMenu(page, 'Guests').click()
+    const row = page.getByRole('row', { name: /frigate/ })
+    await expect(row.getByRole('cell', { name: 'state unknown, was running' })).toBeVisible()
+  })
+
+  test('the demo banner switches the scenario without a new sign-in', async ({ page, signIn }) => {
+    await signIn(page)
+    await page.getByLabel('Demo scenario').selectOption('three-nodes-one-dead')
+    await expect(page).toHaveURL(/three-nodes-one-dead/)
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText('blue is offline')
+  })
 })
 
 test.describe('a large cluster', () => {
@@ -34,48 +68,6 @@ test.describe('a large cluster', () => {
     await signIn(page)
     await page.getByText('Table', { exact: true }).click()
     await expect(page.getByRole('table').first().getByRole('link').first()).toBeVisible()
-  })
-})
-
-test('the headline waits for late problems, and the demo banner switches the scenario without a new sign-in', async ({
-  page,
-  signIn,
-}) => {
-  await signIn(page)
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(noProblemsHeadline)
-  await page.addInitScript(() => {
-    new MutationObserver(() => {
-      const headline = document.querySelector('h1')?.textContent ?? ''
-      document.documentElement.dataset['said'] += `${headline} `
-    }).observe(document, { childList: true, subtree: true, characterData: true })
-  })
-  await page.route('**/findings', async (route) => {
-    await new Promise((done) => setTimeout(done, 1000))
-    await route.continue()
-  })
-  await page.reload()
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(/^No /)
-  const said = await page.locator('html').getAttribute('data-said')
-  expect(said).toContain('Overview')
-  expect(said).not.toContain('Checking')
-
-  await page.unrouteAll({ behavior: 'wait' })
-  await page.getByLabel('Demo scenario').selectOption('three-nodes-one-dead')
-  await expect(page).toHaveURL(/three-nodes-one-dead/)
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('blue is offline')
-})
-
-test.describe('a single node', () => {
-  test.use({ scenario: 'single-node' })
-  test('needs no votes, and is never shown as "quorum lost"', async ({ page, signIn }) => {
-    await signIn(page)
-    await expect(page.getByRole('list', { name: 'At a glance' })).toContainText('Storage')
-    await expect(page.getByText('If a node fails')).toHaveCount(0)
-    await expect(page.getByText(/quorum (is )?lost/i)).toHaveCount(0)
-
-    await page.getByRole('link', { name: 'Cluster', exact: true }).click()
-    await expect(page.getByRole('heading', { level: 1 })).toHaveText('Standalone node')
-    await expect(page.getByText(/pvecm/)).toHaveCount(0)
   })
 })
 
@@ -88,17 +80,5 @@ test.describe('a token without permissions', () => {
     await page.getByRole('link', { name: 'Cluster', exact: true }).click()
     await expect(page.getByRole('heading', { level: 1 })).toHaveText('Quorum unknown')
     await expect(page.getByText('Missing permission: Sys.Audit on /')).toBeVisible()
-  })
-})
-
-test.describe('several clusters', () => {
-  test.use({ scenario: 'joinable' })
-  test('are one page, the first entry of the cluster switch', async ({ page, openSignedIn }) => {
-    await openSignedIn(page, '/c/joinable')
-    await page.getByRole('button', { name: /joinable/ }).click()
-    await page.getByRole('link', { name: 'All clusters' }).click()
-    await expect(page.getByRole('row', { name: /joinable/ })).toContainText('1 online')
-    await expect(page.getByRole('row', { name: /second/ })).toContainText('Not signed in')
-    expect(await accessibilityViolations(page)).toEqual([])
   })
 })

@@ -1,7 +1,7 @@
-import { openDetails } from '../navigate.ts'
-import { fitsViewportWidth, accessibilityViolations } from '../page-checks.ts'
+import { readFileSync } from 'node:fs'
 import { headline, manualStep, runCommand } from '../locators.ts'
-import { expect, fastTasks, inOneWorld, phone, skippingTime, test } from '../world.ts'
+import { navigate, openDetails } from '../navigate.ts'
+import { expect, fastTasks, inOneWorld, test } from '../world.ts'
 
 test.describe('a node is permanently dead', () => {
   test.use({ scenario: 'three-nodes-one-dead' })
@@ -22,35 +22,58 @@ test.describe('a node is permanently dead', () => {
 test.describe('a removed node has left guests', () => {
   test.use({ scenario: 'ghost-node' })
 
-  test('one is removed, the rest goes with the directory', async ({ page, signIn }) => {
-    await signIn(page)
-    await page.getByRole('link', { name: 'What to do' }).click()
-    await expect(headline(page)).toHaveText('walnut')
-    const mail = page
-      .getByRole('region', { name: /affected$/ })
-      .getByRole('listitem')
-      .filter({ has: page.getByRole('link', { name: 'old-mail', exact: true }) })
-    await mail.getByRole('link', { name: 'Remove', exact: true }).click()
-    await expect(headline(page)).toHaveText('Remove old-mail (301)')
-    await expect(page.getByText('nas:301/vm-301-disk-0.qcow2 is destroyed')).toBeVisible()
-    await page.getByLabel('Type “walnut old-mail” to confirm').fill('walnut old-mail')
-    await page.getByRole('button', { name: 'Remove old-mail' }).click()
-    await expect(headline(page)).toHaveText(/^Run one command on \w+ to continue$/)
-    await runCommand(page).click()
-    await expect(headline(page)).toHaveText('old-mail (301) was removed', { timeout: 60_000 })
-    await page.goBack()
-    await page.goBack()
-    await page.getByRole('link', { name: 'Remove directory' }).click()
-    await expect(page.getByText('The configuration of old-wiki (302) is deleted')).toBeVisible()
-    await page.getByLabel('Type walnut to confirm').fill('walnut')
-    await page.getByRole('button', { name: 'Remove the directory of walnut' }).click()
-    await runCommand(page).click()
-    await expect(manualStep(page)).toContainText('302.conf')
-    await page.getByRole('button', { name: 'Next command' }).click()
-    await expect(manualStep(page)).toContainText('rm -r /etc/pve/nodes/walnut')
-    await expect(page.getByText('continues automatically')).toBeVisible()
-    await runCommand(page).click()
-    await expect(headline(page)).toHaveText('The directory of walnut was removed', { timeout: 60_000 })
+  inOneWorld(() => {
+    test('a downloaded copy of the cluster contains no names', async ({ page, signIn }) => {
+      await signIn(page)
+      await expect(page.getByRole('main').getByText('walnut was removed').first()).toBeVisible()
+
+      await navigate(page, '/about')
+      const [download] = await Promise.all([
+        page.waitForEvent('download'),
+        page.getByRole('button', { name: 'Download copy' }).click(),
+      ])
+      expect(download.suggestedFilename()).toBe('steward-world.json')
+      const text = readFileSync(await download.path(), 'utf8')
+      expect(text).not.toMatch(/walnut|old-mail/)
+      const { world } = JSON.parse(text)
+      expect(world.guests.map(({ vmid }: { vmid: number }) => vmid)).toEqual([101, 102, 301, 302])
+
+      // The demo does not offer to start another demo.
+      await navigate(page, '/c/ghost-node/cluster/quorum')
+      await expect(page.getByRole('heading', { level: 1 })).toContainText('Quorate')
+      await expect(page.getByText('on a copy')).toHaveCount(0)
+    })
+
+    test('one is removed, the rest goes with the directory', async ({ page, signIn }) => {
+      await signIn(page)
+      await page.getByRole('link', { name: 'What to do' }).click()
+      await expect(headline(page)).toHaveText('walnut')
+      const mail = page
+        .getByRole('region', { name: /affected$/ })
+        .getByRole('listitem')
+        .filter({ has: page.getByRole('link', { name: 'old-mail', exact: true }) })
+      await mail.getByRole('link', { name: 'Remove', exact: true }).click()
+      await expect(headline(page)).toHaveText('Remove old-mail (301)')
+      await expect(page.getByText('nas:301/vm-301-disk-0.qcow2 is destroyed')).toBeVisible()
+      await page.getByLabel('Type “walnut old-mail” to confirm').fill('walnut old-mail')
+      await page.getByRole('button', { name: 'Remove old-mail' }).click()
+      await expect(headline(page)).toHaveText(/^Run one command on \w+ to continue$/)
+      await runCommand(page).click()
+      await expect(headline(page)).toHaveText('old-mail (301) was removed', { timeout: 60_000 })
+      await page.goBack()
+      await page.goBack()
+      await page.getByRole('link', { name: 'Remove directory' }).click()
+      await expect(page.getByText('The configuration of old-wiki (302) is deleted')).toBeVisible()
+      await page.getByLabel('Type walnut to confirm').fill('walnut')
+      await page.getByRole('button', { name: 'Remove the directory of walnut' }).click()
+      await runCommand(page).click()
+      await expect(manualStep(page)).toContainText('302.conf')
+      await page.getByRole('button', { name: 'Next command' }).click()
+      await expect(manualStep(page)).toContainText('rm -r /etc/pve/nodes/walnut')
+      await expect(page.getByText('continues automatically')).toBeVisible()
+      await runCommand(page).click()
+      await expect(headline(page)).toHaveText('The directory of walnut was removed', { timeout: 60_000 })
+    })
   })
 })
 
@@ -135,28 +158,5 @@ test.describe('corosync.conf', () => {
       await runCommand(page).click()
       await expect(headline(page)).toHaveText('corosync.conf on hazel is repaired', { timeout: 60_000 })
     })
-  })
-})
-
-test.describe('a node dies during a migration, on a phone', () => {
-  test.use({ scenario: 'healthy', ...phone })
-
-  test('the change asks for a decision, says where the guest is, and links to the node', async ({
-    page,
-    openSignedIn,
-    simulator,
-  }) => {
-    await openSignedIn(page, '/c/healthy/nodes/beech')
-    await page.getByRole('button', { name: 'More actions: beech' }).tap()
-    await page.getByRole('menuitem', { name: 'Migrate all guests' }).tap()
-    await page.getByRole('button', { name: /^Migrate all guests/ }).tap()
-    await expect(page).toHaveURL(/runs\/\d+$/)
-    await simulator.event('node-power-off', { node: 'beech' })
-    const guests = page.getByRole('region', { name: 'Where the guests are now' })
-    await skippingTime(expect(guests).toContainText('files is still on beech, which is offline', { timeout: 100_000 }))
-    expect(await fitsViewportWidth(page)).toBe(true)
-    expect(await accessibilityViolations(page)).toEqual([])
-    await guests.getByRole('link', { name: 'Recover the guests of beech' }).tap()
-    await expect(page.getByRole('link', { name: 'Remove from cluster' })).toBeVisible()
   })
 })

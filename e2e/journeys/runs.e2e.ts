@@ -1,6 +1,6 @@
-import { fitsViewportWidth, accessibilityViolations } from '../page-checks.ts'
-import { headline, inGuestList, inMainMenu, manualStep, progress } from '../locators.ts'
+import { headline, inGuestList, inMainMenu, progress } from '../locators.ts'
 import { navigate, openDetails } from '../navigate.ts'
+import { accessibilityViolations, fitsViewportWidth } from '../page-checks.ts'
 import { expect, fastTasks, inOneWorld, phone, test } from '../world.ts'
 
 test.describe('a hung shutdown, on a phone', () => {
@@ -111,19 +111,6 @@ test.describe('locks', () => {
       await expect(page.getByText('No changes yet')).toBeVisible()
     })
 
-    test('a step that needs a shell waits for the user, and can be cancelled', async ({ page, openSignedIn }) => {
-      await openSignedIn(page, '/c/stale-locks/guests/108')
-      await page.getByRole('group', { name: 'Actions' }).getByLabel('More actions').click()
-      await page.getByRole('menuitem', { name: 'Unlock' }).click()
-      await page.getByRole('button', { name: 'Unlock ct-backup' }).click()
-      await expect(headline(page)).toHaveText('Run one command on attic to continue')
-      await expect(manualStep(page)).toContainText('pct unlock 108')
-      await navigate(page, '/c/stale-locks')
-      await page.getByRole('link', { name: 'Unlock ct-backup: waiting for a command' }).click()
-      await page.getByRole('button', { name: 'Cancel' }).click()
-      await expect(headline(page)).toHaveText('Cancelled')
-    })
-
     test('a freeze is shown on every page and stops every start until it is lifted', async ({ page, signIn }) => {
       await signIn(page)
       await page.getByRole('button', { name: /^Cluster:/ }).click()
@@ -151,12 +138,11 @@ test.describe('several guests', () => {
 
   inOneWorld(() => {
     test('are shut down and started as one run, also after a double click', async ({ page, openSignedIn }) => {
-      await openSignedIn(page, '/c/home-lab/guests')
       for (const [act, title] of [
         ['Shutdown', 'Shut down 2 guests'],
         ['Start', 'Start 2 guests'],
       ] as const) {
-        await navigate(page, '/c/home-lab/guests')
+        await openSignedIn(page, '/c/home-lab/guests')
         await page.getByLabel('Select jellyfin').check()
         await page.getByLabel('Select nextcloud').check()
         await expect(page.getByText('2 selected')).toBeVisible()
@@ -190,12 +176,11 @@ test.describe('several guests', () => {
     })
 
     test('are backed up, migrated and given a snapshot, each as one change', async ({ page, openSignedIn }) => {
-      await openSignedIn(page, '/c/home-lab/guests')
       for (const [verb, act] of [
         ['Backup now', /^Backup to /],
         ['Migrate', /^Migrate to alder/],
       ] as const) {
-        await navigate(page, '/c/home-lab/guests')
+        await openSignedIn(page, '/c/home-lab/guests')
         await page.getByLabel('Select jellyfin').check()
         await page.getByLabel('Select nextcloud').check()
         const bar = page.getByRole('group', { name: 'Actions' })
@@ -221,27 +206,6 @@ test.describe('several guests', () => {
 })
 
 inOneWorld(() => {
-  test('a plan that has changed since it was reviewed starts nothing, and the new one is shown', async ({
-    page,
-    openSignedIn,
-  }) => {
-    // Alters the first plan's identifier, as if something had changed between planning and starting.
-    await page.route(
-      '**/runs/plan',
-      async (route) => {
-        const response = await route.fetch()
-        await route.fulfill({ response, json: { ...(await response.json()), hash: 'another' } })
-      },
-      { times: 1 },
-    )
-    await openSignedIn(page, '/c/home-lab/guests/103')
-    await page.getByRole('button', { name: 'Reboot' }).click()
-    await page.getByRole('button', { name: 'Reboot jellyfin' }).click()
-    await expect(page.getByText('The state changed. Review the new plan.', { exact: false })).toBeVisible()
-    await page.goto('/c/home-lab/runs')
-    await expect(page.getByText('No changes yet')).toBeVisible()
-  })
-
   test('a running task can be stopped from its row', async ({ page, openSignedIn, simulator }) => {
     await simulator.event('task-start', { node: simulator.nodes[0]?.name, taskType: 'zfscreate' })
     await openSignedIn(page, '/c/home-lab/activity')
@@ -304,6 +268,30 @@ inOneWorld(() => {
     await undo.press('Enter')
     await page.getByRole('button', { name: 'Undo anyway' }).press('Enter')
     await expect(headline(page)).toHaveText('Undone')
+  })
+
+  // A route turns the browser's cache off, so this comes after journeys that have loaded the plan's code.
+  test('a plan that has changed since it was reviewed starts nothing, and the new one is shown', async ({
+    page,
+    openSignedIn,
+  }) => {
+    await openSignedIn(page, '/c/home-lab/guests/103')
+    const runs = async () =>
+      (await (await page.request.get('/api/clusters/home-lab/runs')).json()).map(({ id }: { id: number }) => id)
+    const before = await runs()
+    // Alters the first plan's identifier, as if something had changed between planning and starting.
+    await page.route(
+      '**/runs/plan',
+      async (route) => {
+        const response = await route.fetch()
+        await route.fulfill({ response, json: { ...(await response.json()), hash: 'another' } })
+      },
+      { times: 1 },
+    )
+    await page.getByRole('button', { name: 'Reboot' }).click()
+    await page.getByRole('button', { name: 'Reboot jellyfin' }).click()
+    await expect(page.getByText('The state changed. Review the new plan.', { exact: false })).toBeVisible()
+    expect(await runs()).toEqual(before)
   })
 
   test('a change is scheduled for the night, and can be started early', async ({ page, openSignedIn }) => {

@@ -1,11 +1,11 @@
 import type { Page } from '@playwright/test'
 import type { Simulator } from '@steward/testing/start-simulator'
-import { expect, test } from '../world.ts'
+import { expect, test, withOwnServer } from '../world.ts'
 
 const codeOf = (output: string) => /[2-9A-Z]{4}-[2-9A-Z]{4}-[2-9A-Z]{4}/.exec(output)?.[0] ?? ''
 
 test.describe('on a new machine', () => {
-  test.use({ withOwnContext: true })
+  test.use(withOwnServer)
 
   test('first start: code, address, certificate, one password, overview', async ({
     page,

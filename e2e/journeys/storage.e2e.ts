@@ -1,5 +1,5 @@
-import { navigate, openDetails } from '../navigate.ts'
 import { readFile } from 'node:fs/promises'
+import { navigate, openDetails } from '../navigate.ts'
 import { fitsViewportWidth } from '../page-checks.ts'
 import { expect, fastTasks, inOneWorld, test } from '../world.ts'
 
@@ -9,6 +9,17 @@ test.describe('a new owner', () => {
   test.use({ scenario: 'single-node' })
 
   inOneWorld(() => {
+    test('of a single node needs no votes, and is never shown "quorum lost"', async ({ page, signIn }) => {
+      await signIn(page)
+      await expect(page.getByRole('list', { name: 'At a glance' })).toContainText('Storage')
+      await expect(page.getByText('If a node fails')).toHaveCount(0)
+      await expect(page.getByText(/quorum (is )?lost/i)).toHaveCount(0)
+
+      await page.getByRole('link', { name: 'Cluster', exact: true }).click()
+      await expect(page.getByRole('heading', { level: 1 })).toHaveText('Standalone node')
+      await expect(page.getByText(/pvecm/)).toHaveCount(0)
+    })
+
     test('gets the form back, without its password, after PVE has refused the storage', async ({
       page,
       openSignedIn,
@@ -88,50 +99,5 @@ test.describe('a new owner', () => {
       await page.getByRole('dialog').getByRole('button', { name: 'Key is saved' }).click()
       await expect(page.getByRole('button', { name: 'Key is saved' })).toHaveCount(0)
     })
-  })
-})
-
-test.describe('two nodes', () => {
-  test.use({ scenario: 'two-nodes' })
-
-  test('a storage, a replication job and a pool are edited in place', async ({ page, openSignedIn }) => {
-    await openSignedIn(page, '/c/two-nodes/storage/pve1/nas/options')
-    await page.getByRole('button', { name: /^Edit.*Backup retention/ }).click()
-    await page.getByLabel('Keep monthly').fill('6')
-    await page.getByRole('button', { name: 'Apply' }).click()
-    await expect(page.getByText('keep-daily=7,keep-monthly=6,keep-weekly=4', { exact: true })).toBeVisible()
-
-    await navigate(page, '/c/two-nodes/backups/replication')
-    await page.getByRole('button', { name: 'Add replication job' }).click()
-    await page.getByLabel('Guest', { exact: true }).selectOption('103')
-    await page.getByRole('group').getByRole('button', { name: 'Add replication job' }).click()
-    const job = page.getByRole('list', { name: 'Replication' }).getByRole('listitem').filter({ hasText: 'wiki' })
-    await job.getByRole('button', { name: /^Edit/ }).click()
-    await page.getByLabel('Schedule').fill('*/5')
-    await expect(page.getByRole('button', { name: 'Apply' })).toBeEnabled()
-    // Somebody else edits the job while its plan is open.
-    const post = async (path: string, data: object) =>
-      (await page.request.post(`/api/clusters/two-nodes/${path}`, { headers: { 'x-steward': '1' }, data })).json()
-    const theirs = { runbook: 'replication-edit', input: { id: '103-0', schedule: '*/20' } }
-    const { id } = await post('runs', {
-      ...theirs,
-      hash: (await post('runs/plan', theirs)).hash,
-      key: crypto.randomUUID(),
-    })
-    await expect
-      .poll(async () => (await (await page.request.get(`/api/clusters/two-nodes/runs/${id}`)).json()).state)
-      .toBe('succeeded')
-    await page.getByRole('button', { name: 'Apply' }).click()
-    await expect(page.getByText('Review the new plan')).toBeVisible()
-    await expect(page.getByRole('row', { name: 'Schedule */20 */5' })).toBeVisible()
-    await page.getByRole('button', { name: 'Apply' }).click()
-    await expect(job).toContainText('Every 5 minutes')
-
-    await navigate(page, '/c/two-nodes/cluster/pools')
-    await page.getByRole('button', { name: 'Add pool' }).click()
-    await page.getByLabel('Name').fill('steward-restore-tests')
-    await page.getByRole('group').getByRole('button', { name: 'Add pool' }).click()
-    await page.getByText('Steward’s own (1)').click()
-    await expect(page.getByRole('list', { name: 'Steward’s own' })).toContainText('No guests')
   })
 })

@@ -1,10 +1,13 @@
 import { navigate } from '../navigate.ts'
-import { fitsViewportWidth, accessibilityViolations } from '../page-checks.ts'
+import { accessibilityViolations, fitsViewportWidth } from '../page-checks.ts'
 import { expect, fastTasks, inOneWorld, test } from '../world.ts'
 
 test.use(fastTasks)
 
 test.setTimeout(150_000)
+
+const key = 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ0wqW3H8v0m5wq7lqv9m6d2sJq8yTtYd0m1rjv2yQx9 lena'
+const soon = { timeout: 60_000 }
 
 /** The header of an empty 8 GiB qcow2 image without a backing file. */
 function image(): Buffer {
@@ -99,5 +102,49 @@ inOneWorld(() => {
     })
     await expect(page.getByRole('link', { name: 'Open page' })).toHaveAttribute('href', /^http:\/\/[\d.]+:8123$/)
     await expect(page.getByRole('button', { name: 'Start at boot' })).toBeHidden()
+  })
+
+  test('a container is made unprivileged, and only its original is offered for removal', async ({
+    page,
+    openSignedIn,
+    simulator,
+  }) => {
+    await simulator.event('guest-set', { vmid: 107, config: { unprivileged: 0 } })
+    await openSignedIn(page, '/c/home-lab/guests/107/options')
+    await page.getByText('Make unprivileged').click()
+    await page.getByRole('button', { name: 'Show plan' }).click()
+    await page.getByRole('button', { name: /^Make .* unprivileged/ }).click()
+    await expect(page.getByRole('heading', { level: 1 })).toContainText('is unprivileged now', { timeout: 60_000 })
+    await expect(page.getByRole('link', { name: /^Go back to 107/ })).toBeVisible()
+    await expect(page.getByRole('link', { name: /^Remove / })).toHaveText([/^Remove the original, 107/])
+  })
+
+  test('a running container’s disk is moved, and a template is cloned, each in a dialog', async ({
+    page,
+    openSignedIn,
+    simulator,
+  }) => {
+    const dialog = page.getByRole('dialog')
+    await simulator.event('storage-set', { storage: 'nas', content: 'backup,images,iso,rootdir' })
+    await openSignedIn(page, '/c/home-lab/guests/102/hardware?edit=rootfs-move')
+    await page.getByRole('combobox', { name: /storage/i }).selectOption('nas')
+    await page.getByRole('button', { name: 'Shut down, move and start' }).click()
+    await expect(dialog).toContainText('pihole stops, then starts again')
+    await dialog.getByRole('button', { name: /^Shut down pihole/ }).click()
+    await expect(page.getByRole('region', { name: 'Running changes' })).toContainText('Done', soon)
+    const { guests } = await simulator.ask<{ guests: { vmid: number }[] }>('/world')
+    expect(guests.find(({ vmid }) => vmid === 102)).toMatchObject({
+      state: 'running',
+      disks: [expect.stringMatching(/^nas:/)],
+    })
+
+    await navigate(page, '/c/home-lab/guests/900')
+    await page.getByRole('button', { name: 'Clone', exact: true }).click()
+    await dialog.getByLabel('Name', { exact: true }).fill('wiki')
+    await dialog.getByLabel('SSH public keys').fill(key)
+    await expect(dialog.getByRole('button', { name: 'Clone', exact: true })).toBeEnabled()
+    expect(await accessibilityViolations(page)).toEqual([])
+    await dialog.getByRole('button', { name: 'Clone', exact: true }).click()
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText('wiki is running', soon)
   })
 })
