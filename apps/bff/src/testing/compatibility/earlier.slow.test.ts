@@ -2,6 +2,7 @@ import { join } from 'node:path'
 import SQLite from 'better-sqlite3'
 import { expect, onTestFinished, test } from 'vitest'
 import type { Simulator } from '@steward/testing/start-simulator'
+import { tickUntil } from '../../changes/runs/testing/steps.ts'
 import { appliedMigrations } from '../../data/store/database.ts'
 import { loadSecretCipher } from '../../data/store/secret-cipher.ts'
 import { freePort } from '../listen.ts'
@@ -84,12 +85,13 @@ test.each(recordedFormats())('data of format %s opens whole, and its unfinished 
   await root.signIn(cluster)
   for (const id of scheduled) {
     const run = { cluster, run: String(id) }
-    const end = () =>
-      eventually(async () => {
-        clock.jump(1)
+    const end = async () => {
+      const ended = await tickUntil({ steward }, { ticks: 400, tickSec: 1 }, async () => {
         const now = await root.call('readRun', { params: run })
         return (now.endedAt !== null || now.state === 'needs-attention') && now
-      }, 'a scheduled run to end')
+      })
+      return ended ?? expect.fail('a scheduled run does not end')
+    }
     // This cluster has problems that the recorded one did not have. They are checked after the plans are compared.
     if ((await end()).problem?.key === 'planned.problems')
       await root.call('decideRun', { params: run, body: { what: 'start-now' } })
