@@ -153,8 +153,9 @@ test('ZFS only rolls back to the newest snapshot: later save points go first, th
 })
 
 test('a snapshot that could not begin with the others is not taken at all', async () => {
-  await world.simulator.event('latency', { ms: 300 })
   const { input } = await world.plan('save-point', { label, vmids: [101, 104] })
+  // The child runs are still being planned when changes are paused.
+  await world.simulator.event('latency', { path: '/snapshot', ms: 300 })
   const { id } = await world.start('save-point', input)
   await world.root.call('changeFreeze', { params, body: { frozen: true, reason: 'wait' } })
   await world.simulator.event('latency', { ms: 0 })
