@@ -18,18 +18,7 @@ function parseForm(text: string): Params {
   return result
 }
 
-function unescape(text: string): string {
-  // Scripts for a guest's agent have thousands of escapes, for which the built-in function is much faster.
-  if (/[\u0080-\uffff]/.test(text)) return unescapeBytes(text)
-  try {
-    return decodeURIComponent(text.replaceAll('+', ' '))
-  } catch (error) {
-    if (!(error instanceof URIError)) throw error
-    return unescapeBytes(text)
-  }
-}
-
-function unescapeBytes(text: string): string {
+const unescape = (text: string): string => {
   const bytes = text
     .replaceAll('+', ' ')
     .replace(/%([0-9a-fA-F]{2})/g, (_, hex: string) => String.fromCharCode(Number.parseInt(hex, 16)))
