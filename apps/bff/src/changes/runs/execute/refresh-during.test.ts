@@ -12,7 +12,8 @@ test.each([
     { id: 'off', state: off },
     { id: 'check-nodes', state: last },
   ]
-  const run: RunRecord = { runbook: 'cluster-shutdown', state: 'running', facts: { nodes: [] }, steps } as never
+  const facts = { nodes: [], running: [], self: { node: null } }
+  const run: RunRecord = { runbook: 'cluster-shutdown', state: 'running', facts, steps } as never
   const calls: string[] = []
   await refreshDuringRun(run, {
     connection: () => ({ state: { state } }) as never,
