@@ -19,7 +19,7 @@ async function openSummary(firstReply: Promise<Response>) {
   const replies: Record<string, unknown> = { [listing]: firstReply }
   const { requests } = await renderPage(Page, { path: '/c/$cluster', replies })
   expect(requests).toContain(listing)
-  // Whoever asks again gets no answer.
+  // Later requests for the listing get no response.
   delete replies[listing]
 }
 
