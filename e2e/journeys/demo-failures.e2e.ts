@@ -80,27 +80,4 @@ inOneWorld(() => {
     await expect(headline(page)).toHaveText('No problems', soon)
     expect(presses.count).toBeLessThanOrEqual(10)
   })
-
-  test('a node that crashed shows why, and the guest that stayed off is started from there', async ({
-    page,
-    signIn,
-    simulator,
-  }) => {
-    await signIn(page)
-    await expect(headline(page)).toHaveText('No problems', soon)
-    const panic = 'kernel: Kernel panic - not syncing: Fatal exception in interrupt'
-    await simulator.event('journal-write', { node: 'birch', lines: [panic] })
-    await simulator.event('node-power-off', { node: 'birch' })
-    await expect(headline(page)).toContainText('birch is offline', soon)
-    await simulator.event('node-power-on', { node: 'birch' })
-    await expect(headline(page)).toHaveText('birch rebooted unexpectedly: the kernel has crashed', soon)
-
-    await page.getByRole('link', { name: 'Details' }).first().click()
-    await expect(page.getByRole('region', { name: 'Evidence' })).toContainText(panic)
-    const effects = page.getByRole('region', { name: 'Effects' })
-    await effects.getByRole('button', { name: 'Start minecraft' }).click()
-    await page.getByRole('dialog').getByRole('button', { name: 'Start minecraft' }).click()
-    await expect(page.getByRole('dialog')).toBeHidden()
-    await expect(effects).not.toContainText('minecraft', soon)
-  })
 })

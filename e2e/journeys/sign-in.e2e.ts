@@ -33,7 +33,9 @@ inOneWorld(() => {
     const { now } = await simulator.ask<{ now: number }>('/state')
     await page.getByLabel('TOTP app').fill(totp(secret, now))
     await page.getByRole('button', { name: 'Confirm' }).click()
-    await expect(page.getByRole('heading', { level: 1 })).toHaveText(noProblemsHeadline)
+    await expect(page.getByRole('button', { name: 'Account of otto@pve' })).toBeVisible()
+    // Otto may not list backups, and nobody else is signed in.
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText('Status unknown: 1 item')
   })
 
   test('an OpenID realm signs in at its provider and comes back to the page that was asked for', async ({ page }) => {
