@@ -10,7 +10,7 @@ function sending(command: string): RunRecord {
 
 test('a shutdown is remembered after its run, until the node is told to reboot', () => {
   let active = [sending('shutdown')]
-  const of = createStoppingNodes(
+  const { of } = createStoppingNodes(
     () => active,
     () => 60,
   )
@@ -19,6 +19,18 @@ test('a shutdown is remembered after its run, until the node is told to reboot',
   expect(of('home')).toMatchObject({ value: [], shutdowns: [{ run: 7, node: 'cedar', user: 'root@pam', since: 50 }] })
   active = [sending('reboot')]
   expect(of('home').shutdowns).toEqual([])
+})
+
+test('a shutdown is remembered if its run has begun and ended between two polls', () => {
+  const { of, noteEnd } = createStoppingNodes(
+    () => [],
+    () => 60,
+  )
+  const before = of('home')
+  const { steps, ...run } = sending('shutdown')
+  noteEnd({ ...run, state: 'succeeded', steps: steps.map((step) => ({ ...step, state: 'done' })) })
+  expect(of('home')).not.toBe(before)
+  expect(of('home')).toMatchObject({ value: [], shutdowns: [{ run: 7, node: 'cedar', user: 'root@pam', since: 50 }] })
 })
 
 function shuttingDownAll(states: Record<string, object>, more: object = {}): RunRecord {
@@ -63,6 +75,6 @@ test.each<[string, RunRecord, number, boolean]>([
     createStoppingNodes(
       () => [run],
       () => now,
-    )('home').value,
+    ).of('home').value,
   ).toEqual(isListed ? entries : [])
 })

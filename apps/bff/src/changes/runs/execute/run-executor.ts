@@ -14,7 +14,7 @@ import { unixSeconds } from '../../../runtime/clock.ts'
 import { rootRunId } from '../batch/root-run.ts'
 import { createCorosyncRestarts } from '../corosync-restart.ts'
 import { createNetworkChanges } from '../network-change.ts'
-import { createStoppingNodes } from '../stopping-nodes.ts'
+import { createStoppingNodes, type StoppingNodesTracker } from '../stopping-nodes.ts'
 import { hasReachedGoal } from './reached-goal.ts'
 import { createRunDriver, type DrivenRun, type ExecutorDeps } from './run-driver.ts'
 
@@ -43,7 +43,7 @@ export type RunExecutor = {
   networkChange: ReturnType<typeof createNetworkChanges>
   corosyncRestart: ReturnType<typeof createCorosyncRestarts>
   /** The nodes of a cluster that runs are rebooting or shutting down. */
-  stoppingNodes: ReturnType<typeof createStoppingNodes>
+  stoppingNodes: StoppingNodesTracker['of']
   /** Whether a run that may interrupt this guest is working on it or on its node. */
   interrupts(cluster: string, guest: { id: string; node: string }): boolean
   /** Checks every waiting run again: a user has signed in, a pause has ended, or PVE may be back. */
@@ -95,6 +95,7 @@ export function createRunExecutor(deps: ExecutorDeps): RunExecutor {
 
   function release(record: RunRecord) {
     held.delete(record.id)
+    stoppingNodes.noteEnd(record)
     // The readings are kept while the batch is active; a child run that waits for a user may end long after it.
     const together = rootRunId(record)
     if (held.has(together)) return
@@ -129,6 +130,7 @@ export function createRunExecutor(deps: ExecutorDeps): RunExecutor {
   }
 
   const all = () => [...held.values()].map(({ record }) => record)
+  const stoppingNodes = createStoppingNodes(all, () => unixSeconds(clock))
 
   function publishRun(record: RunRecord) {
     deps.findCluster(record.cluster)?.publishRun(record)
@@ -179,7 +181,7 @@ export function createRunExecutor(deps: ExecutorDeps): RunExecutor {
     all,
     networkChange: createNetworkChanges(all),
     corosyncRestart: createCorosyncRestarts(all),
-    stoppingNodes: createStoppingNodes(all, () => unixSeconds(clock)),
+    stoppingNodes: stoppingNodes.of,
     interrupts: (cluster, guest) =>
       held.values().some((run) => run.record.cluster === cluster && mayInterrupt(run, guest)),
     wake() {
