@@ -30,6 +30,13 @@ function filesOf(mode: string): { include: string; exclude: string[] } {
 /** Replaces a module for all who import it. */
 const isolated = '**/*.isolated.test.ts'
 
+const withDom = '**/*.test.tsx'
+const webOptions = {
+  // Vite would transform the packages for each environment.
+  server: { deps: { external: [/\/packages\/[^/]+\/src\/[^?]+$/] } },
+  fsModuleCache: true,
+}
+
 /** The longest begin first, or the whole waits for one of them at its end. */
 const longest =
   /\/(harness-groups\/\w+|golden|conformance|kill|exports|exports-declarative|install|repairs|outages|promises|batch)(\.slow)?\.test\.ts$/
@@ -77,21 +84,28 @@ export default defineConfig(({ mode }) => ({
         test: {
           name,
           ...(name === 'web'
-            ? {
-                setupFiles: ['apps/web/src/testing/setup.ts'],
-                // Vite would transform them for each environment, and evaluate them again for each file that renders.
-                server: { deps: { external: [/\/packages\/[^/]+\/src\/[^?]+$/] } },
-                fsModuleCache: true,
-              }
+            ? webOptions
             : // Node's own loader runs TypeScript and caches the result, but knows no JSX. Without `nodeLoader`, it is faster, and knows no `vi.mock`.
               {
                 setupFiles: ['tools/testing/resolve-sources.ts', 'tools/testing/record-checks.ts'],
                 experimental: { viteModuleRunner: false, nodeLoader: false },
               }),
           include: folders.map((folder) => `${folder}/${filesOf(mode).include}`),
-          exclude: [...configDefaults.exclude, isolated, ...filesOf(mode).exclude],
+          exclude: [...configDefaults.exclude, isolated, withDom, ...filesOf(mode).exclude],
         },
       })),
+      {
+        extends: true,
+        test: {
+          // Each change of the environment would load it, and the app, again.
+          name: 'web-dom',
+          ...webOptions,
+          environment: 'happy-dom',
+          setupFiles: ['apps/web/src/testing/setup.ts'],
+          include: [`apps/web/${filesOf(mode).include}`],
+          exclude: [...configDefaults.exclude, '**/*.ts', ...filesOf(mode).exclude],
+        },
+      },
       {
         extends: true,
         test: {

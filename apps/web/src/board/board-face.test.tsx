@@ -1,4 +1,3 @@
-// @vitest-environment happy-dom
 import type { TileView } from '@steward/contracts'
 import { cleanup, fireEvent, render, screen } from '@testing-library/react'
 import { afterEach, expect, test } from 'vitest'

@@ -1,4 +1,3 @@
-// @vitest-environment happy-dom
 import { findForm } from '@steward/runbooks/forms'
 import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/react'
 import { useState } from 'react'

@@ -1,4 +1,3 @@
-// @vitest-environment happy-dom
 import { ownAddress } from '../../../../packages/runbooks/src/form/fields.ts'
 import { formOf } from '../../../../packages/runbooks/src/form/form.ts'
 import { QueryClientProvider } from '@tanstack/react-query'

@@ -1,4 +1,3 @@
-// @vitest-environment happy-dom
 import type { Draft, GuestRow, StorageRow, Upload } from '@steward/contracts'
 import type { RunForm as Form } from '@steward/runbooks/forms'
 import { QueryClientProvider } from '@tanstack/react-query'

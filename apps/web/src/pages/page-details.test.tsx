@@ -1,4 +1,3 @@
-// @vitest-environment happy-dom
 import { guestRow, nodeRow } from '@steward/contracts/testing'
 import { screen } from '@testing-library/react'
 import type { ReactNode } from 'react'

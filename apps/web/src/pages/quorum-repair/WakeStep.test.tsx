@@ -1,4 +1,3 @@
-// @vitest-environment happy-dom
 import type { RunRow } from '@steward/contracts'
 import { QueryClientProvider } from '@tanstack/react-query'
 import { cleanup, render } from '@testing-library/react'

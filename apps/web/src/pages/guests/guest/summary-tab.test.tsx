@@ -1,4 +1,3 @@
-// @vitest-environment happy-dom
 import { guestRow } from '@steward/contracts/testing'
 import { act, screen, waitFor } from '@testing-library/react'
 import { expect, test } from 'vitest'

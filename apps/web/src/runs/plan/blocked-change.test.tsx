@@ -1,4 +1,3 @@
-// @vitest-environment happy-dom
 import { expect, test } from 'vitest'
 import { serverNow } from '../../api/index.ts'
 import { blockedBefore, mainRequestOf, rememberBlocked } from './blocked-change.ts'
