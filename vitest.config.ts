@@ -43,7 +43,10 @@ const longest =
 class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]) {
     const sorted = await super.sort(files)
-    return sorted.toSorted((a, b) => Number(longest.test(b.moduleId)) - Number(longest.test(a.moduleId)))
+    // A worker ends when the next file is another project's. The server's cost most to replace, so its files stay together.
+    const rank = ({ project, moduleId }: TestSpecification) =>
+      (project.name === 'server' ? 2 : 0) + (longest.test(moduleId) ? 0 : 1)
+    return sorted.toSorted((a, b) => rank(a) - rank(b))
   }
 }
 

@@ -1,14 +1,12 @@
-import { tmpdir } from 'node:os'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { Simulator } from '@steward/testing/start-simulator'
 import { openSimulator } from '../testing/simulator.ts'
 import { eventually, guestsOf, startSteward, type TestSteward } from '../testing/steward.ts'
-import { writeDispatcherFile } from '../channel/dispatcher-file.ts'
 
 let simulator: Simulator
 let steward: TestSteward
 beforeAll(async () => {
-  simulator = await openSimulator(['--speed', '50', '--dispatcher', writeDispatcherFile(tmpdir())])
+  simulator = await openSimulator(['--speed', '50'])
   steward = await startSteward({ STEWARD_DEMO_CONTROL_URL: simulator.control })
 })
 afterAll(async () => {

@@ -1,5 +1,5 @@
-import { acquireSimulator } from '@steward/testing/open-simulator'
 import type { Simulator } from '@steward/testing/start-simulator'
+import { acquireSimulatorWithSsh } from './acquire-simulator.ts'
 import { clockChannelOf } from './clock-channel.ts'
 import { startTimeMs } from './clock.ts'
 import { heldSimulators } from './idle.ts'
@@ -11,7 +11,7 @@ export const withActivity = '--with-activity'
 export async function openSimulator(args: readonly string[] = []): Promise<Simulator> {
   const own = args.includes(withActivity) ? args.filter((arg) => arg !== withActivity) : [...args, '--quiet']
   const startMs = startTimeMs()
-  const simulator = await acquireSimulator([...own, '--held-at', String(startMs)])
+  const simulator = await acquireSimulatorWithSsh([...own, '--held-at', String(startMs)])
   const channel = await clockChannelOf(simulator.control)
   heldSimulators.add(channel)
   // Time may have passed for other worlds while this one's process started.

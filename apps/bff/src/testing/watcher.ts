@@ -1,8 +1,8 @@
 import type { ObservedSince, Profile } from '@steward/diagnostics'
 import { createApi, createTransport, signIn, type PveApi } from '@steward/pve-client'
 import { emptyClusterState, type ClusterState } from '@steward/cluster-state'
-import { acquireSimulator } from '@steward/testing/open-simulator'
 import type { Simulator } from '@steward/testing/start-simulator'
+import { acquireSimulatorWithSsh } from './acquire-simulator.ts'
 import { diagnoseOnce, type OneOffDiagnosis } from '../health/problems/diagnose-once.ts'
 import { observeDisks } from '../health/problems/disk-observations.ts'
 import { emptyObservations, updateObservations } from '../health/problems/observations.ts'
@@ -33,7 +33,7 @@ export type WatchOptions = {
 }
 
 export async function watchScenario({ scenario, args = [], addresses }: WatchOptions): Promise<ScenarioWatcher> {
-  const simulator = await acquireSimulator(['--scenario', scenario, ...args])
+  const simulator = await acquireSimulatorWithSsh(['--scenario', scenario, ...args])
   const transport = createTransport({ endpoints: simulator.nodes.slice(0, addresses) })
   const api = createApi(transport, { kind: 'token', token: simulator.readingToken })
   let aheadMs = 0

@@ -7,14 +7,14 @@ import {
   parseInstallState,
   parseUpdateCount,
 } from '@steward/runbooks'
-import { acquireSimulator } from '@steward/testing/open-simulator'
 import type { Simulator } from '@steward/testing/start-simulator'
 import { afterAll, beforeAll, expect, test } from 'vitest'
+import { acquireSimulatorWithSsh } from '../../testing/acquire-simulator.ts'
 
 /** The simulator has its own code for the script's reports, so this compares it with the parsers. */
 let simulator: Simulator
 beforeAll(async () => {
-  simulator = await acquireSimulator(['--scenario', 'home-lab', '--quiet'])
+  simulator = await acquireSimulatorWithSsh(['--scenario', 'home-lab', '--quiet'])
 })
 afterAll(() => simulator.stop())
 

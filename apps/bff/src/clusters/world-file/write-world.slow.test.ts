@@ -5,8 +5,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { killChildOnExit } from '@steward/testing/end-with-parent'
-import { acquireSimulator } from '@steward/testing/open-simulator'
 import type { SimulatorInfo, Simulator } from '@steward/testing/start-simulator'
+import { acquireSimulatorWithSsh } from '../../testing/acquire-simulator.ts'
 import { unixSeconds, systemClock } from '../../runtime/clock.ts'
 import { loadWorldIntoSimulator, problemsOf, readWorld, withAnonymizedNames } from './testing/helpers.ts'
 import { exportAnonymizedWorld } from './write-world.ts'
@@ -15,7 +15,7 @@ const simulatorScript = join(import.meta.dirname, '../../../../../packages/pve-s
 
 let simulator: Simulator
 beforeAll(async () => {
-  simulator = await acquireSimulator(['--quiet'])
+  simulator = await acquireSimulatorWithSsh(['--quiet'])
 })
 afterAll(() => simulator.stop())
 

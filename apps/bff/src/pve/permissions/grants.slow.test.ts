@@ -1,7 +1,7 @@
 import { createApi, createTransport, signIn, type PveApi, type PveTransport } from '@steward/pve-client'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { acquireSimulator } from '@steward/testing/open-simulator'
 import type { Simulator } from '@steward/testing/start-simulator'
+import { acquireSimulatorWithSsh } from '../../testing/acquire-simulator.ts'
 import { systemClock } from '../../runtime/clock.ts'
 import { checkFeaturePermissions } from './features.ts'
 import { readGrantCommands, readRoles } from './grants.ts'
@@ -15,7 +15,7 @@ const as = async (username: string, realm: string) => {
   return createApi(transport, ticket.auth)
 }
 beforeAll(async () => {
-  simulator = await acquireSimulator(['--scenario', 'home-lab'])
+  simulator = await acquireSimulatorWithSsh(['--scenario', 'home-lab'])
   transport = createTransport({ endpoints: simulator.nodes, now: () => systemClock.now() })
   root = await as('root', 'pam')
 })

@@ -1,8 +1,8 @@
 import { en } from '@steward/diagnostics/messages/en'
 import { commandText } from '@steward/runbooks'
-import { acquireSimulator } from '@steward/testing/open-simulator'
 import type { Simulator } from '@steward/testing/start-simulator'
 import { afterAll, beforeAll, expect, test } from 'vitest'
+import { acquireSimulatorWithSsh } from '../acquire-simulator.ts'
 import { enableGuestUpdatesCommand } from '../../channel/container-switches.ts'
 import { buildInstallCommand, sshSetupCommands } from '../../channel/install.ts'
 import { sampleCommands } from '../../channel/testing/node.ts'
@@ -10,7 +10,7 @@ import { sampleCommands } from '../../channel/testing/node.ts'
 let simulator: Simulator
 beforeAll(async () => {
   // Its clock runs, because a tool waits for its task.
-  simulator = await acquireSimulator(['--quiet', '--scenario', 'home-lab', '--speed', '1000'])
+  simulator = await acquireSimulatorWithSsh(['--quiet', '--scenario', 'home-lab', '--speed', '1000'])
 })
 afterAll(() => simulator.stop())
 

@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { bundledProgram } from '@steward/testing/bundled-program'
-import { acquireSimulator } from '@steward/testing/open-simulator'
 import type { Simulator } from '@steward/testing/start-simulator'
+import { acquireSimulatorWithSsh } from '../acquire-simulator.ts'
 import { simulatorEnvironment } from '../steward.ts'
 
 /** The memory limits of the container and of `start`. */
@@ -16,7 +16,7 @@ let child: ReturnType<typeof spawn>
 let origin: string
 
 beforeAll(async () => {
-  simulator = await acquireSimulator(['--scenario', 'single-node', '--quiet'])
+  simulator = await acquireSimulatorWithSsh(['--scenario', 'single-node', '--quiet'])
   const directory = mkdtempSync(join(tmpdir(), 'steward-memory-'))
   const tokenFile = join(directory, 'token')
   writeFileSync(tokenFile, simulator.readingToken)

@@ -9,9 +9,9 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { bundledProgram } from '@steward/testing/bundled-program'
 import { compileCacheDirectory } from '@steward/testing/compile-cache'
 import { killChildOnExit } from '@steward/testing/end-with-parent'
-import { acquireSimulator } from '@steward/testing/open-simulator'
 import type { Simulator } from '@steward/testing/start-simulator'
 import { testV8Flags } from '@steward/testing/v8-flags'
+import { acquireSimulatorWithSsh } from '../../../testing/acquire-simulator.ts'
 import { simulatorEnvironment, pollInRealTime } from '../../../testing/steward.ts'
 
 // Ends the real process by SIGKILL while runs are active. At the next start they continue, nothing is sent twice, and
@@ -30,7 +30,7 @@ let steward: Awaited<ReturnType<typeof startProcess>>
 let guests: GuestRow[]
 
 beforeAll(async () => {
-  simulator = await acquireSimulator(['--scenario', 'home-lab', '--quiet', '--speed', '5'])
+  simulator = await acquireSimulatorWithSsh(['--scenario', 'home-lab', '--quiet', '--speed', '5'])
   dataDir = mkdtempSync(join(tmpdir(), 'steward-kill-'))
   steward = await startProcess(simulator, dataDir)
   guests = await pollInRealTime(async () => {

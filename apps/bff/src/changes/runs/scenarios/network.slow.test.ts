@@ -1,11 +1,11 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { acquireSimulator } from '@steward/testing/open-simulator'
 import type { Simulator } from '@steward/testing/start-simulator'
+import { acquireSimulatorWithSsh } from '../../../testing/acquire-simulator.ts'
 import { tryRun } from '../testing/harness.ts'
 
 let simulator: Simulator
 beforeAll(async () => {
-  simulator = await acquireSimulator(['--scenario', 'healthy'])
+  simulator = await acquireSimulatorWithSsh(['--scenario', 'healthy'])
 })
 afterAll(() => simulator.stop())
 

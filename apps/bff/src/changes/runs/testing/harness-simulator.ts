@@ -1,10 +1,8 @@
-import { tmpdir } from 'node:os'
 import { afterAll, beforeAll, expect } from 'vitest'
 import { pveValidationMethods } from '@steward/pve-client'
 import { resourceSources } from '@steward/runbooks'
-import { acquireSimulator } from '@steward/testing/open-simulator'
 import type { Simulator } from '@steward/testing/start-simulator'
-import { writeDispatcherFile } from '../../../channel/dispatcher-file.ts'
+import { acquireSimulatorWithSsh } from '../../../testing/acquire-simulator.ts'
 import type { HarnessCase } from './harness-rig.ts'
 
 export const withNames = <Case extends HarnessCase>(cases: readonly Case[]): (readonly [string, Case])[] =>
@@ -14,8 +12,7 @@ export const withNames = <Case extends HarnessCase>(cases: readonly Case[]): (re
 export function useHarnessSimulator(): () => Simulator {
   let simulator: Simulator
   beforeAll(async () => {
-    const dispatcher = writeDispatcherFile(tmpdir())
-    simulator = await acquireSimulator(['--scenario', 'healthy', '--dispatcher', dispatcher])
+    simulator = await acquireSimulatorWithSsh(['--scenario', 'healthy'])
   })
   afterAll(async () => {
     const { byCall } = await simulator.ask<{ byCall: Record<string, number> }>('/requests')

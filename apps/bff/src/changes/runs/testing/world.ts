@@ -14,7 +14,6 @@ import {
   type TestClock,
   type TestSteward,
 } from '../../../testing/steward.ts'
-import { writeDispatcherFile } from '../../../channel/dispatcher-file.ts'
 
 /** Steward with a simulated world and a signed-in root, for tests of runs. */
 export type RunWorld = {
@@ -40,14 +39,12 @@ export const params = { cluster }
 let pressed = 0
 export const pressKey = () => `press-${(pressed += 1).toString().padStart(6, '0')}`
 
-const dispatcher = ['--dispatcher', writeDispatcherFile(tmpdir())]
-
 export const openWorld = async (scenario: string, speed = 20, more: readonly string[] = []): Promise<RunWorld> =>
-  connectTo(await openSimulator(['--speed', String(speed), '--scenario', scenario, ...dispatcher, ...more]))
+  connectTo(await openSimulator(['--speed', String(speed), '--scenario', scenario, ...more]))
 
 /** Opens a world from a description, which is the `world` of a world file. */
 export async function openWorldOf(description: object, { speed = 20, pve = '9.3' } = {}): Promise<RunWorld> {
-  const simulator = await openSimulator(['--scenario', 'single-node', ...dispatcher])
+  const simulator = await openSimulator(['--scenario', 'single-node'])
   const ready = await simulator.ask<SimulatorInfo>('/world', { world: description, speed, pve })
   return connectTo({ ...simulator, ...ready })
 }

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { acquireSimulator } from '@steward/testing/open-simulator'
 import type { Simulator } from '@steward/testing/start-simulator'
+import { acquireSimulatorWithSsh } from '../../../../testing/acquire-simulator.ts'
 import type { SimulatorState } from './broken-promises.ts'
 import { signInToWorld } from './context.ts'
 import { seededRandom } from './draw.ts'
@@ -9,7 +9,7 @@ import { planOnly } from './planning.ts'
 
 let simulator: Simulator
 beforeAll(async () => {
-  simulator = await acquireSimulator(['--scenario', 'healthy'])
+  simulator = await acquireSimulatorWithSsh(['--scenario', 'healthy'])
 })
 afterAll(() => simulator.stop())
 

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { acquireSimulator } from '@steward/testing/open-simulator'
 import type { Simulator } from '@steward/testing/start-simulator'
+import { acquireSimulatorWithSsh } from '../../../../testing/acquire-simulator.ts'
 import { seededRandom } from './draw.ts'
 import { exemptions } from './exemptions.ts'
 import { offeredRunbookIds } from './offers.ts'
@@ -24,7 +24,7 @@ const changes = 6
 
 let simulator: Simulator
 beforeAll(async () => {
-  simulator = await acquireSimulator(['--scenario', 'healthy'])
+  simulator = await acquireSimulatorWithSsh(['--scenario', 'healthy'])
 })
 afterAll(() => simulator.stop())
 

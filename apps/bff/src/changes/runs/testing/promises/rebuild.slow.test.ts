@@ -1,6 +1,6 @@
-import { acquireSimulator } from '@steward/testing/open-simulator'
 import type { Simulator } from '@steward/testing/start-simulator'
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
+import { acquireSimulatorWithSsh } from '../../../../testing/acquire-simulator.ts'
 import { leaveRig, openRig, type HarnessCase } from '../harness-rig.ts'
 import { playTrial } from '../harness.ts'
 import type { SimulatorState } from './broken-promises.ts'
@@ -13,7 +13,7 @@ const password = 'steward-demo'
 
 let simulator: Simulator
 beforeAll(async () => {
-  simulator = await acquireSimulator(['--scenario', 'healthy'])
+  simulator = await acquireSimulatorWithSsh(['--scenario', 'healthy'])
 })
 afterAll(() => simulator.stop())
 

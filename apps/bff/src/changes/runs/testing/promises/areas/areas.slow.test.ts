@@ -1,7 +1,7 @@
 import { findRunbook } from '@steward/runbooks'
-import { acquireSimulator } from '@steward/testing/open-simulator'
 import type { Simulator } from '@steward/testing/start-simulator'
 import { afterAll, beforeAll, expect, test } from 'vitest'
+import { acquireSimulatorWithSsh } from '../../../../../testing/acquire-simulator.ts'
 import type { SimulatorState } from '../broken-promises.ts'
 import { openRandomWorld, type TestContext } from '../context.ts'
 import { NothingToChoose, seededRandom } from '../draw.ts'
@@ -22,7 +22,7 @@ const longestSleepMs = 5000
 
 let simulator: Simulator
 beforeAll(async () => {
-  simulator = await acquireSimulator(['--scenario', 'healthy'])
+  simulator = await acquireSimulatorWithSsh(['--scenario', 'healthy'])
 })
 afterAll(() => simulator.stop())
 
