@@ -144,6 +144,9 @@ importers:
       '@types/node':
         specifier: ^26.6.13
         version: 26.6.13
+      happy-dom:
+        specifier: ^21.1.2
+        version: 21.1.2
       knip:
         specifier: ^6.63.0
         version: 6.63.0
@@ -441,9 +444,6 @@ importers:
       '@vitejs/plugin-react':
         specifier: 'catalog:'
         version: 6.4.0(vite@8.4.6(@types/node@26.6.13)(jiti@2.7.0)(yaml@2.9.1))
-      happy-dom:
-        specifier: ^21.1.2
-        version: 21.1.2
       tailwindcss:
         specifier: 'catalog:'
         version: 4.3.7
