@@ -1,7 +1,7 @@
 import { mkdtempSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { totp } from '../totp.ts'
+import { totp } from '@steward/testing/totp'
 import { inMainMenu } from '../locators.ts'
 import { expect, inOneWorld, noProblemsHeadline, test, withOwnServer } from '../world.ts'
 

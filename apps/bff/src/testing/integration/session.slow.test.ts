@@ -1,9 +1,9 @@
-import { createHmac } from 'node:crypto'
 import { mkdtempSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import type { Simulator } from '@steward/testing/start-simulator'
+import { totp } from '@steward/testing/totp'
 import { sortRealms } from '../../users/sessions/sign-in.ts'
 import { openSimulator } from '../simulator.ts'
 import {
@@ -378,17 +378,3 @@ describe('after a restart', () => {
     await lost.stop()
   })
 })
-
-/** RFC 6238 with SHA-1, six digits and 30 seconds, from a base32 secret. */
-function totp(secret: string, at: number): string {
-  const bits = secret
-    .split('')
-    .map((char) => 'ABCDEFGHIJKLMNOPQRSTUVWXYZ234567'.indexOf(char).toString(2).padStart(5, '0'))
-    .join('')
-  const key = Buffer.from((bits.match(/.{8}/g) ?? []).map((byte) => Number.parseInt(byte, 2)))
-  const counter = Buffer.alloc(8)
-  counter.writeBigUInt64BE(BigInt(Math.floor(at / 30)))
-  const digest = createHmac('sha1', key).update(counter).digest()
-  const offset = (digest.at(-1) ?? 0) & 15
-  return String((digest.readUInt32BE(offset) & 0x7fffffff) % 1_000_000).padStart(6, '0')
-}
