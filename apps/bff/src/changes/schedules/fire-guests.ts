@@ -7,7 +7,7 @@ import type { PlanRequest } from '../runs/plan/plans.ts'
 import { localLabel } from '../runs/schedule/recurrence.ts'
 import { isHeldUp } from '../runs/batch/busy-guests.ts'
 import { nothingToDo, whyNotStarted, type Firing, type FiringOutcome } from './firing.ts'
-import type { GuestUpdateAction } from './guest-updates.ts'
+import type { GuestUpdateAction } from '../../updates/guests/schedule.ts'
 import { joinNames, selectedGuests, stopsSteward } from './guests.ts'
 import { isOvertaken } from './missed-times.ts'
 

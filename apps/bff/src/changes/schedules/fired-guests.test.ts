@@ -1,7 +1,7 @@
 import { testPool } from '@steward/runbooks'
 import { expect, test } from 'vitest'
 import { fireForGuests } from './fire-guests.ts'
-import { fireGuestUpdates } from './guest-updates.ts'
+import { fireGuestUpdates } from '../../updates/guests/schedule.ts'
 
 type Case = {
   guest?: object

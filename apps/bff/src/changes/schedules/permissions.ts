@@ -1,6 +1,6 @@
 import type { GuestSelector, ScheduleAction } from '@steward/contracts'
 import { execPrivilege, type Permission } from '@steward/runbooks'
-import { isGuestUpdateAction, type GuestUpdateAction } from './guest-updates.ts'
+import { isGuestUpdateAction, type GuestUpdateAction } from '../../updates/guests/schedule.ts'
 import { privilegesOfRole } from '../../tokens/kinds.ts'
 import type { Grant } from '../../tokens/steps.ts'
 

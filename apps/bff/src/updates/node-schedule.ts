@@ -1,11 +1,11 @@
 import type { GuestRow, ScheduleAction } from '@steward/contracts'
 import { say } from '@steward/runbooks'
 import { reachOf } from '@steward/verdicts'
-import type { Viewer } from '../../users/access/actor.ts'
-import { canStart } from '../runs/batch/plan-batch.ts'
-import { isHeldUp } from '../runs/batch/busy-guests.ts'
-import { nothingToDo, whyNotStarted, type Firing, type FiringOutcome } from './firing.ts'
-import { joinNames } from './guests.ts'
+import type { Viewer } from '../users/access/actor.ts'
+import { canStart } from '../changes/runs/batch/plan-batch.ts'
+import { isHeldUp } from '../changes/runs/batch/busy-guests.ts'
+import { nothingToDo, whyNotStarted, type Firing, type FiringOutcome } from '../changes/schedules/firing.ts'
+import { joinNames } from '../changes/schedules/guests.ts'
 
 type NodeUpdates = Extract<ScheduleAction, { kind: 'node-updates' }>
 

@@ -1,12 +1,12 @@
 import type { GuestSelector, TranslatableMessage } from '@steward/contracts'
 import { findRunbook, permissionsForPlan, say } from '@steward/runbooks'
-import { requesterHas } from '../../backups/restore-tests/requester.ts'
-import type { RestoreTestResults } from '../../backups/restore-tests/results.ts'
-import { canStart } from '../runs/batch/plan-batch.ts'
-import { ownerHas } from './access.ts'
-import { isHeldUp } from '../runs/batch/busy-guests.ts'
-import { whyNotStarted, type Firing, type FiringOutcome } from './firing.ts'
-import { selectedGuests } from './guests.ts'
+import { requesterHas } from './requester.ts'
+import type { RestoreTestResults } from './results.ts'
+import { canStart } from '../../changes/runs/batch/plan-batch.ts'
+import { ownerHas } from '../../changes/schedules/access.ts'
+import { isHeldUp } from '../../changes/runs/batch/busy-guests.ts'
+import { whyNotStarted, type Firing, type FiringOutcome } from '../../changes/schedules/firing.ts'
+import { selectedGuests } from '../../changes/schedules/guests.ts'
 
 /** Each plan takes several requests. Guests that were skipped go to the end of the queue, so the next time gets further. */
 const maxCandidates = 50

@@ -2,8 +2,8 @@ import type { RawCall } from '@steward/pve-client'
 import { afterEach, expect, test } from 'vitest'
 import { expectEventually } from '../../testing/expect-eventually.ts'
 import { callAsRoot, passTime } from '../../testing/steward.ts'
-import { cluster, openWorldOf, params, type RunWorld } from '../runs/testing/world.ts'
-import { fire, passToNextTime, readSchedule, saveHourly } from './testing.ts'
+import { cluster, openWorldOf, params, type RunWorld } from '../../changes/runs/testing/world.ts'
+import { fire, passToNextTime, readSchedule, saveHourly } from '../../changes/schedules/testing.ts'
 
 let world: RunWorld
 const pve = (method: RawCall['method'], path: string, args: RawCall['args'] = {}) =>

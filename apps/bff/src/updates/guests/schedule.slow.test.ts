@@ -20,10 +20,10 @@ import {
   openLabFor,
   update,
   vm,
-} from '../../updates/guests/testing/lab.ts'
-import { stepTime } from '../runs/testing/steps.ts'
-import { cluster, params, type RunWorld } from '../runs/testing/world.ts'
-import { passToNextTime, readSchedule, saveHourly, scheduleParams } from './testing.ts'
+} from './testing/lab.ts'
+import { stepTime } from '../../changes/runs/testing/steps.ts'
+import { cluster, params, type RunWorld } from '../../changes/runs/testing/world.ts'
+import { passToNextTime, readSchedule, saveHourly, scheduleParams } from '../../changes/schedules/testing.ts'
 
 let world: RunWorld
 afterEach(() => world.end())

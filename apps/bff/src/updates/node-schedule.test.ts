@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { fireNodeUpdates } from './fire-node-updates.ts'
+import { fireNodeUpdates } from './node-schedule.ts'
 
 test.each<[{ guest?: object; since?: number; child?: object }, string]>([
   [{}, 'start'],

@@ -2,9 +2,9 @@ import type { GuestRow, RunCheck, ScheduleAction } from '@steward/contracts'
 import { joinSome, listChecks, say, warn, whyLeftAlone, type ListedProject } from '@steward/runbooks'
 import type { ApplicationHost } from '../../data/store/tables/guest-updates.ts'
 import type { Actor } from '../../users/access/actor.ts'
-import type { UpdateRecords } from '../../updates/guests/records.ts'
-import { maySeePackages } from '../../updates/guests/rows.ts'
-import { joinNames } from './guests.ts'
+import type { UpdateRecords } from '../guests/records.ts'
+import { maySeePackages } from '../guests/rows.ts'
+import { joinNames } from '../../changes/schedules/guests.ts'
 
 type Action = Extract<ScheduleAction, { kind: 'application-updates' }>
 

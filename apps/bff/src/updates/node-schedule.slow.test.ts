@@ -1,10 +1,10 @@
 import type { ScheduleAction } from '@steward/contracts'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { callAsRoot, passTime } from '../../testing/steward.ts'
-import { mayUseSshOn } from '../../users/access/actor.ts'
-import { setUpSsh } from '../runs/testing/ssh.ts'
-import { cluster, openWorldOf, params, type RunWorld } from '../runs/testing/world.ts'
-import { fire, hourly, saveHourly, scheduleParams } from './testing.ts'
+import { callAsRoot, passTime } from '../testing/steward.ts'
+import { mayUseSshOn } from '../users/access/actor.ts'
+import { setUpSsh } from '../changes/runs/testing/ssh.ts'
+import { cluster, openWorldOf, params, type RunWorld } from '../changes/runs/testing/world.ts'
+import { fire, hourly, saveHourly, scheduleParams } from '../changes/schedules/testing.ts'
 
 let world: RunWorld
 beforeEach(async () => {

@@ -2,14 +2,20 @@ import type { GuestRow, RunCheck, ScheduleAction } from '@steward/contracts'
 import { block, say, warn } from '@steward/runbooks'
 import type { RecurringSchedule } from '../../data/store/tables/schedules.ts'
 import type { Cluster } from '../../clusters/cluster.ts'
-import type { UpdateRecords } from '../../updates/guests/records.ts'
+import type { UpdateRecords } from './records.ts'
 import { mayUseSsh, type Actor } from '../../users/access/actor.ts'
-import { canStart } from '../runs/batch/plan-batch.ts'
-import { inEnglish } from '../runs/english-messages.ts'
-import { isHeldUp } from '../runs/batch/busy-guests.ts'
-import { applicationChecks, selectedApplications } from './applications.ts'
-import { nothingToDo, reasonOf, whyNotStarted, type Firing, type FiringOutcome } from './firing.ts'
-import { isSelected, joinNames, selectedGuests } from './guests.ts'
+import { canStart } from '../../changes/runs/batch/plan-batch.ts'
+import { inEnglish } from '../../changes/runs/english-messages.ts'
+import { isHeldUp } from '../../changes/runs/batch/busy-guests.ts'
+import { applicationChecks, selectedApplications } from '../applications/schedule.ts'
+import {
+  nothingToDo,
+  reasonOf,
+  whyNotStarted,
+  type Firing,
+  type FiringOutcome,
+} from '../../changes/schedules/firing.ts'
+import { isSelected, joinNames, selectedGuests } from '../../changes/schedules/guests.ts'
 
 export type GuestUpdateAction = Extract<
   ScheduleAction,
