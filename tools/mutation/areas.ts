@@ -54,7 +54,7 @@ export const areas: Readonly<Record<string, Area>> = {
       'http/routes/{audit,wide-access}',
       'changes/runs/{decisions,schedule/obstacles}',
       'changes/runs/plan/{override,missing-permissions,start-conditions}',
-      'changes/schedules/{access,permissions}',
+      'changes/schedules/{access,permissions,guest-actions}',
       'http/plugins/{origin-guard,own-names,token-scope}',
     ),
   ),

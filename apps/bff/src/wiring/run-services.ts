@@ -24,6 +24,7 @@ import type { Sessions } from '../users/sessions/sessions.ts'
 import type { SshAccessService } from '../channel/service.ts'
 import { isOfferOutdated } from '../updates/guests/ways-back.ts'
 import { createApplicationService } from '../updates/applications/service.ts'
+import { awaitsRollback } from '../updates/guests/problems.ts'
 import { createRecheck } from '../updates/guests/recheck.ts'
 import { createUpdateRecords } from '../updates/guests/records.ts'
 import { createGuestUpdateService } from '../updates/guests/service.ts'
@@ -32,6 +33,7 @@ import { refreshSshObstacles } from '../updates/guests/ssh-obstacles.ts'
 import { createRestoreTestResults } from '../backups/restore-tests/results.ts'
 import { createRestoreTestToken } from '../backups/restore-tests/token.ts'
 import { createAccessCheck } from '../changes/schedules/access.ts'
+import type { ActionDeps } from '../changes/schedules/action-kinds.ts'
 import { createScheduleMonitor } from '../changes/schedules/monitor.ts'
 import { createReinstalledSchedules } from '../changes/schedules/reinstalled.ts'
 import { createScheduleService } from '../changes/schedules/service.ts'
@@ -187,15 +189,16 @@ export async function createRuns(deps: Deps) {
   })
   const checkAccess = createAccessCheck({ clock, credentials })
   const checkOnce = createStartCheck({ clock, sessions, credentials, tokens, findCluster, makePlan })
-  const checkRecurring = createRecurringStartCheck({
-    clock,
-    checkAccess,
+  const actionDeps: ActionDeps = {
     makePlan,
-    findCluster,
+    channel,
+    testToken,
     restoreTests,
     updateRecords,
     schedules: () => scheduler.all().filter(isRecurring),
-  })
+    awaitsRollback: (cluster, vmid) => awaitsRollback(cluster, vmid, updateRecords),
+  }
+  const checkRecurring = createRecurringStartCheck({ ...actionDeps, clock, checkAccess, findCluster })
   const scheduler: Scheduler = await createScheduler({
     clock,
     log,
@@ -238,16 +241,13 @@ export async function createRuns(deps: Deps) {
   const monitor = createScheduleMonitor({ clock, scheduler, checkAccess, findCluster, runs: store })
   const auditSettings = createSettingsAuditor({ clock, audit })
   const schedules = createScheduleService({
+    ...actionDeps,
     clock,
     scheduler,
     monitor,
     tokens,
-    testToken,
     checkAccess,
-    channel,
     auditSettings,
-    updateRecords,
-    makePlan,
     runs: service,
   })
   const guestUpdates = createGuestUpdateService({ clock, auditSettings, clusters, records: updateRecords })
@@ -331,7 +331,7 @@ export async function createRuns(deps: Deps) {
       records: updateRecords,
       runs: service,
       readApplications: (actor, vmid) => applications.readAgain(actor, vmid),
-      schedules: () => scheduler.all().filter(isRecurring),
+      schedules: actionDeps.schedules,
     }),
     testToken,
     backupToken,

@@ -25,7 +25,7 @@ type Deps = { clock: Clock; outside: ExternalClient; testActorFor: RestoreTestTo
 
 /** The web app offers to create the token where a plan has this check. */
 export const missingTokenCheck: RunCheck = block('restore-test-token', say('restore-test.no-token'))
-export const noReadingTokenCheck: RunCheck = block('reading-token', say('schedule.no-reading-token'))
+const noReadingTokenCheck: RunCheck = block('reading-token', say('schedule.no-reading-token'))
 
 /** Plans a restore test with its own token. The token reads nothing for a user who may not back up the guest. */
 export async function planRestoreTest(

@@ -1,18 +1,45 @@
-import type { GuestSelector, TranslatableMessage } from '@steward/contracts'
-import { findRunbook, permissionsForPlan, say } from '@steward/runbooks'
+import type { GuestSelector, ScheduleAction, TranslatableMessage } from '@steward/contracts'
+import { blamesBackup, findRunbook, ok, outcomeOfTest, permissionsForPlan, say } from '@steward/runbooks'
 import { requesterHas } from './requester.ts'
 import type { RestoreTestResults } from './results.ts'
 import { canStart } from '../../changes/runs/batch/plan-batch.ts'
-import { ownerHas } from '../../changes/schedules/access.ts'
+import type { ActionKind } from '../../changes/schedules/action-kind.ts'
+import { onGuests, ownerHas } from '../../changes/schedules/permissions.ts'
+import { selectionChecks } from '../../changes/schedules/selection-checks.ts'
 import { isHeldUp } from '../../changes/runs/batch/busy-guests.ts'
 import { whyNotStarted, type Firing, type FiringOutcome } from '../../changes/schedules/firing.ts'
 import { selectedGuests } from '../../changes/schedules/guests.ts'
+import { hourSec } from '../../runtime/clock.ts'
+import { missingTokenCheck } from './plan.ts'
+import type { RestoreTestToken } from './token.ts'
+
+export type RestoreTestDeps = { testToken: RestoreTestToken; restoreTests: RestoreTestResults }
+
+export const scheduledRestoreTest: ActionKind<ScheduleAction & { kind: 'restore-test' }, RestoreTestDeps> = {
+  catchUpSec: 6 * hourSec,
+  waitsLong: true,
+  permissions: ({ guests }) => onGuests(guests, 'VM.Backup'),
+  grants: () => [],
+  sharedToken: { scope: 'restore-test', idOf: ({ testToken }) => testToken.idOf() },
+  checks: (actor, action, { testToken }) =>
+    selectionChecks(actor, action, async () => [
+      (await testToken.actorFor(actor)) ? ok('in-turn', say('schedule.in-turn')) : missingTokenCheck,
+    ]),
+  fire: (firing, { guests }, { restoreTests }) => fireRestoreTest(firing, guests, restoreTests),
+  hasOwnProblem: blamesBackup,
+  outcomeOf(run) {
+    const test = run.state === 'succeeded' || run.state === 'failed' ? outcomeOfTest(run) : null
+    // A copy that was restored, and rightly not started, fails its run.
+    const isDone = run.state === 'succeeded' || test?.result === 'restored'
+    return test && { state: isDone ? 'succeeded' : 'failed', says: test.says }
+  },
+}
 
 /** Each plan takes several requests. Guests that were skipped go to the end of the queue, so the next time gets further. */
 const maxCandidates = 50
 
 /** Tests the guest whose last test is oldest. One that cannot be tested is recorded as skipped, and the next is tried. */
-export async function fireRestoreTest(
+async function fireRestoreTest(
   { schedule, actor, makePlan }: Firing,
   selector: GuestSelector,
   results: Pick<RestoreTestResults, 'ofCluster' | 'noteSkipped'>,

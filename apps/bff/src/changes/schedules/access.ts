@@ -3,14 +3,14 @@ import { PveError } from '@steward/pve-client'
 import { say, type Permission } from '@steward/runbooks'
 import type { RecurringSchedule } from '../../data/store/tables/schedules.ts'
 import type { Cluster } from '../../clusters/cluster.ts'
-import { createUserAccess } from '../../clusters/user-access.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
 import { refreshUserAccess } from '../../users/access/permission-refresher.ts'
 import type { PermissionMap } from '../../pve/permissions/visibility.ts'
-import { hasPrivilege, type Actor } from '../../users/access/actor.ts'
+import type { Actor } from '../../users/access/actor.ts'
 import type { Credentials } from '../runs/credentials.ts'
 import { previewRunOf } from '../runs/schedule/next-run.ts'
-import { permissionsFor } from './permissions.ts'
+import { kindOf } from './action-kinds.ts'
+import { ownerHas } from './permissions.ts'
 
 /** Asks PVE whether a schedule may still act. Returns its actor, or why it has to pause. */
 export type AccessCheck = (
@@ -19,14 +19,6 @@ export type AccessCheck = (
 ) => Promise<{ actor: Actor } | { lost: TranslatableMessage }>
 
 type Deps = { clock: Clock; credentials: Credentials }
-
-/** Whether the user on whose behalf a schedule acts has a permission. */
-export function ownerHas(actor: Actor, need: Permission): boolean {
-  const { user, clusterView, ownerPermissions } = actor
-  if (!ownerPermissions) return hasPrivilege(actor, need)
-  const userAccess = new Map([[user, createUserAccess(user, ownerPermissions, [], 0)]])
-  return hasPrivilege({ user, clusterView, cluster: { userAccess } }, need)
-}
 
 export function createAccessCheck({ clock, credentials }: Deps): AccessCheck {
   /** null if the user can no longer sign in. PVE still lists the permissions of a disabled user. */
@@ -52,8 +44,8 @@ export function createAccessCheck({ clock, credentials }: Deps): AccessCheck {
       throw error
     }
     const actor = credentials.actorOf(previewRunOf(schedule).record)
-    // The token of restore tests belongs to no user, so its owner's permissions have to be read.
-    if (definition.action.kind === 'restore-test') {
+    const kind = kindOf(definition.action)
+    if (kind.sharedToken) {
       const permissions = await readPermissionsOf(owner, cluster)
       if (!permissions) return { lost: say('schedule.owner-gone', { user: owner }) }
       actor.ownerPermissions = permissions
@@ -67,7 +59,9 @@ export function createAccessCheck({ clock, credentials }: Deps): AccessCheck {
       const isReplaced = identities.originOf(vmid).since > savedAt || identities.isSuspect(poller, vmid)
       return isReplaced || !poller.clusterState().guests.has(vmid)
     }
-    const missing = permissionsFor(definition.action).find((need) => !isOfRemovedGuest(need) && !ownerHas(actor, need))
+    const missing = kind
+      .permissions(definition.action)
+      .find((need) => !isOfRemovedGuest(need) && !ownerHas(actor, need))
     if (!missing) return { actor }
     const { path, privilege } = missing
     return { lost: say('schedule.permission-lost', { user: actor.ownerPermissions ? owner : user, privilege, path }) }

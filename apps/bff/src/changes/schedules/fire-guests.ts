@@ -7,11 +7,10 @@ import type { PlanRequest } from '../runs/plan/plans.ts'
 import { localLabel } from '../runs/schedule/recurrence.ts'
 import { isHeldUp } from '../runs/batch/busy-guests.ts'
 import { nothingToDo, whyNotStarted, type Firing, type FiringOutcome } from './firing.ts'
-import type { GuestUpdateAction } from '../../updates/guests/schedule.ts'
 import { joinNames, selectedGuests, stopsSteward } from './guests.ts'
 import { isOvertaken } from './missed-times.ts'
 
-type GuestAction = Exclude<ScheduleAction, { kind: 'node-updates' } | GuestUpdateAction>
+export type GuestAction = ScheduleAction & { kind: 'start' | 'shutdown' | 'reboot' | 'snapshot' }
 
 /** Starts, shuts down, reboots or takes snapshots of the guests that need it. */
 export async function fireForGuests(

@@ -37,7 +37,7 @@ export function joinNames(guests: readonly Pick<GuestRow, 'name' | 'id'>[], maxN
 
 /** The nodes, guests, tag or pool of an action; empty for all guests. */
 export function targetOf(action: ScheduleAction, nameOf: (vmid: string) => string | null): string {
-  if (action.kind === 'node-updates') return action.nodes.join(', ')
+  if ('nodes' in action) return action.nodes.join(', ')
   const { guests } = action
   if ('vmids' in guests)
     return joinNames(

@@ -65,7 +65,8 @@ export function createScheduleMonitor({ clock, scheduler, runs, checkAccess, fin
     if (run.state === 'running' || run.state === 'paused') return started
     const guests = findCluster(cluster)?.sharedPoller()?.clusterState().guests
     const nameOf = (vmid: string) => guests?.get(vmid)?.name ?? null
-    return resultOfRun(started, { run, children, nameOf, log: await runs.log(run.id) }, recurring.results)
+    const { action } = recurring.definition
+    return resultOfRun(started, { action, run, children, nameOf, log: await runs.log(run.id) }, recurring.results)
   }
 
   async function update(schedule: RecurringSchedule) {

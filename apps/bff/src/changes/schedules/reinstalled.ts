@@ -9,8 +9,9 @@ import type { Actor } from '../../users/access/actor.ts'
 import type { ActorTokens } from '../runs/actor-tokens.ts'
 import type { Scheduler } from '../runs/schedule/scheduler.ts'
 import type { AccessCheck } from './access.ts'
+import { kindOf } from './action-kinds.ts'
 import { isListedVmidReused, isSelected } from './guests.ts'
-import { areRolesBefore9, grantForRelease } from './permissions.ts'
+import { areRolesBefore9 } from './permissions.ts'
 import { pausedBySteward } from './start-check.ts'
 import { commentFor } from './token.ts'
 import { createToken, planToken } from '../../tokens/own-tokens.ts'
@@ -37,7 +38,7 @@ function actsOn(
   cluster: Cluster,
   node: string,
 ): boolean {
-  if (action.kind === 'node-updates') return action.nodes.includes(node)
+  if ('nodes' in action) return action.nodes.includes(node)
   const guests = [...(cluster.sharedPoller()?.clusterState().guests.values() ?? [])]
   return guests.some((guest) => guest.node === node && isSelected(guest, action.guests))
 }
@@ -68,9 +69,13 @@ export function createReinstalledSchedules({ clock, scheduler, tokens, checkAcce
     async renewToken({ cluster, auth }, { user, recurring }) {
       const api = cluster.api(auth)
       const existing = await readRoles(api)
+      const kind = kindOf(recurring.definition.action)
       const grants = recurring.grants
         .filter(({ path }) => !isListedVmidReused(recurring, cluster, path.replace('/vms/', '')))
-        .map((grant) => grantForRelease(grant, areRolesBefore9(existing)))
+        .map((grant) => ({
+          ...grant,
+          role: kind.roleForRelease?.(grant.role, areRolesBefore9(existing)) ?? grant.role,
+        }))
       const spec = { kind: 'schedule', token: user, comment: commentFor(recurring.definition.action), grants } as const
       const { token, ...reply } = await createToken(planToken(spec, existing), api)
       if (token !== null) await tokens.save({ cluster: cluster.record.id, user, token })

@@ -1,24 +1,18 @@
 import {
   propertiesOf,
+  traitsOf,
+  type ScheduleAction,
   type ScheduleResult,
   type TranslatableMessage,
-  traitsOf,
-  type ByRunbook,
 } from '@steward/contracts'
-import {
-  findRunbook,
-  isUnsupported,
-  isUpdateFailure,
-  outcomeOfTest,
-  say,
-  type RunRecord,
-  serverTraitsOf,
-} from '@steward/runbooks'
+import { findRunbook, say, serverTraitsOf, type RunRecord } from '@steward/runbooks'
 import { inEnglish } from '../runs/english-messages.ts'
+import { kindOf } from './action-kinds.ts'
 import { joinNames } from './guests.ts'
 
 /** A run of a schedule that has stopped. `log` says why a batch did not start a child run. */
 export type EndedRun = {
+  action: ScheduleAction
   run: RunRecord
   children: readonly RunRecord[]
   log: readonly { step: string | null; kind: string; text: string }[]
@@ -32,43 +26,39 @@ const vmidOf = ({ input }: { input: unknown }): number => Number(propertiesOf(in
 const targetOf = (run: { runbook: string; input: unknown }): string =>
   `${vmidOf(run)} ${traitsOf(run.runbook).result === 'application' ? String(propertiesOf(run.input).name) : ''}`
 
-const isNotDue = (problem: TranslatableMessage): boolean =>
-  isUnsupported(problem) || ['guest-update.is-updating', 'guest-update.not-running', 'power.gone'].includes(problem.key)
+const hasOwnProblem = (action: ScheduleAction, problem: TranslatableMessage | null | undefined): boolean =>
+  Boolean(problem && kindOf(action).hasOwnProblem?.(problem))
 
-/** The guests for which the run has not done its work. A failed update is a problem of its guest instead. */
-function failuresOf({ run, children, log }: EndedRun): Failure[] {
+/** The guests for which the run has not done its work. */
+function failuresOf({ action, run, children, log }: EndedRun): Failure[] {
   if (serverTraitsOf(run.runbook).hasStepPerGuest)
     return run.steps.flatMap(({ id, problem }) =>
-      problem && !isNotDue(problem) ? { vmid: Number(id), words: inEnglish(problem) } : [],
+      problem && !kindOf(action).isNotDue?.(problem) ? { vmid: Number(id), words: inEnglish(problem) } : [],
     )
   const planned = findRunbook(run.runbook)?.batch?.(run.input, run.facts).runs ?? []
   const byTarget = new Map(children.map((child) => [targetOf(child), child]))
   return planned.flatMap((wanted) => {
     const vmid = vmidOf(wanted)
     const { state, problem } = byTarget.get(targetOf(wanted)) ?? {}
-    if (!vmid || state === 'succeeded' || (problem && isUpdateFailure(problem))) return []
+    if (!vmid || state === 'succeeded' || hasOwnProblem(action, problem)) return []
     const refusal = log.findLast(({ step, kind }) => step === String(vmid) && kind === 'answer')
     return { vmid, words: problem ? inEnglish(problem) : (refusal?.text ?? '') }
   })
 }
 
-/** The runbooks whose result is that of a test. */
-const tests: ByRunbook<typeof outcomeOfTest> = { 'restore-test': outcomeOfTest }
-
 function outcomeOf(
-  { run, children }: EndedRun,
+  { action, run, children }: EndedRun,
   omitted: ScheduleResult['says'],
 ): Pick<ScheduleResult, 'state' | 'says'> {
-  const test = tests[run.runbook]?.(run)
   if (run.state === 'cancelled') return { state: 'skipped', says: run.problem }
-  if (run.state === 'succeeded') return { state: omitted ? 'failed' : 'succeeded', says: omitted ?? test?.says ?? null }
-  // The copy was restored, and rightly not started.
-  if (test?.result === 'restored' && run.state === 'failed') return { state: 'succeeded', says: test.says }
+  const own = kindOf(action).outcomeOf?.(run)
+  if (own) return own
+  if (run.state === 'succeeded') return { state: omitted ? 'failed' : 'succeeded', says: omitted }
   const failed = children.filter(({ state }) => state !== 'succeeded')
-  const hasOneCause = failed.length === 1 || failed.every(({ problem }) => problem && isUpdateFailure(problem))
-  const cause = run.state === 'failed' ? test?.says : hasOneCause ? failed[0]?.problem : null
-  // A failed update is reported for its guest, but the guests that were left out are not.
-  return { state: 'failed', says: (cause && isUpdateFailure(cause) ? omitted : null) ?? cause ?? run.problem }
+  const hasOneCause = failed.length === 1 || failed.every(({ problem }) => hasOwnProblem(action, problem))
+  const cause = run.state !== 'failed' && hasOneCause ? failed[0]?.problem : null
+  // A guest's own problem is reported for it, but the guests that were left out are not.
+  return { state: 'failed', says: (hasOwnProblem(action, cause) ? omitted : null) ?? cause ?? run.problem }
 }
 
 /** Lists these guests as undelivered, each since the first of an unbroken series of such results. */

@@ -1,30 +1,37 @@
+import assert from 'node:assert/strict'
+import type { ScheduleAction } from '@steward/contracts'
 import type { RunActor } from '@steward/runbooks'
 import type { RecurringSchedule } from '../../data/store/tables/schedules.ts'
 import { toRunActor, type Actor } from '../../users/access/actor.ts'
 import type { ActorTokens } from '../runs/actor-tokens.ts'
 import type { Scheduler } from '../runs/schedule/scheduler.ts'
-import type { PlanDeps, PreparedSchedule } from './plan.ts'
+import { kindOf, type ActionDeps } from './action-kinds.ts'
+import type { PreparedSchedule } from './plan.ts'
 import { assertCreated, createToken, removeToken } from '../../tokens/own-tokens.ts'
 
-type Deps = Pick<PlanDeps, 'testToken'> & { scheduler: Scheduler; tokens: ActorTokens }
+type Deps = ActionDeps & { scheduler: Scheduler; tokens: ActorTokens }
 
 /** Creates and removes the tokens of recurring schedules, in PVE and in the store. */
-export function createScheduleTokens({ scheduler, tokens, testToken }: Deps) {
+export function createScheduleTokens(deps: Deps) {
+  const { scheduler, tokens } = deps
+
   /** Returns whether the token is gone in PVE too. */
-  async function dropToken({ cluster, auth }: Actor, { user, actor }: Pick<RecurringSchedule, 'user' | 'actor'>) {
-    if (actor.kind === 'token' && actor.scope === 'restore-test') return true
+  async function dropToken({ cluster, auth }: Actor, { user, recurring }: RecurringSchedule) {
+    if (kindOf(recurring.definition.action).sharedToken) return true
     await tokens.remove({ cluster: cluster.record.id, user })
     return (await removeToken({ kind: 'schedule', token: user }, cluster.api(auth))).isGone
   }
 
-  async function setUpToken(actor: Actor, { setUp, sshNodes }: PreparedSchedule) {
+  async function setUpToken(actor: Actor, action: ScheduleAction, { setUp, sshNodes }: PreparedSchedule) {
     const owner = actor.user
-    if (!setUp)
+    const shared = kindOf(action).sharedToken
+    if (shared)
       return {
-        user: await testToken.idOf(),
-        actor: { kind: 'token', scope: 'restore-test', owner } satisfies RunActor,
+        user: await shared.idOf(deps),
+        actor: { kind: 'token', scope: shared.scope, owner } satisfies RunActor,
         results: [],
       }
+    assert(setUp, 'A schedule that is not blocked has a token')
     const user = setUp.plan.token
     const runActor = toRunActor({
       kind: 'token',

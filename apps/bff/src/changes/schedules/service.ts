@@ -117,7 +117,7 @@ export function createScheduleService(deps: Deps): ScheduleService {
       })
     if (replaces && replaces.user !== setUp?.plan.token && replaces.recurring.grants.length > 0)
       await assertIdle(actor, replaces.id)
-    const { results, ...identity } = await setUpToken(actor, prepared)
+    const { results, ...identity } = await setUpToken(actor, action, prepared)
     const now = unixSeconds(clock)
     const settings = {
       definition: { action, recurrence },
@@ -144,7 +144,7 @@ export function createScheduleService(deps: Deps): ScheduleService {
     await audit('schedule-saved', actor, { id, definition: settings.definition }, results)
     if (replaces && replaces.user !== identity.user) {
       await handOverCleanUps(replaces, identity)
-      // Restore tests share their token, and another action's token lacks the permissions.
+      // Another action's token lacks the permissions.
       if (replaces.recurring.definition.action.kind === action.kind) {
         // A run needs the token's permissions to have been read.
         await checkAccess(find(actor, id), actor.cluster)

@@ -4,32 +4,16 @@ import type { RecurringSchedule } from '../../data/store/tables/schedules.ts'
 import { AppError } from '../../runtime/app-error.ts'
 import type { Cluster } from '../../clusters/cluster.ts'
 import { unixSeconds, type Clock } from '../../runtime/clock.ts'
-import { awaitsRollback } from '../../updates/guests/problems.ts'
-import type { UpdateRecords } from '../../updates/guests/records.ts'
-import type { RestoreTestResults } from '../../backups/restore-tests/results.ts'
 import { toEngineError } from '../runs/execute/errors.ts'
-import type { Planner } from '../runs/plan/plans.ts'
 import { afterResult, waitingForTime } from '../runs/schedule/next-run.ts'
 import { dueTimes } from '../runs/schedule/recurrence.ts'
 import type { ScheduleEdit, StartDecision } from '../runs/schedule/start-check.ts'
 import type { AccessCheck } from './access.ts'
-import { fireForGuests } from './fire-guests.ts'
-import { fireNodeUpdates } from '../../updates/node-schedule.ts'
-import { fireRestoreTest } from '../../backups/restore-tests/schedule.ts'
+import { kindOf, type ActionDeps } from './action-kinds.ts'
 import type { Firing, FiringOutcome } from './firing.ts'
-import { fireGuestUpdates, isGuestUpdateAction } from '../../updates/guests/schedule.ts'
-import { catchUpSec } from './missed-times.ts'
 import { withUndelivered } from './run-result.ts'
 
-type Deps = {
-  clock: Clock
-  checkAccess: AccessCheck
-  makePlan: Planner
-  findCluster: (id: string) => Cluster | null
-  restoreTests: RestoreTestResults
-  updateRecords: UpdateRecords
-  schedules: () => readonly RecurringSchedule[]
-}
+type Deps = ActionDeps & { clock: Clock; checkAccess: AccessCheck; findCluster: (id: string) => Cluster | null }
 
 /** How long to wait before planning again. */
 const retryMs = 30_000
@@ -59,15 +43,7 @@ export function createRecurringStartCheck(deps: Deps): (schedule: RecurringSched
     // The VMID may have passed to another guest. Its configuration is about to be read, which will decide.
     if (mayWait && listed.some((vmid) => actor.cluster.identities.isSuspect(actor.clusterView.poller, String(vmid))))
       return Promise.resolve({ kind: 'wait' })
-    if (action.kind === 'node-updates') return fireNodeUpdates(firing, action)
-    if (action.kind === 'restore-test') return fireRestoreTest(firing, action.guests, deps.restoreTests)
-    if (isGuestUpdateAction(action)) return fireGuestUpdates(firing, action, deps.updateRecords)
-    return fireForGuests(
-      firing,
-      action,
-      deps.schedules().filter(({ cluster }) => cluster === schedule.cluster),
-      ({ vmid }) => awaitsRollback(actor.cluster, vmid, deps.updateRecords),
-    )
+    return kindOf(action).fire(firing, action, deps)
   }
 
   async function attempt(cluster: Cluster, due: Omit<Firing, 'actor'>): Promise<FiringOutcome | null> {
@@ -92,6 +68,7 @@ export function createRecurringStartCheck(deps: Deps): (schedule: RecurringSched
   return async (schedule) => {
     const { id, window, status, recurring } = schedule
     const { action, recurrence } = recurring.definition
+    const { catchUpSec } = kindOf(action)
     const now = unixSeconds(clock)
     const { dueAt, missedBefore } = dueTimes(recurrence, window.from, now)
     const resultOf = (state: ScheduleResult['state'], says: TranslatableMessage | null): ScheduleResult => ({
@@ -103,7 +80,7 @@ export function createRecurringStartCheck(deps: Deps): (schedule: RecurringSched
       missedBefore,
     })
     const wasBusy = status.kind === 'waiting' && status.reason === 'busy'
-    if (now - dueAt > catchUpSec[action.kind])
+    if (now - dueAt > catchUpSec)
       return { kind: 'fail', result: resultOf('missed', say(wasBusy ? 'schedule.busy' : 'schedule.missed')) }
     const cluster = findCluster(schedule.cluster)
     if (!cluster || cluster.freeze) return { kind: 'wait', reason: cluster ? 'freeze' : 'pve' }
@@ -114,7 +91,7 @@ export function createRecurringStartCheck(deps: Deps): (schedule: RecurringSched
     const firstMs = earlier?.firstMs ?? clock.monotonic()
     attempts.set(id, { from: window.from, firstMs, lastMs: clock.monotonic() })
     // The wait ends in time for the other guests, before the whole time would count as missed.
-    const mayWait = clock.monotonic() - firstMs < busyWaitMs && now - dueAt < catchUpSec[action.kind] * 0.75
+    const mayWait = clock.monotonic() - firstMs < busyWaitMs && now - dueAt < catchUpSec * 0.75
     const outcome = await attempt(cluster, { schedule, dueAt, now, mayWait, makePlan })
 
     switch (outcome?.kind) {

@@ -5,7 +5,8 @@ import type { RecurringSchedule } from '../../data/store/tables/schedules.ts'
 import { readRoles } from '../../pve/permissions/grants.ts'
 import { hasPrivilege, type Actor } from '../../users/access/actor.ts'
 import type { AccessCheck } from './access.ts'
-import { areRolesBefore9, grantsFor } from './permissions.ts'
+import { kindOf } from './action-kinds.ts'
+import { areRolesBefore9 } from './permissions.ts'
 import { planToken, type PlannedToken } from '../../tokens/own-tokens.ts'
 import type { Grant } from '../../tokens/steps.ts'
 
@@ -47,7 +48,8 @@ export async function planScheduleToken(
   const storages = [...clusterView.poller.clusterState().storages.values()]
   const hasCeph = storages.some(({ kind }) => kind === 'rbd' || kind === 'cephfs')
   const forBackups = storages.flatMap(({ storage, content }) => (content.includes('backup') ? storage : []))
-  const grants = grantsFor(action, {
+  const kind = kindOf(action)
+  const grants = kind.grants(action, {
     confirmedGuests,
     hasCeph,
     mayGrantOnStorages: mayGrant(actor, '/storage'),
@@ -61,7 +63,7 @@ export async function planScheduleToken(
   const access = isSame
     ? await checkAccess({ ...replaces, recurring: { ...replaces.recurring, savedAt: Infinity } }, cluster)
     : null
-  const isWorking = access !== null && 'actor' in access && action.kind !== 'node-updates'
+  const isWorking = access !== null && 'actor' in access && !kind.alwaysGrants
   const isKept = isSame && access !== null && !('lost' in access && access.lost.key === 'schedule.token-refused')
   const token = isKept ? replaces.user : `${user}!steward-schedule-${shortIdOf(key)}`
   const mayCreateRoles = hasPrivilege(actor, { path: '/access', privilege: 'Sys.Modify' })

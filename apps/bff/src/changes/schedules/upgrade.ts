@@ -1,6 +1,6 @@
 import { isRecurring, type Recurring } from '../../data/store/tables/schedules.ts'
 import type { Scheduler } from '../runs/schedule/scheduler.ts'
-import { grantsFor } from './permissions.ts'
+import { kindOf } from './action-kinds.ts'
 import { grantStepOf } from '../../tokens/own-tokens.ts'
 import type { AccountStep, Grant } from '../../tokens/steps.ts'
 
@@ -8,12 +8,14 @@ import type { AccountStep, Grant } from '../../tokens/steps.ts'
 function missingGrants({ definition, grants, ungrantedPaths = [], paused }: Recurring): Grant[] {
   if (grants.length === 0 || paused?.reason?.key === 'schedule.token-refused') return []
   const today = { confirmedGuests: [], hasCeph: false, mayGrantOnStorages: true, backupStorages: [], isBefore9: false }
-  return grantsFor(definition.action, today).filter(
-    ({ path, role }) =>
-      role === 'PVEAuditor' &&
-      !ungrantedPaths.includes(path) &&
-      !grants.some((held) => held.path === path && held.role === role),
-  )
+  return kindOf(definition.action)
+    .grants(definition.action, today)
+    .filter(
+      ({ path, role }) =>
+        role === 'PVEAuditor' &&
+        !ungrantedPaths.includes(path) &&
+        !grants.some((held) => held.path === path && held.role === role),
+    )
 }
 
 /** For each schedule of an earlier release: the calls that complete its token. Owner and times stay. */

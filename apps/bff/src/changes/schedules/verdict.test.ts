@@ -17,7 +17,13 @@ function problemAfter(kind: string, runs: object[]) {
       lateSec: 0,
       missedBefore: 0,
     } as const
-    results.unshift(resultOfRun(started, { children: [], log: [], nameOf: () => 'web', ...ended } as never, results))
+    results.unshift(
+      resultOfRun(
+        started,
+        { action: { kind }, children: [], log: [], nameOf: () => 'web', ...ended } as never,
+        results,
+      ),
+    )
   }
   const now = runs.length * day + 60
   const recurring = { paused: null, savedAt: 0, results, definition: { action: { kind } } }

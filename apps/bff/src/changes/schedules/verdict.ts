@@ -1,8 +1,8 @@
 import type { ScheduleResult, TranslatableMessage } from '@steward/contracts'
-import { blamesBackup, isUpdateFailure, say } from '@steward/runbooks'
+import { say } from '@steward/runbooks'
 import { jobVerdict, type JobTarget } from '@steward/verdicts'
 import type { RecurringSchedule } from '../../data/store/tables/schedules.ts'
-import { catchUpSec } from './missed-times.ts'
+import { kindOf } from './action-kinds.ts'
 
 /** `vmids`: the guests that did not get what was due; empty if that concerns the whole schedule. */
 export type ScheduleProblem = { kind: 'failed' | 'stopped'; says: TranslatableMessage; vmids: number[] }
@@ -18,10 +18,6 @@ const uncheckedSec = 2.5 * 86_400
 
 export const isWaitingForUser = ({ says }: ScheduleResult): boolean => says?.key === 'schedule.run-waits'
 
-/** A test that finds a damaged backup, or an update that finds its guest broken, has done its job. */
-const hasOwnProblem = ({ says }: ScheduleResult): boolean =>
-  says !== null && (blamesBackup(says) || isUpdateFailure(says))
-
 const isMissing = (dueAt: number, graceSec: number, now: number): boolean =>
   jobVerdict({
     isEnabled: true,
@@ -34,12 +30,14 @@ const isMissing = (dueAt: number, graceSec: number, now: number): boolean =>
 function targetsOf({ recurring }: Schedule, last: ScheduleResult, now: number): JobTarget[] {
   const at = last.dueAt + last.lateSec
   const known = { from: 0, until: now }
-  const { undelivered = [] } = last
-  if (recurring.definition.action.kind === 'guest-update-check' && undelivered.length > 0)
+  const { undelivered = [], says } = last
+  const kind = kindOf(recurring.definition.action)
+  if (kind.isFailureHarmless && undelivered.length > 0)
     return undelivered.map(({ vmid, since }) => ({ id: String(vmid), results: [], includedSince: since, known }))
   // Editing the schedule is the usual fix, and the next time may be weeks away.
   if (at < recurring.savedAt && !isWaitingForUser(last)) return []
-  const isOk = (last.state !== 'failed' && last.state !== 'missed') || hasOwnProblem(last)
+  const isOk =
+    (last.state !== 'failed' && last.state !== 'missed') || (says !== null && kind.hasOwnProblem?.(says) === true)
   const ids = undelivered.length > 0 ? undelivered.map(({ vmid }) => String(vmid)) : ['all']
   return ids.map((id) => ({ id, results: [{ at, isOk }], includedSince: at, known }))
 }
@@ -48,11 +46,11 @@ function targetsOf({ recurring }: Schedule, last: ScheduleResult, now: number): 
 export function problemOf(schedule: Schedule, now: number): ScheduleProblem | null {
   const { paused, results, definition } = schedule.recurring
   if (paused) return paused.reason && { kind: 'stopped', says: paused.reason, vmids: [] }
-  const { kind } = definition.action
+  const { waitsLong, catchUpSec } = kindOf(definition.action)
   const last = results.find(
     ({ state, dueAt }) => state !== 'skipped' && (state !== 'running' || isMissing(dueAt, longestRunSec, now)),
   )
-  const waitSec = kind === 'restore-test' ? catchUpSec[kind] + overdueSec : overdueSec
+  const waitSec = waitsLong ? catchUpSec + overdueSec : overdueSec
   if (isMissing(schedule.window.from, waitSec, now) || last?.state === 'running')
     return { kind: 'stopped', says: say('schedule.overdue'), vmids: [] }
   if (!last) return null

@@ -1,5 +1,5 @@
 import type { GuestRow, RunCheck, ScheduleAction } from '@steward/contracts'
-import { block, say, warn } from '@steward/runbooks'
+import { block, execPrivilege, isUnsupported, isUpdateFailure, say, warn } from '@steward/runbooks'
 import type { RecurringSchedule } from '../../data/store/tables/schedules.ts'
 import type { Cluster } from '../../clusters/cluster.ts'
 import type { UpdateRecords } from './records.ts'
@@ -16,19 +16,68 @@ import {
   type FiringOutcome,
 } from '../../changes/schedules/firing.ts'
 import { isSelected, joinNames, selectedGuests } from '../../changes/schedules/guests.ts'
+import type { ActionKind } from '../../changes/schedules/action-kind.ts'
+import { auditor, grant, pathsOf, privilegesOn } from '../../changes/schedules/permissions.ts'
+import { selectionChecks } from '../../changes/schedules/selection-checks.ts'
+import { snapshotStorageChecks } from '../../changes/schedules/storage-checks.ts'
+import type { Planner } from '../../changes/runs/plan/plans.ts'
+import { hourSec } from '../../runtime/clock.ts'
 
-export type GuestUpdateAction = Extract<
+type GuestUpdateAction = Extract<
   ScheduleAction,
   { kind: 'guest-updates' | 'guest-update-check' | 'application-updates' }
 >
 
-export const isGuestUpdateAction = (action: ScheduleAction): action is GuestUpdateAction =>
+export type GuestUpdateDeps = { updateRecords: UpdateRecords; makePlan: Planner }
+type Kind = ActionKind<GuestUpdateAction, GuestUpdateDeps>
+
+/** PVE 8 has another privilege for running programs in a VM, so there is a second role. */
+function kindWith(role: string, installs: boolean): Omit<Kind, 'catchUpSec'> {
+  const roleFor = (isBefore9: boolean) => (isBefore9 ? `${role}8` : role)
+  return {
+    permissions: ({ guests }) =>
+      pathsOf(guests)
+        .flatMap((path) => privilegesOn(path, role))
+        .map((need) => (need.privilege === execPrivilege.privilege ? { ...need, ...execPrivilege } : need)),
+    grants: ({ guests }, { isBefore9, mayGrantOnStorages, backupStorages }) => [
+      ...pathsOf(guests).map((path) => grant(path, roleFor(isBefore9))),
+      ...(installs && mayGrantOnStorages ? [auditor('/storage')] : []),
+      ...(installs ? backupStorages : []).map((storage) => grant(`/storage/${storage}`, 'StewardUpdateBackup')),
+    ],
+    roleForRelease: (held, isBefore9) => (held === roleFor(!isBefore9) ? roleFor(isBefore9) : held),
+    checks: (actor, action, { makePlan, updateRecords }) =>
+      selectionChecks(actor, action, async (guests) => [
+        ...(installs ? await snapshotStorageChecks(actor, guests, makePlan) : []),
+        ...guestUpdateChecks(actor, { action, guests }, updateRecords),
+      ]),
+    sshScope(actor, action) {
+      const confirmedGuests = containersToConfirm(actor, action).map(({ vmid }) => vmid)
+      // A container may be on any node by the time of its update.
+      return { confirmedGuests, sshNodes: confirmedGuests.length > 0 ? actor.cluster.members() : null }
+    },
+    fire: (firing, action, { updateRecords }) => fireGuestUpdates(firing, action, updateRecords),
+    hasOwnProblem: isUpdateFailure,
+    isNotDue: (problem) =>
+      isUnsupported(problem) ||
+      ['guest-update.is-updating', 'guest-update.not-running', 'power.gone'].includes(problem.key),
+  }
+}
+
+export const scheduledGuestUpdates: Kind = { ...kindWith('StewardGuestUpdate', true), catchUpSec: 2 * hourSec }
+
+export const scheduledUpdateCheck: Kind = {
+  ...kindWith('StewardGuestUpdateCheck', false),
+  catchUpSec: Infinity,
+  isFailureHarmless: true,
+}
+
+const isGuestUpdateAction = (action: ScheduleAction): action is GuestUpdateAction =>
   action.kind === 'guest-updates' || action.kind === 'guest-update-check' || action.kind === 'application-updates'
 
 const isContainer = ({ kind }: GuestRow): boolean => kind === 'lxc'
 
 /** The containers in which a schedule may use SSH access: those that root@pam sees selected when saving it. */
-export const containersToConfirm = (actor: Actor, { guests }: GuestUpdateAction): GuestRow[] =>
+const containersToConfirm = (actor: Actor, { guests }: GuestUpdateAction): GuestRow[] =>
   mayUseSsh(actor.user) ? selectedGuests(actor, guests, Infinity).filter(isContainer) : []
 
 const isConfirmed = ({ recurring }: RecurringSchedule, { identities }: Cluster, { id, vmid }: GuestRow): boolean =>
@@ -44,7 +93,7 @@ export function mayEnterGuest(schedule: RecurringSchedule, cluster: Cluster, gue
   return isSelected(guest, action.guests) && (!isContainer(guest) || isConfirmed(schedule, cluster, guest))
 }
 
-export function guestUpdateChecks(
+function guestUpdateChecks(
   actor: Actor,
   { action, guests }: { action: GuestUpdateAction; guests: readonly GuestRow[] },
   records: UpdateRecords,

@@ -1,6 +1,9 @@
 import { expect, test } from 'vitest'
 import { privilegesOfRole } from '../../tokens/kinds.ts'
-import { grantForRelease, permissionsFor, grantsFor } from './permissions.ts'
+import { kindOf } from './action-kinds.ts'
+
+const permissionsFor = (action: never) => kindOf(action).permissions(action)
+const grantsFor = (action: never, context: typeof circumstances) => kindOf(action).grants(action, context)
 
 const guests = { vmids: [101] }
 const power = 'VM.Audit VM.PowerMgmt'
@@ -48,9 +51,10 @@ test('the permission to set Ceph’s flags does not reach below /', () => {
 })
 
 test.each([
-  ['StewardGuestUpdateCheck8', false, 'StewardGuestUpdateCheck'],
-  ['StewardGuestUpdate8', true, 'StewardGuestUpdate8'],
-  ['StewardPower', true, 'StewardPower'],
-])('the role %s is renewed for the release (before 9: %s)', (role, isBefore9, renewed) => {
-  expect(grantForRelease({ path: '/vms', role, propagate: true }, isBefore9).role).toBe(renewed)
+  ['guest-update-check', 'StewardGuestUpdateCheck8', false, 'StewardGuestUpdateCheck'],
+  ['guest-updates', 'StewardGuestUpdate8', true, 'StewardGuestUpdate8'],
+  ['application-updates', 'StewardGuestUpdate', true, 'StewardGuestUpdate8'],
+  ['guest-updates', 'PVEAuditor', true, 'PVEAuditor'],
+])('for %s, the role %s is renewed for the release (before 9: %s)', (kind, role, isBefore9, renewed) => {
+  expect(kindOf({ kind } as never).roleForRelease?.(role, isBefore9)).toBe(renewed)
 })
