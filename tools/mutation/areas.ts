@@ -54,10 +54,20 @@ export const areas: Readonly<Record<string, Area>> = {
       'http/routes/{audit,wide-access}',
       'changes/runs/{decisions,schedule/obstacles}',
       'changes/runs/plan/{override,missing-permissions,start-conditions}',
-      'changes/schedules/{access,permissions,guest-actions}',
       'http/plugins/{origin-guard,own-names,token-scope}',
     ),
   ),
+  schedules: {
+    sources: server(
+      'changes/schedules/{access,permissions,guest-actions}',
+      'updates/{guests/schedule,node-schedule}',
+      'backups/restore-tests/schedule',
+    ),
+    tests: server(
+      'changes/schedules/{access,action-kinds,fired-guests,plan-checks}.test',
+      'updates/node-schedule.test',
+    ),
+  },
   users: { sources: runbooks('access/*', 'access/{guard,model}/*'), tests: runbooks('access/**/*.test') },
   firewall: {
     sources: [
