@@ -17,6 +17,8 @@ test(
     await page.getByRole('button', { name: `Move ${second}` }).focus()
     await page.keyboard.press('Space')
     await expect(page.getByText(new RegExp(`^${second} .* position 2`))).toBeAttached()
+    // dnd-kit adds its listener for the arrow keys in a timer, and a browser handles input before timers.
+    await page.evaluate(() => new Promise((resolve) => setTimeout(resolve)))
     await page.keyboard.press('ArrowUp')
     await expect(page.getByText(new RegExp(`^${second} .* position 1`))).toBeAttached()
     await page.keyboard.press('Space')
