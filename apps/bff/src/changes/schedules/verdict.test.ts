@@ -60,3 +60,12 @@ test.each([
 ])('if the check of a guest fails %s, the problem names %j', (_, vmids, runs) => {
   expect(problemAfter('guest-update-check', runs)?.vmids).toEqual(vmids)
 })
+
+test.each([
+  ['snapshot', 2],
+  ['restore-test', 8],
+])('a waiting %s is overdue after %i hours', (kind, hours) => {
+  const recurring = { paused: null, results: [], definition: { action: { kind } } }
+  const problemAt = (sec: number) => problemOf({ window: { from: day }, recurring } as never, day + sec)?.says.key
+  expect([problemAt(hours * 3600 - 60), problemAt(hours * 3600 + 60)]).toEqual([undefined, 'schedule.overdue'])
+})
