@@ -1,17 +1,18 @@
 import { propertiesOf } from '@steward/contracts'
 import type { RunForm as Form } from '@steward/runbooks/forms'
-import { useLocation, useNavigate, useSearch } from '@tanstack/react-router'
+import { useLocation, useSearch } from '@tanstack/react-router'
+import { useNavigateInPage } from '../routes/index.ts'
 
 export const planStep = 'plan'
 
 /** The current step of a form is part of the URL, so that the browser's Back button goes back one step. */
 export function useStepNavigation(form: Form) {
-  const navigate = useNavigate()
+  const navigate = useNavigateInPage()
   const search = useSearch({ strict: false })
   const hadNoSecrets = useLocation({ select: ({ state }) => propertiesOf(state)['hadNoSecrets'] === true })
   const step = Number(search.step ?? 1) - 1
   const change = (next: { step?: string; draft?: string }, replace: boolean, state = {}) =>
-    void navigate({ to: '.', search: (now) => ({ ...now, ...next }), state, replace, resetScroll: !replace })
+    navigate({ search: (now) => ({ ...now, ...next }), state, replace, resetScroll: !replace })
   return {
     at: search.step === planStep ? planStep : step >= 0 && step < form.steps.length ? step : 0,
     go: (to: number) => change({ step: String(to + 1) }, false),

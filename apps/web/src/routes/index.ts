@@ -17,6 +17,6 @@ export {
   useTab,
 } from './tabs.ts'
 export { planSearch } from './search.ts'
-export { fromSort, toSort, useUrlSearch } from './use-url-search.ts'
+export { fromSort, toSort, useNavigateInPage, useUrlSearch } from './use-url-search.ts'
 export { tabsOfActivity, tabsOfBackups, tabsOfCluster, tabsOfNode, tabsOfStorage, tabsOfUpdates } from './tab-lists.ts'
 export { previousPage, rememberPreviousPage, substitutePreviousPage } from './previous-page.ts'

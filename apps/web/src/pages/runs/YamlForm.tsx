@@ -12,6 +12,7 @@ import { useDeferredValue, useMemo, useRef, useState } from 'react'
 import { api, pveQuery, apiQuery, queryClient, useSubmit } from '../../api/index.ts'
 import { FormError, useClusterId, useGuests, allOf, QueryBoundary } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
+import { useNavigateInPage } from '../../routes/index.ts'
 import { translateRunMessage, type RunRequest } from '../../runs/index.ts'
 import {
   Button,
@@ -70,6 +71,7 @@ function Filled({ guests, first }: { guests: readonly GuestRow[]; first: () => s
   const [text, setText] = useState(first)
   const { step } = useSearch({ strict: false })
   const router = useRouter()
+  const navigate = useNavigateInPage()
   const typed = useDeferredValue(text)
   const read = useMemo(() => parseGuestDocument(typed), [typed])
   const [outcome, setOutcome] = useState<{ same: TranslatableMessage | null; wrong: readonly YamlError[] }>({
@@ -94,7 +96,7 @@ function Filled({ guests, first }: { guests: readonly GuestRow[]; first: () => s
     queryClient.setQueryData(apiQuery('planRun', { params: { cluster }, body: next }).queryKey, plan)
     setRunRequest(next)
     // Add a history entry, so that Back returns to the document as it was left.
-    void router.navigate({ to: '.', search: (before) => ({ ...before, step: 'plan' }) })
+    navigate({ search: (before) => ({ ...before, step: 'plan' }) })
   })
   if (runRequest && step === 'plan') return <PlanLoader runRequest={runRequest} onBack={() => router.history.back()} />
   const [only] = guests
