@@ -1,8 +1,8 @@
 import { type HistoryState, useLocation, useRouter, useSearch } from '@tanstack/react-router'
-import { useDeferredValue } from 'react'
+import { useDeferredValue, useEffect, useRef } from 'react'
 import type { Sort } from '../ui/index.ts'
 
-type InPage = {
+type SearchChange = {
   search: (now: Record<string, unknown>) => Record<string, unknown>
   state?: HistoryState
   replace?: boolean
@@ -10,14 +10,19 @@ type InPage = {
 }
 
 /**
- * Changes the search parameters of this page. It does nothing on another page: a dialog closes when its request ends,
- * and the user may have left by then.
+ * Changes the search parameters of this page. It does nothing once the user has left, which can happen while a request
+ * is pending. The path alone does not show that, because all forms share one.
  */
-export function useNavigateInPage(): (options: InPage) => void {
+export function useNavigateInPage(): (options: SearchChange) => void {
   const router = useRouter()
   const page = useLocation({ select: ({ pathname }) => pathname })
+  const isMounted = useRef(true)
+  useEffect(() => {
+    isMounted.current = true
+    return () => void (isMounted.current = false)
+  }, [])
   return (options) => {
-    if (router.latestLocation.pathname === page) void router.navigate({ to: '.', ...options })
+    if (isMounted.current && router.latestLocation.pathname === page) void router.navigate({ to: '.', ...options })
   }
 }
 
