@@ -1,14 +1,7 @@
 import type { GuestRow } from '@steward/contracts'
-import { useNavigate, useSearch } from '@tanstack/react-router'
 import { useCallback, useDeferredValue, useMemo } from 'react'
-import {
-  guestCountBucketOf,
-  worstFindingTone,
-  useClusterId,
-  useGuests,
-  useFindingsBySubject,
-} from '../../cluster/index.ts'
-import { paths } from '../../routes/index.ts'
+import { guestCountBucketOf, worstFindingTone, useGuests, useFindingsBySubject } from '../../cluster/index.ts'
+import { useUrlSearch } from '../../routes/index.ts'
 import type { Sort } from '../../ui/index.ts'
 import {
   asksForTemplates,
@@ -20,24 +13,15 @@ import {
 } from './filter.ts'
 import { sortAndGroupGuests, fromSort, type Grouping, toGrouping, toSort } from './sort-and-group.ts'
 
-type Search = GuestFilter & { sort?: string; group?: string }
-
 /** The filtered and sorted guests as the URL asks for them, and functions to change that. */
 export function useGuestView() {
-  const cluster = useClusterId()
-  const search: Search = useSearch({ strict: false })
-  const navigate = useNavigate()
+  const { search, settled, change } = useUrlSearch()
   const source = useGuests()
-  const change = (next: Partial<Record<keyof Search, string | undefined>>) => {
-    const merged: Record<string, string> = {}
-    for (const [key, value] of Object.entries({ ...search, ...next })) if (value) merged[key] = value
-    void navigate({ ...paths.guests(cluster), search: merged, replace: true, resetScroll: false })
-  }
   // Typing stays fast while thousands of rows are filtered and drawn.
   const settledRows = useDeferredValue(source.rows)
   // Do not defer the first rows, or the list would briefly claim to be empty.
   const rows = settledRows.length === 0 ? source.rows : settledRows
-  const { q, state, node, tag, pool, kind } = useDeferredValue(search)
+  const { q, state, node, tag, pool, kind } = settled
   const findings = useFindingsBySubject()
   const hasProblem = useCallback(
     (guest: GuestRow) =>
