@@ -29,11 +29,9 @@ inOneWorld(() => {
     expect(await accessibilityViolations(page)).toEqual([])
 
     await navigate(page, '/c/home-lab/findings')
-    const problem = page
-      .getByRole('article')
-      .filter({ hasText: 'alder' })
-      .filter({ hasText: /pvestatd|statistics/i })
-    await skippingTime(problem.first().getByRole('heading').getByRole('button').click({ timeout: 90_000 }))
+    // The problem about its statistics may come first, but is then grouped below this one.
+    const problem = page.getByRole('article').filter({ hasText: 'pvestatd is not running on alder' })
+    await skippingTime(problem.getByRole('heading').getByRole('button').click({ timeout: 90_000 }))
     await page.getByRole('link', { name: 'Log of alder at that time' }).click()
     await expect(page).toHaveURL(/\/log\?unit=pvestatd&at=\d+$/)
     await expect(log.getByText('Selected time')).toBeInViewport()
